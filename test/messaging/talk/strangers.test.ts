@@ -109,6 +109,29 @@ t.test('a deleted stranger who writes again is a new request, and can be answere
   await closeAll(bob, carol)
 })
 
+for (const answer of ['deleted', 'blocked for a while'] as const) {
+  t.test(`a request that was ${answer} stays away when its text is sent again`, async (t) => {
+    const place = world(171)
+    const bob = await one(place, 'bob')
+    const carol = await one(place, 'carol')
+    await said(place, carol, bob, 'hello')
+    // Carol never gets the receipt.
+    place.office.dropped.add('carol')
+    if (answer === 'deleted') await bob.messenger.dismissRequest('@carol')
+    else await bob.messenger.block('carol')
+    await place.clock.pass(2 * hourMs)
+    place.office.dropped.delete('carol')
+    if (answer !== 'deleted') await bob.messenger.unblock('carol')
+    await place.clock.pass(5 * 24 * hourMs)
+    t.same(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown once')
+    t.same(bob.messenger.conversations(), [], 'and does not come back')
+
+    await said(place, carol, bob, 'it is about your bike')
+    t.same(await bob.texts('@carol'), ['it is about your bike'])
+    await closeAll(bob, carol)
+  })
+}
+
 t.test('blocked: nothing is shown, its sender learns no more than any stranger', async (t) => {
   const place = world(167)
   const { clock } = place

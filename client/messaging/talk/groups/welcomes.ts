@@ -79,16 +79,16 @@ async function follow(
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
+  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked }
   if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
-    keepGroup(transaction, joined.group, {
-      conversation: conversationKey(parts, facts),
-      isConfirmed: false,
-      isSuperseded: false,
-      encrypted: 0,
-      unchecked,
-    })
-    // What a blocked name says to us alone is answered when it says something.
-    return facts.kind === 'pair' ? undefined : decline(parts, transaction, key)
+    const conversation = conversationKey(parts, facts)
+    if (facts.kind === 'pair' && known === undefined) {
+      const groups = groupsOf(transaction, conversation)
+      await supersede(parts, transaction, { groups }, key, facts.creatorName)
+    }
+    keepGroup(transaction, joined.group, { ...fresh, conversation })
+    // What it says to us alone is answered when it says something. A new text of a deleted stranger is a new request.
+    return facts.kind === 'pair' ? wake(transaction, key) : decline(parts, transaction, key)
   }
   const conversation = joinedConversation(parts, transaction, facts, inviter, isWelcome)
   transaction.put('conversations', conversation)
@@ -96,13 +96,7 @@ async function follow(
   if (known !== undefined) dropCommits(transaction, key)
   else if (conversation.kind === 'pair')
     await supersede(parts, transaction, conversation, key, facts.creatorName)
-  const group = keepGroup(transaction, joined.group, {
-    conversation: conversation.key,
-    isConfirmed: false,
-    isSuperseded: false,
-    encrypted: 0,
-    unchecked,
-  })
+  const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
   // A device that comes to a group that its name is in already has not seen what was said before.
   const isOfName = facts.kind === 'pair' || hasOtherDevices(parts, facts)
   const isLater = facts.epoch > 1 && (inviter === parts.name || isOfName)
@@ -218,7 +212,7 @@ function faultOf({ name, engine }: MessengerParts, facts: GroupDescription): str
   return isIn ? undefined : 'This device is not in the group.'
 }
 
-/** Whether the user has blocked the inviter, or has not answered several groups of the same one. */
+/** Whether the user has blocked the inviter, has deleted his request, or has not answered several groups of his. */
 function isUnwanted(
   reading: Reading,
   { kind }: GroupDescription,
@@ -226,7 +220,9 @@ function isUnwanted(
   isWelcome: boolean,
 ): boolean {
   if (reading.find('contacts', inviter)?.isBlocked) return true
-  if (isWelcome || kind === 'pair') return false
+  if (isWelcome) return false
+  // He may only have begun anew to say again what the user has deleted.
+  if (kind === 'pair') return groupsOf(reading, pairKey(inviter)).length > 0
   const open = reading.list('conversations').filter((row) => {
     return row.standing === 'request' && row.inviter === inviter
   })
@@ -294,7 +290,7 @@ function joinedConversation(
 async function supersede(
   parts: MessengerParts,
   transaction: Transaction,
-  conversation: ConversationRow,
+  conversation: Pick<ConversationRow, 'groups'>,
   newest: string,
   creator: string,
 ): Promise<void> {

@@ -1,5 +1,6 @@
 /** A reaction or a deletion can come before its text. It is kept until then, among the letters that are known. */
-import type { SeenRow } from '../storage/message-store.js'
+import { rememberedTextsMax } from '../state/limits.js'
+import type { HistoryRow, SeenRow } from '../storage/message-store.js'
 import { seenShelf, type Transaction } from '../storage/transactions.js'
 
 export type EarlyAmendments = Pick<SeenRow, 'reactions' | 'isDeleted'>
@@ -22,4 +23,15 @@ export function keepAmendments(
 ): void {
   const place = transaction.nextNumber()
   transaction.put('seen', { key: keyOf(text), shelf: seenShelf, place, ...amendments })
+}
+
+/**
+ * The user has deleted these. Whoever has not got our receipt says them again, and people may still react to ours.
+ * @param rows the newest first
+ */
+export function rememberDeleted(transaction: Transaction, rows: readonly HistoryRow[]): void {
+  const texts = rows.filter(({ kind }) => kind === 'text')
+  for (const { key } of texts.slice(0, rememberedTextsMax)) {
+    keepAmendments(transaction, key, { isDeleted: true })
+  }
 }

@@ -7,10 +7,10 @@ import type { DecisionContent } from '../../content/content.js'
 import { leaveGroup } from '../groups/change-group.js'
 import { tellOwnDevices } from '../outgoing/own-devices.js'
 import { amendmentsShelf } from '../records/amendments.js'
-import { keepAmendments } from '../records/early-amendments.js'
+import { rememberDeleted } from '../records/early-amendments.js'
 import { groupsOf } from '../records/group-states.js'
 import { conversationOf } from '../records/views.js'
-import { historyPageMax, rememberedTextsMax } from '../state/limits.js'
+import { historyPageMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ConversationRow, HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
@@ -148,11 +148,7 @@ async function clear(
   for (const row of gone) {
     for (const table of ['history', 'news', 'endings'] as const) transaction.remove(table, row.key)
   }
-  // Whoever has not got our receipt says them again, and people may still react to ours.
-  const texts = gone.filter(({ kind }) => kind === 'text')
-  for (const { key: text } of texts.slice(0, rememberedTextsMax)) {
-    keepAmendments(transaction, text, { isDeleted: true })
-  }
+  rememberDeleted(transaction, gone)
   transaction.removeBelow('history', key, beginOfNewest(parts, untilMs))
   const staying = isWhole ? [] : rows.filter((row) => saidAtMs(row) > untilMs)
   const news = await Promise.all(staying.map((row) => transaction.get('news', row.key)))

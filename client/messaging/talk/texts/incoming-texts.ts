@@ -35,7 +35,9 @@ export async function takeText(
   const amended = before && withVersion(before, version)
   // Whoever has the edit needs no text any more.
   const comes = (isEdit ? [textId, id] : [id]).map((one) => comeOf(conversation.key, scene, one))
-  if (!isOwn && (before === undefined || amended !== undefined)) {
+  const isDeleted = before === undefined && (await earlyAmendments(transaction, key)).isDeleted
+  const isNew = before === undefined ? !isDeleted : amended !== undefined
+  if (!isOwn && isNew) {
     const length = text.length + (content.file?.preview?.length ?? 0)
     const kept = keeping(transaction, conversation, sender.name, { length })
     if (kept === undefined) {
@@ -53,7 +55,7 @@ export async function takeText(
     const checked = isOwn || isEdit ? undefined : asItCame(before, content)
     return checked && putAmended(transaction, marked(transaction, scene, checked))
   }
-  if ((await earlyAmendments(transaction, key)).isDeleted) return
+  if (isDeleted) return
   // A copy that was still on its way when the user deleted the conversation.
   if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)

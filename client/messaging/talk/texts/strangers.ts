@@ -10,6 +10,7 @@ import { tellOwnDevices } from '../outgoing/own-devices.js'
 import { removeProfile } from '../profiles/take-profile.js'
 import { amendmentsShelf } from '../records/amendments.js'
 import { contactOf, pinContact } from '../records/contacts.js'
+import { rememberDeleted } from '../records/early-amendments.js'
 import { groupsOf } from '../records/group-states.js'
 import { rowsOf } from '../records/history.js'
 import { conversationOf } from '../records/views.js'
@@ -109,6 +110,7 @@ async function forget(parts: MessengerParts, transaction: Transaction, key: stri
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
   transaction.remove('conversations', key)
+  rememberDeleted(transaction, (await rowsOf(transaction, key)).reverse())
   for (const table of ['history', 'news'] as const) {
     transaction.removeBelow(table, key, Number.MAX_SAFE_INTEGER)
   }
@@ -204,10 +206,11 @@ async function forgetUntil(
   if (later.length === 0) {
     await forget(parts, transaction, key)
   } else {
-    for (const text of texts) {
-      if (later.includes(text)) continue
+    const gone = texts.filter((text) => !later.includes(text)).reverse()
+    for (const text of gone) {
       for (const table of ['history', 'news'] as const) transaction.remove(table, text.key)
     }
+    rememberDeleted(transaction, gone)
     const requestCharacters = later.reduce((sum, { text }) => sum + text.length, 0)
     const requestTexts = later.length
     transaction.put('conversations', { ...row, requestTexts, requestCharacters })
