@@ -2,11 +2,14 @@
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { Mail } from '../../../client/messaging/mail/mail.js'
+import { unprovenMax } from '../../../client/messaging/talk/state/limits.js'
 import { type Device, one, type World, world } from './people.js'
 import { noFaults } from './post-office.js'
 
 // The machine may be busy; nothing here waits for a real clock.
 t.setTimeout(300_000)
+
+const hourMs = 3_600_000
 
 const seen = (device: Device, key: string) => device.messenger.conversation(key)?.members.join()
 
@@ -72,13 +75,7 @@ t.test('who took a commit whose place another has goes back, and loses no text',
   const place = world(62)
   const { alice, bob, carol, mallory, key } = await four(place)
   const dave = await one(place, 'dave')
-  let isAway = true
-  await openedWith(bob, (mail) => ({
-    async postInOrder(...parameters) {
-      if (isAway) throw unreachable
-      return mail.postInOrder(...parameters)
-    },
-  }))
+  const bringBack = await cutFromSequencer(bob)
   await openedWith(mallory, lyingTo(['bob']))
   await mallory.messenger.remove(key, 'carol')
   await place.clock.until(() => seen(bob, key) === 'alice,mallory', 'bob took it')
@@ -89,7 +86,7 @@ t.test('who took a commit whose place another has goes back, and loses no text',
   await place.clock.pass(60_000)
   t.same(await bob.texts(key), ['Is anybody there?'], 'bob is alone')
   t.same(await carol.texts(key), ['To the lake?'])
-  isAway = false
+  bringBack()
   const isHealed = () => seen(bob, key) === 'alice,carol,dave,mallory'
   await place.clock.until(isHealed, 'bob is back')
   t.match(bob.warnings(), [/^change-undone/])
@@ -101,6 +98,68 @@ t.test('who took a commit whose place another has goes back, and loses no text',
   await place.clock.until(isKnown, 'bob knows')
   t.same(await carol.texts(key), ['To the lake?'], 'it was not for whom bob saw gone')
   for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
+})
+
+/** Opens a device again that cannot reach the sequencer. @returns what ends that */
+async function cutFromSequencer(device: Device): Promise<() => void> {
+  let isAway = true
+  await openedWith(device, (mail) => ({
+    async postInOrder(...parameters) {
+      if (isAway) throw unreachable
+      return mail.postInOrder(...parameters)
+    },
+  }))
+  return () => {
+    isAway = false
+  }
+}
+
+for (const changes of [2, unprovenMax, unprovenMax + 1]) {
+  t.test(`who has missed ${changes} changes reads on while the sequencer is away`, async (t) => {
+    const place = world(66)
+    const { alice, bob, carol, mallory, key } = await four(place)
+    const dave = await one(place, 'dave')
+    await carol.messenger.close()
+    for (let i = 0; i < changes; i++) {
+      if (i % 2 === 0) await bob.messenger.invite(key, ['dave'])
+      else await bob.messenger.remove(key, 'dave')
+      await place.clock.pass(60_000)
+    }
+    await bob.messenger.sendGroup(key, 'Hello all')
+    await place.clock.pass(60_000)
+    const bringBack = await cutFromSequencer(carol)
+    await place.clock.pass(hourMs)
+    t.same(await carol.texts(key), changes <= unprovenMax ? ['Hello all'] : [])
+    await carol.messenger.close()
+    await carol.open()
+    bringBack()
+    await place.clock.pass(hourMs)
+    t.same(await carol.texts(key), ['Hello all'])
+    t.same(await carol.memory.all('unproven'), [], 'each of them was asked about')
+    for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
+  })
+}
+
+t.test('a commit without a place is undone also when it came after another', async (t) => {
+  const place = world(67)
+  const { alice, bob, carol, mallory, key } = await four(place)
+  const dave = await one(place, 'dave')
+  const erin = await one(place, 'erin')
+  const bringBack = await cutFromSequencer(bob)
+  await alice.messenger.invite(key, ['dave'])
+  await untilOfOneMind(place, [alice, bob, carol, dave, mallory], key)
+  await openedWith(mallory, lyingTo(['bob']))
+  await mallory.messenger.remove(key, 'carol')
+  await place.clock.until(() => seen(bob, key) === 'alice,dave,mallory', 'bob took both')
+  await alice.messenger.invite(key, ['erin'])
+  await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,erin,mallory', 'placed')
+  await alice.messenger.sendGroup(key, 'To the lake?')
+  await place.clock.pass(60_000)
+  bringBack()
+  await place.clock.pass(hourMs)
+  t.equal(seen(bob, key), 'alice,carol,dave,erin,mallory')
+  t.same(await bob.texts(key), ['To the lake?'])
+  for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
 })
 
 t.test('nobody is taken out by a commit that has no place', async (t) => {

@@ -13,6 +13,7 @@ import { decodeGroup, type Group } from '../../mls/group.js'
 import { orderOf } from '../../mls/order.js'
 import { sealLetter } from '../outgoing/letters.js'
 import { dropCommits } from '../records/group-states.js'
+import { unprovenMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow, OrderedPart, PendingRow, UnprovenRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
@@ -145,4 +146,21 @@ export function doubt(transaction: Transaction, key: string): void {
 /** Whether the group's last commit is by another, and may have no place: nothing is built on it. */
 export function isUnproven(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   return transaction.find('unproven', key)?.isOwn === false
+}
+
+/**
+ * Whether the next commit of another member has to wait for the word of the sequencer. It does not once the sequencer has failed
+ * to answer: that may last for weeks, and nothing that members write could be read meanwhile.
+ */
+export function holdsNextCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
+  const row = transaction.find('unproven', key)
+  if (row === undefined || row.isOwn) return false
+  const all = [row, ...(row.later ?? [])]
+  return row.attempts === 0 || all.length >= unprovenMax || all.some(({ isHeld }) => isHeld)
+}
+
+/** @param earlier what was unproven when `next` came */
+export function withLater(earlier: UnprovenRow | undefined, next: UnprovenRow): UnprovenRow {
+  if (earlier === undefined || earlier.isOwn) return next
+  return { ...earlier, later: [...(earlier.later ?? []), next] }
 }

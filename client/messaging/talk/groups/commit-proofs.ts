@@ -116,7 +116,9 @@ async function takeProof(
 ): Promise<void> {
   const group = currentOf(transaction, row)
   if (group === undefined) return
-  transaction.remove('unproven', row.key)
+  const [next, ...later] = transaction.find('unproven', row.key)?.later ?? []
+  if (next === undefined) transaction.remove('unproven', row.key)
+  else transaction.put('unproven', { ...next, ...(later.length > 0 && { later }) })
   wake(transaction, row.key)
   if (!row.isHeld) return
   const received = await receive(
@@ -190,12 +192,15 @@ async function putOff(
 ): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const group = currentOf(transaction, row)
-    if (group === undefined) return
+    const current = transaction.find('unproven', row.key)
+    if (group === undefined || current === undefined) return
     const attempts = row.attempts + 1
     const dueAtMs = isWorthRepeating
       ? repeatAtMs(parts, attempts)
       : parts.clock.nowMs() + parts.timings.checkMaxMs
-    transaction.put('unproven', { ...row, attempts, dueAtMs })
+    transaction.put('unproven', { ...current, attempts, dueAtMs })
+    // The next commit need not wait any more.
+    if (attempts === 1) wake(transaction, row.key)
     if (isWorthRepeating && attempts !== commitTriesMax) return
     transaction.tell({
       kind: 'warning',

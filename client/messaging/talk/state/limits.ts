@@ -39,6 +39,8 @@ export const draftsAtOnceMax = 32
 export const timesAgainMax = 2
 /** Changes of one group that wait: more are refused. */
 export const changesOfGroupMax = 64
+/** Commits of a group that are taken while its sequencer does not answer. For each, a state of the group is kept. */
+export const unprovenMax = 16
 /** A commit that lost its place is made anew; after so many times the change is given up. */
 export const commitTriesMax = 30
 /** A device renews its keys after so many messages, so that whoever missed most of them can still read on. */

@@ -312,6 +312,8 @@ export interface UnprovenRow extends Row, OrderedPart {
   readonly takenAtMs: number
   readonly attempts: number
   readonly dueAtMs: number
+  /** Commits that came after it while the sequencer did not answer. They are asked about next, in this order. */
+  readonly later?: readonly UnprovenRow[]
 }
 
 /** A change that a group should see, until a commit has made it. Shelf: the group. */

@@ -9,7 +9,7 @@ import { decodeInner } from '../../content/envelope-content.js'
 import { open } from '../../envelope/envelope.js'
 import type { Received as Arrived } from '../../mail/mail.js'
 import { type MessageFacts, messageFacts, receive } from '../../mls/messages.js'
-import { doubt, isUnproven, unprovenOf } from '../groups/commit-order.js'
+import { doubt, holdsNextCommit, unprovenOf, withLater } from '../groups/commit-order.js'
 import { type Commit, takeCommit } from '../groups/commits-of-others.js'
 import { takeKnockRefusal } from '../groups/joining.js'
 import { takeKnock } from '../groups/knocks.js'
@@ -159,7 +159,7 @@ async function takePrivate(
 ): Promise<void> {
   const isCommit = post.facts.kind === 'private' && post.facts.contentType === 'commit'
   const isNext = post.facts.kind === 'private' && post.facts.epoch === row.epoch
-  if (isCommit && isNext && isUnproven(transaction, row.key)) {
+  if (isCommit && isNext && holdsNextCommit(transaction, row.key)) {
     return keepWaiting(parts, transaction, post, 'unproven')
   }
   const group = await openGroup(parts, transaction, row.key)
@@ -202,7 +202,8 @@ async function takeUnproven(
   message: Uint8Array,
 ): Promise<void> {
   const isHeld = received.isSelfRemoved
-  const unproven = await unprovenOf(parts, transaction, row, message, isHeld)
+  const earlier = transaction.find('unproven', row.key)
+  const unproven = withLater(earlier, await unprovenOf(parts, transaction, row, message, isHeld))
   if (!isHeld) await takeCommit(parts, transaction, row, received)
   if (transaction.find('groups', row.key) !== undefined) transaction.put('unproven', unproven)
 }
