@@ -5,6 +5,7 @@ import type { Place } from '../../client/library/homes/storage-location.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import {
+  type Change,
   type MessageMemory,
   NothingSavedError,
 } from '../../client/messaging/talk/storage/message-store.js'
@@ -49,6 +50,7 @@ export class Device {
   /** Since when it has been open; undefined while it is closed. */
   openedAtMs: number | undefined
   onEvent: (event: RookeryEvent) => void = () => {}
+  onSaved: (changes: readonly Change[]) => void = () => {}
   readonly #around: Surroundings
   #rookery: Rookery | undefined
   #memory: MessageMemory | undefined
@@ -164,6 +166,7 @@ export class Device {
         work.steps += 1
         work.rows += changes.length
         await memory.commit(changes)
+        this.onSaved(changes)
       },
     }
   }

@@ -4,7 +4,7 @@ import type { Conversation, Message } from '../../client/messaging/talk/events.j
 import type { Device } from './device.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 
-function momentOf(elapsedMs: number): string {
+export function momentOf(elapsedMs: number): string {
   const hours = Math.floor((elapsedMs % dayMs) / hourMs)
   const minutes = Math.floor((elapsedMs % hourMs) / minuteMs)
   const clock = [hours, minutes].map((one) => `${one}`.padStart(2, '0')).join(':')

@@ -14,6 +14,7 @@ import {
   type Work,
   workGrowth,
 } from './growth.js'
+import type { Journal } from './journal.js'
 import {
   type Fault,
   keptMsMin,
@@ -50,6 +51,7 @@ export interface LifeOptions {
   readonly occasions: readonly Occasion[]
   /** Texts of which is told whatever happens to them. */
   readonly follow?: readonly string[]
+  readonly journal?: Journal | undefined
   readonly tell: (line: string) => void
 }
 
@@ -150,9 +152,10 @@ export class Life {
       },
       warned: (code, sentence) => this.#warned(id, code, sentence),
     })
-    const { follow: followed = [], tell } = this.options
+    const { follow: followed = [], journal, tell } = this.options
     const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
     if (followed.length > 0) follow(device, followed, { elapsedMs, tell })
+    device.onSaved = (changes) => journal?.(elapsedMs(), id, changes)
     return device
   }
 

@@ -61,6 +61,11 @@ export function yearOptions<T>(y: Argv<T>) {
       default: [] as string[],
       describe: "Print everything that happens to these messages, such as 'alice 41'",
     })
+    .option('journal', {
+      type: 'string',
+      requiresArg: true,
+      describe: 'Write to this file what each device saves, to find the cause of a fault',
+    })
     .option('scenario', {
       choices: scenarioNames,
       requiresArg: true,

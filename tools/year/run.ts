@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import type { NodeOptions } from '../../node/compose.js'
 import { stores } from './device.js'
+import { openJournal } from './journal.js'
 import { rememberSignatures } from './known-signatures.js'
 import { Life } from './life.js'
 import { occasions } from './occasions.js'
@@ -40,6 +41,7 @@ export async function runYear(
     store,
     often,
     follow: options.follow,
+    journal: options.journal === undefined ? undefined : openJournal(options.journal),
     tell,
     occasions: occasions.filter(({ name }) => !without.includes(name)),
   })

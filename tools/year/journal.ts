@@ -1,0 +1,29 @@
+/** Writes down what each device saves about its groups and letters: a fault of day 200 is understood without a second run. */
+import { openSync, writeSync } from 'node:fs'
+import type { Change, Table } from '../../client/messaging/talk/storage/message-store.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { momentOf } from './follower.js'
+
+export type Journal = (elapsedMs: number, device: string, changes: readonly Change[]) => void
+
+const silentTables: readonly Table[] = ['states', 'packages', 'seen', 'news', 'pieces', 'homes']
+const charactersMax = 40
+
+/** Keys and ids by their first eight digits, which are enough to search for. */
+function shortened(_: string, value: unknown): unknown {
+  if (value instanceof Uint8Array) return bytesToHex(value.subarray(0, 4))
+  if (typeof value !== 'string') return value
+  return value.replaceAll(/([0-9a-f]{8})[0-9a-f]{24,}/g, '$1').slice(0, charactersMax)
+}
+
+/** One line for each row that is put or removed. */
+export function openJournal(path: string): Journal {
+  const file = openSync(path, 'w')
+  return (elapsedMs, device, changes) => {
+    const begin = `${momentOf(elapsedMs)} ${device}`
+    const lines = changes
+      .filter(({ table }) => !silentTables.includes(table))
+      .map(({ table, ...change }) => `${begin} ${table} ${JSON.stringify(change, shortened)}\n`)
+    writeSync(file, lines.join(''))
+  }
+}
