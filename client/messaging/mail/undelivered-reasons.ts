@@ -6,6 +6,8 @@ export const undeliveredReasons = {
   unconfirmed: (name: string) => `'${name}' did not confirm it, although it was sent again.`,
   'received-unconfirmed': (name: string) =>
     `A device of '${name}' received it, but never confirmed it, although it was sent again.`,
+  'not-confirmed-yet': (name: string) =>
+    `A device of '${name}' received it, but has not confirmed that it can read it.`,
   'not-shown': (name: string) => `The version of Rookery that '${name}' uses cannot show it.`,
   left: (name: string) => `'${name}' is no longer in the group.`,
   'left-unread': (name: string) => `'${name}' did not read it and is no longer in the group.`,

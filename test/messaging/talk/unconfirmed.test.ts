@@ -12,6 +12,7 @@ import type { Delivery } from '../../../client/messaging/talk/storage/message-st
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import * as wire from '../../../proto/wire.js'
 import { Device, federationId, one, register, world } from './people.js'
+import { three } from './three-members.js'
 
 // The machine may be busy; nothing here waits for a real clock.
 t.setTimeout(300_000)
@@ -85,6 +86,50 @@ t.test('what a program never confirms is not delivered, whatever its home node s
   await alice.messenger.retry(message?.key ?? '')
   await place.clock.pass(hourMs)
   t.same(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered' })
+  await closeAll(alice, bob)
+})
+
+t.test(
+  'a text that is fetched twice and not confirmed is no longer called delivered',
+  async (t) => {
+    const place = world(179)
+    const { clock, office } = place
+    const { alice, bob, carol, key } = await three(place)
+    const dave = await one(place, 'dave')
+    // Bob misses a change, and the node that could show it to him is off.
+    office.swallowed.add('bob')
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    office.swallowed.clear()
+    office.silent.add('alice')
+    await carol.messenger.sendGroup(key, 'To the lake?')
+    const told = async () => (await carol.messenger.history(key)).at(-1)?.deliveries?.bob
+    await clock.pass(dayMs)
+    t.match(await told(), { state: 'delivered', reason: /home node/ })
+    const reason = "A device of 'bob' received it, but has not confirmed that it can read it."
+    for (const days of [1, 4]) {
+      await clock.pass(days * dayMs)
+      t.same(await bob.texts(key), [])
+      t.same(await told(), { state: 'stored', reason })
+    }
+    office.silent.clear()
+    await clock.pass(dayMs)
+    t.same(await bob.texts(key), ['To the lake?'])
+    t.same(await told(), { state: 'delivered' })
+    await closeAll(alice, bob, carol, dave)
+  },
+)
+
+t.test('a text that no node knows of is not given up while a mailbox may have it', async (t) => {
+  const place = world(180)
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  place.office.swallowed.add('bob')
+  await alice.messenger.send('bob', 'one')
+  await place.clock.pass(13 * dayMs)
+  t.same(await deliveryOf(alice, '@bob', 'one'), { state: 'stored' })
+  await place.clock.pass(2 * dayMs)
+  t.match(await deliveryOf(alice, '@bob', 'one'), { state: 'expired' })
+  t.same(await alice.memory.all('outbox'), [])
   await closeAll(alice, bob)
 })
 

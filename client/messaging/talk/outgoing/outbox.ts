@@ -29,7 +29,15 @@ import { directAddressOf } from './direct-mode.js'
 import { inviteUnheard, isHeard, repeatInvitation, takeBack } from './invitations.js'
 import { letterOf } from './letters.js'
 import { copyDueAtOf, isWaitingCopy } from './own-copies.js'
-import { beginAnew, isExpiring, isToSayAgain, sayAgain, settleUnconfirmed } from './say-again.js'
+import {
+  beginAnew,
+  isExpiring,
+  isFetchedInVain,
+  isToSayAgain,
+  putUnconfirmed,
+  sayAgain,
+  settleUnconfirmed,
+} from './say-again.js'
 import { askLater, dueAtOf, expectMailbox, isForLater, isUnreachable } from './unreachable-names.js'
 
 /** Rows that a node has are watched in queues of their own, apart from their conversation's. */
@@ -255,11 +263,21 @@ async function takeState(
     case 'expired':
       return takeExpired(parts, transaction, row)
     case 'unknown':
-      return takeForgotten(parts, transaction, row)
+      if (!isLastHope(parts, row)) return takeForgotten(parts, transaction, row)
+      return checkLater(parts, transaction, row, 'stored', isExtra)
     case 'stored':
     case 'queued':
       return checkLater(parts, transaction, row, state, isExtra)
   }
+}
+
+/**
+ * Whether a text is not said again any more, and may still lie in a mailbox. Other home nodes know nothing of it while the one that
+ * has it is off.
+ */
+function isLastHope(parts: MessengerParts, row: OutboxRow): boolean {
+  const isStored = row.text !== undefined && row.envelope.length === 0
+  return isStored && !isToSayAgain(row) && !isOverdue(parts, row) && !isPast(parts, row.madeAtMs)
 }
 
 async function takeExpired(
@@ -288,7 +306,8 @@ async function takeFetched(
   if (members === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
   // Whoever is out of the group may never have been in it, and then has no keys for the text.
   const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
-  if (!isOut) await deliver(transaction, row, { state: 'delivered', reason })
+  if (await isFetchedInVain(parts, transaction, row)) await putUnconfirmed(transaction, row)
+  else if (!isOut) await deliver(transaction, row, { state: 'delivered', reason })
   const { clock, timings } = parts
   const dueAtMs = clock.nowMs() + timings.confirmMs * 2 ** (row.timesAgain ?? 0)
   transaction.put('outbox', { ...row, stage: 'fetched', envelope: new Uint8Array(), dueAtMs })

@@ -57,6 +57,31 @@ export async function sayAgain(
   await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
 }
 
+/**
+ * Whether a device has fetched a text once more that it has never confirmed. Its program has run since, and would have said so if
+ * it could read it: it may lack a change of the group, or its invitation.
+ */
+export async function isFetchedInVain(
+  parts: MessengerParts,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<boolean> {
+  const { text = '', recipient, timesAgain = 0 } = row
+  if (timesAgain === 0) return false
+  const before = (await transaction.get('history', text))?.deliveries?.[recipient]
+  const isAgain = before?.state === 'delivered' || !isToSayAgain(row)
+  return isAgain && isAnswering(parts, transaction, row)
+}
+
+/** Takes back what its home node has said. A receipt can still come. */
+export function putUnconfirmed(
+  transaction: Transaction,
+  { text = '', recipient }: OutboxRow,
+): Promise<void> {
+  const reason = undeliveredReasons['not-confirmed-yet'](recipient)
+  return putDelivery(transaction, text, recipient, { state: 'stored', reason }, 'recipient')
+}
+
 /** Nobody has confirmed a text, though it was said as often as any. Its sender can send it once more. */
 export async function settleUnconfirmed(
   parts: MessengerParts,

@@ -267,6 +267,8 @@ export const german: Words = {
     unconfirmed: (name) => `${name} hat sie nicht bestätigt, obwohl sie erneut gesendet wurde.`,
     'received-unconfirmed': (name) =>
       `Ein Gerät von ${name} hat sie empfangen, aber nie bestätigt, obwohl sie erneut gesendet wurde.`,
+    'not-confirmed-yet': (name) =>
+      `Ein Gerät von ${name} hat sie empfangen, aber noch nicht bestätigt, dass es sie lesen kann.`,
     'not-shown': (name) => `Die Version von Rookery, die ${name} nutzt, kann sie nicht anzeigen.`,
     left: (name) => `${name} ist nicht mehr in der Gruppe.`,
     'left-unread': (name) => `${name} hat sie nicht gelesen und ist nicht mehr in der Gruppe.`,
