@@ -37,6 +37,26 @@ t.test('what is wrong with a text', (t) => {
     ],
     ['it is said again', [{ shown: shownOn(), told: told('delivered', 'x') }, at(3), 0], undefined],
     ['not put right', [{ shown: shownOn(), told: told('delivered', 'x') }, at(4), 0], /delivered/],
+    [
+      'its reader waits for the node of the group',
+      [{ shown: shownOn(), told: told('stored') }, { ...at(9), cutOff: ['a'] }, 0],
+      undefined,
+    ],
+    [
+      'that does not make it delivered',
+      [{ shown: shownOn(), told: told('delivered', 'x') }, { ...at(9), cutOff: ['a'] }, 0],
+      /called delivered/,
+    ],
+    [
+      'the node is back, and it still has not come',
+      [{ shown: shownOn(), told: told('stored'), cutOff: ['a'] }, at(2), 0],
+      /never came/,
+    ],
+    [
+      'its receipt expired while its writer was away',
+      [{ shown: shownOn('a'), told: told('expired') }, { ...at(2), writerBackAtMs: 28 * dayMs }, 0],
+      undefined,
+    ],
     ['not accepted', [{ shown: shownOn(), told: told('held') }, at(9), 0], undefined],
     [
       'just accepted',

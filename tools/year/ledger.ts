@@ -17,6 +17,10 @@ export interface Circumstances {
   readonly wantedMs: number
   /** Devices that should show it by now. */
   readonly devices: readonly string[]
+  /** When its writer last came back from an absence of weeks, in which receipts have expired. */
+  readonly writerBackAtMs?: number | undefined
+  /** Devices that may be unable to follow its group until a node is back. */
+  readonly cutOff?: readonly string[]
 }
 
 /** Devices of a reader that should show a text, though they were away when others did. */
@@ -34,6 +38,8 @@ interface Fate {
   isSettled: boolean
   /** Some device of its reader may have been away. */
   isAwaited: boolean
+  /** All devices that were ever cut off from it: they need not show it, as long as its writer knows the truth. */
+  cutOff?: readonly string[]
 }
 
 export interface Written {
@@ -80,8 +86,8 @@ export function mayFollow(before: Told, after: Told): boolean {
 
 /** @returns undefined as long as nothing is wrong */
 export function faultOf(
-  { shown, told }: Pick<Fate, 'shown' | 'told'>,
-  { nowMs, togetherMs, wantedMs, devices }: Circumstances,
+  { shown, told, cutOff = [] }: Pick<Fate, 'shown' | 'told' | 'cutOff'>,
+  { nowMs, togetherMs, wantedMs, devices, writerBackAtMs = 0, cutOff: cutNow = [] }: Circumstances,
   writtenAtMs: number,
 ): string | undefined {
   // He has to say whether he believes the new key, and reads that.
@@ -92,6 +98,7 @@ export function faultOf(
     if (state === 'delivered' && (told?.reason === undefined || togetherMs > nodesWordMs)) {
       return 'was never shown, and is called delivered'
     }
+    if (state === 'expired' && cutOff.length > 0) return undefined
     if (state === 'expired' || state === 'failed') {
       const toldAtMs = told?.atMs ?? 0
       const lostAtMs = Math.min(toldAtMs, writtenAtMs + keptMsMax)
@@ -103,16 +110,18 @@ export function faultOf(
       if (/ is no longer in the group\.$/.test(told?.reason ?? '')) return undefined
       return `was given up early: ${state}, ${told?.reason ?? 'without a reason'}`
     }
-    if (isLeftOpen(told) || state === 'delivered') return undefined
+    if (isLeftOpen(told) || state === 'delivered' || cutNow.length > 0) return undefined
     if (state !== 'held') return isTime ? `never came; its writer is told '${state}'` : undefined
     const isWanted = isTime && wantedMs > patienceMs
     return isWanted ? 'is held, although its writer was accepted long ago' : undefined
   }
   if (!isTime || isLeftOpen(told)) return undefined
+  // He was told that it is not confirmed, and the receipt that came later did not wait for him.
+  if (state === 'expired' && (told?.atMs ?? 0) < writerBackAtMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
   // A device that was away may show it before it hears that its writer is blocked, and the others hide it.
   if (wantedMs <= patienceMs) return undefined
-  const missing = devices.filter((device) => !shown.has(device))
+  const missing = devices.filter((device) => !shown.has(device) && !cutOff.includes(device))
   return missing.length > 0 ? `is missing on ${missing.join(' and ')}` : undefined
 }
 
@@ -225,9 +234,11 @@ export class Ledger {
   /** How many texts of a device are still on their way to somebody, or held. */
   openOf(device: string): number {
     let count = 0
-    for (const one of this.#open.values()) {
+    for (const one of [...this.#open.values(), ...this.#settled.values()]) {
       if (one.device !== device) continue
-      for (const { isSettled } of one.fates.values()) if (!isSettled) count++
+      for (const { isSettled, told } of one.fates.values()) {
+        if (!isSettled || told?.state === 'held') count++
+      }
     }
     return count
   }
@@ -238,6 +249,7 @@ export class Ledger {
       for (const [name, fate] of one.fates) {
         if (fate.isSettled) continue
         const circumstances = circumstancesOf(one, name)
+        fate.cutOff = [...new Set([...(fate.cutOff ?? []), ...(circumstances.cutOff ?? [])])]
         const fault = faultOf(fate, circumstances, one.atMs)
         if (fault !== undefined) this.#tell(fault.replace(/[:;].*| on .*/, ''), one, name, fault)
         const isComplete = circumstances.togetherMs > patienceMs && fate.shown.size > 0
@@ -258,12 +270,13 @@ export class Ledger {
       for (const [name, fate] of one.fates) {
         if (!fate.isAwaited) continue
         const { expected, back } = latecomersOf(one, name)
-        const missing = back.filter((device) => !fate.shown.has(device))
+        const isDue = (device: string) => !fate.shown.has(device) && !fate.cutOff?.includes(device)
+        const missing = back.filter(isDue)
         if (missing.length > 0) {
           const sentence = `is missing on ${missing.join(' and ')}, which was away`
           this.#tell('is missing after an absence', one, name, sentence)
         }
-        fate.isAwaited = missing.length === 0 && expected.some((device) => !fate.shown.has(device))
+        fate.isAwaited = missing.length === 0 && expected.some(isDue)
       }
       if (![...one.fates.values()].some(({ isAwaited }) => isAwaited)) this.#late.delete(text)
     }

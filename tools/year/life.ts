@@ -24,7 +24,7 @@ import {
   type Written,
 } from './ledger.js'
 import { Lifetimes } from './lifetimes.js'
-import { groupsOf, listen, Resident } from './resident.js'
+import { groupsOf, listen, type OwnedDevice, Resident } from './resident.js'
 import { type Chance, seededChance } from './seeded-chance.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { Town } from './town.js'
@@ -63,6 +63,8 @@ export interface CountedFault extends Fault {
 
 const firstNames = 'alice bob carol dave erin frank grace heidi ivan judy mallory niaj olivia'
 const peopleMax = 12
+/** So long after a node has gone for good, people have other home nodes. */
+const movingMs = 5 * dayMs
 
 /** What tells a text from all others: its first line. */
 const headOf = (text: string) => text.split('\n', 1)[0] ?? ''
@@ -359,12 +361,12 @@ export class Life {
   circumstancesOf(written: Written, name: string, nowMs: number) {
     const { from, device, atMs } = written
     const writer = this.people.find((one) => one.name === from)
-    const writing = writer?.owned.find((one) => one.device.id === device)?.device
+    const writing = writer?.owned.find((one) => one.device.id === device)
     const reader = this.people.find((one) => one.name === name)
     const sinceMs = Math.max(
       atMs,
       this.calmSinceMs,
-      writing?.openedAtMs ?? Number.POSITIVE_INFINITY,
+      writing?.device.openedAtMs ?? Number.POSITIVE_INFINITY,
       reader?.hereSinceMs ?? Number.POSITIVE_INFINITY,
     )
     return {
@@ -372,7 +374,24 @@ export class Life {
       togetherMs: Math.max(0, nowMs - sinceMs),
       wantedMs: this.decisions.wantedMs(written, name),
       devices: reader?.devicesFor(atMs, nowMs) ?? [],
+      writerBackAtMs: writing?.returnedAtMs,
+      cutOff: this.#cutOff(written, writing, reader, nowMs),
     }
+  }
+
+  /** A device that comes to a group while the node is off that orders its changes may have to wait for that node. */
+  #cutOff(
+    { conversation }: Written,
+    writing: OwnedDevice | undefined,
+    reader: Resident | undefined,
+    nowMs: number,
+  ): string[] {
+    const off = this.town.nodes.find(({ isOn }) => !isOn)
+    if (off === undefined || conversation.startsWith('@')) return []
+    if (off.isGone && nowMs - off.stoppedAtMs > movingMs) return []
+    const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
+    const cut = reader?.owned.filter((one) => hasCome(one) || hasCome(writing)) ?? []
+    return cut.map(({ device }) => device.id)
   }
 
   #warned(device: string, code: string, sentence: string): void {

@@ -27,6 +27,8 @@ interface Shown {
   /** Since when it is there, and since when its owner has seen it. */
   readonly atMs: number
   readAtMs: number | undefined
+  /** Its owner had answered elsewhere before it was here. This device may know that, or show it as new. */
+  readonly answeredAtMs: number | undefined
 }
 
 /** Programs draw some moments, and nodes differ by as much. */
@@ -65,7 +67,7 @@ export class Lifetimes {
     this.#answers.set(`${device.name} ${conversation}`, answers)
     for (const one of this.#shown.values()) {
       if (one.device.name !== device.name || !one.key.startsWith(`${conversation}/`)) continue
-      one.readAtMs ??= this.#answeredAtMs(one, conversation)
+      if (!one.isOwn && one.device !== device) one.readAtMs ??= writtenAtMs
     }
     this.show(device, message)
   }
@@ -88,7 +90,10 @@ export class Lifetimes {
   }
 
   /** Whoever answers has read what came before, and his other devices learn that. This one knows what was read here. */
-  #answeredAtMs({ device, head, isOwn }: Shown, conversation: string): number | undefined {
+  #answeredAtMs(
+    { device, head, isOwn }: Pick<Shown, 'device' | 'head' | 'isOwn'>,
+    conversation: string,
+  ): number | undefined {
     const { writtenAtMs = 0 } = this.#lifetimes.get(head) ?? {}
     const answers = isOwn ? [] : this.#answersOf(device, conversation)
     return answers.find((one) => one.device !== device && one.atMs > writtenAtMs)?.atMs
@@ -99,10 +104,8 @@ export class Lifetimes {
     if (kind !== 'text' || this.#shown.has(`${device.id} ${key}`)) return
     const isOwn = message.sender === device.name
     const facts = { head: headOf(message), device, key, isOwn, atMs: this.#nowMs }
-    const one: Shown = { ...facts, readAtMs: undefined }
-    // A device that was away may get the text after its answer was written.
-    one.readAtMs = this.#answeredAtMs(one, message.conversation)
-    this.#shown.set(`${device.id} ${key}`, one)
+    const answeredAtMs = this.#answeredAtMs(facts, message.conversation)
+    this.#shown.set(`${device.id} ${key}`, { ...facts, readAtMs: undefined, answeredAtMs })
   }
 
   remove(device: Device, { key }: Removed): void {
@@ -154,18 +157,18 @@ export class Lifetimes {
   }
 
   /** When it may go; Infinity: never. */
-  #earliestEndMs({ head, isOwn, atMs, readAtMs }: Shown): number {
-    const { ms = 0, writtenAtMs = 0, isOpen = false } = this.#lifetimes.get(head) ?? {}
+  #earliestEndMs(one: Shown): number {
+    const { ms = 0, writtenAtMs = 0, isOpen = false } = this.#lifetimes.get(one.head) ?? {}
     if (isOpen) return 0
     if (ms === 0) return Number.POSITIVE_INFINITY
-    return (isOwn ? writtenAtMs : (readAtMs ?? atMs + unreadMsMax)) + ms
+    return (one.isOwn ? writtenAtMs : (one.answeredAtMs ?? countsAsReadAtMs(one))) + ms
   }
 
   /** When it has to go; Infinity: never, or not yet. */
   #latestEndMs(one: Shown): number {
     const { ms, device, isOpen, leftAtMs } = this.#lifetimes.get(one.head) ?? {}
     if (!ms || isOpen) return Number.POSITIVE_INFINITY
-    if (!one.isOwn) return this.#earliestEndMs(one)
+    if (!one.isOwn) return countsAsReadAtMs(one) + ms
     // Where it was written, its time begins when it leaves; a copy may come later.
     return (device === one.device ? (leftAtMs ?? Number.POSITIVE_INFINITY) : one.atMs) + ms
   }
@@ -174,6 +177,10 @@ export class Lifetimes {
     return this.#life.town.time.elapsedMs
   }
 }
+
+/** Also when somebody reads it later. */
+const countsAsReadAtMs = ({ atMs, readAtMs = Number.POSITIVE_INFINITY }: Shown) =>
+  Math.min(readAtMs, atMs + unreadMsMax)
 
 /** Two who write to each other call that by the other name. */
 const sharedKey = ({ name }: Device, conversation: string) =>

@@ -15,6 +15,8 @@ export interface OwnedDevice {
   /** It lies in a drawer until this day. */
   drawerUntilDay: number
   closedAtMs: number
+  /** When it was added, or last came back. */
+  cameAtMs: number
   /** When it came back from an absence of weeks. */
   returnedAtMs: number
 }
@@ -49,7 +51,8 @@ export class Resident {
   }
 
   add(device: Device, joinedAtMs: number): void {
-    this.owned.push({ device, joinedAtMs, drawerUntilDay: 0, closedAtMs: 0, returnedAtMs: 0 })
+    const times = { joinedAtMs, cameAtMs: joinedAtMs, closedAtMs: 0, returnedAtMs: 0 }
+    this.owned.push({ device, drawerUntilDay: 0, ...times })
   }
 
   remove(device: Device): void {
@@ -67,6 +70,7 @@ export class Resident {
       }
       if (!one.device.isOpen && isUsed) {
         await one.device.open()
+        one.cameAtMs = nowMs
         if (nowMs - one.closedAtMs > shortAbsenceMs) one.returnedAtMs = nowMs
       }
     }

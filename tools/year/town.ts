@@ -27,6 +27,8 @@ export interface Town {
 export interface TownNode {
   readonly number: number
   readonly isOn: boolean
+  /** When it was last stopped. */
+  stoppedAtMs: number
   readonly running: RunningNode | undefined
   /** Hex. */
   readonly key: string
@@ -117,6 +119,7 @@ function townNode(
     number,
     directory,
     aheadMs: 0,
+    stoppedAtMs: 0,
     isGone: false,
     get isOn() {
       return running !== undefined
@@ -145,6 +148,7 @@ function townNode(
     async stop() {
       const ending = running
       running = undefined
+      node.stoppedAtMs = time.elapsedMs
       if (ending !== undefined) await time.outcome(ending.close())
     },
   }
