@@ -1,17 +1,24 @@
-/** A picture and a large file through the local mixnet with 15 ms at each mix, to a node and from there, and a text meanwhile. */
+/** A picture and a large file from writer to reader, through the local mixnet with 15 ms at each mix, and texts meanwhile. */
+import { fork } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
 import { openRookery, type Rookery } from '../../client/library/index.js'
+import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
 import { startLocalNode } from '../cluster/local-node.js'
 import { quantile, type Row, row, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
+import type { ReadersAsk } from './readers-process.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const averageHopDelayMs = 15
 const pictureBytes = 300_000
 const largeBytes = 10 * 1_024 * 1_024
-/** While the large file leaves. */
-const texts = 10
+const readers = 30
+const betweenTextsMs = 2_000
+const readersProgram = fileURLToPath(new URL('readers-process.js', import.meta.url))
 
 export async function benchFiles(): Promise<Row[]> {
   const closers: (() => Promise<void> | void)[] = []
@@ -40,44 +47,84 @@ export async function benchFiles(): Promise<Row[]> {
     }
     const [ann, bob] = [await enter('ann'), await enter('bob')]
     await ann.send('bob', 'They have met.')
-    const picture = await thereAndBack(ann, bob, pictureBytes)
-    const textsMs: number[] = []
-    const large = await thereAndBack(ann, bob, largeBytes, async () => {
-      for (let i = 0; i < texts; i++) textsMs.push((await timed(ann.send('bob', 'Meanwhile'))).ms)
+    const picture = await fromTo(ann, bob, pictureBytes)
+    const large = await withTexts(ann, fromTo(ann, bob, largeBytes))
+    const { invite } = node
+    const crowd = await withReaders(ann, {
+      invite,
+      apiUrl,
+      averageHopDelayMs,
+      readers,
+      file: picture.file,
     })
     const seconds = (ms: number) => Math.round(ms / 100) / 10
     const within = (atMost: number) => ({ target: { of: 'value', atMost } }) as const
-    return [
-      row('Picture of 300 KB, until a node has it', seconds(picture.upMs), 's', within(10)),
-      row('  the same, from the node', seconds(picture.downMs), 's', within(10)),
-      row('File of 10 MB, until a node has it', seconds(large.upMs), 's', within(240)),
-      row('  the same, from the node', seconds(large.downMs), 's', within(240)),
-      row('Text meanwhile, until stored, p50', quantile(textsMs, 0.5), 'ms', within(1_000)),
+    const meanwhile = (textsMs: readonly number[]) => [
+      row('  a text meanwhile, until stored, p50', quantile(textsMs, 0.5), 'ms', within(1_000)),
       row('  the same, longest', quantile(textsMs, 1), 'ms'),
+    ]
+    return [
+      row('Picture of 300 KB, until its reader has it', seconds(picture.ms), 's', within(10)),
+      row('File of 10 MB, until its reader has it', seconds(large.value.ms), 's', within(240)),
+      ...meanwhile(large.textsMs),
+      row(`${readers} people open the picture, until all have it`, seconds(crowd.ms), 's'),
+      ...meanwhile(crowd.textsMs),
     ]
   } finally {
     for (const close of closers.reverse()) await close()
   }
 }
 
-async function thereAndBack(
+/** Its reader asks for it as soon as its message is there. */
+async function fromTo(
   from: Rookery,
   to: Rookery,
   size: number,
-  meanwhile: () => Promise<void> = async () => {},
-) {
+): Promise<{ file: AttachedFile; ms: number }> {
   const content = randomBytes(size)
-  const sending = timed(from.sendFile('bob', content))
-  const [{ value: sent, ms: upMs }] = await Promise.all([sending, meanwhile()])
-  if (sent.upload !== undefined) throw new Error(sent.upload.reason ?? 'It has not arrived.')
-  const { ms: downMs } = await timed(take(to, content))
-  return { upMs, downMs }
+  const { value, ms } = await timed(Promise.all([take(to, content), from.sendFile('bob', content)]))
+  const [file, { upload }] = value
+  if (upload !== undefined) throw new Error(upload.reason ?? 'It has not arrived.')
+  return { file, ms }
 }
 
-async function take(rookery: Rookery, content: Buffer): Promise<void> {
-  const messages = await rookery.history('@ann')
-  const message = messages.findLast(({ file }) => file?.size === content.length)
-  const parts: Uint8Array[] = []
-  for await (const part of rookery.fileOf(message?.key ?? '')) parts.push(part)
-  if (!Buffer.concat(parts).equals(content)) throw new Error('Something else has come.')
+async function take(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
+  for await (const { key, file } of rookery.messages()) {
+    if (file?.size !== content.length) continue
+    const parts: Uint8Array[] = []
+    for await (const part of rookery.fileOf(key)) parts.push(part)
+    if (Buffer.concat(parts).equals(content)) return file
+    break
+  }
+  throw new Error('Something else has come.')
+}
+
+/** Writes texts for as long as other work goes on. */
+async function withTexts<Value>(writer: Rookery, work: Promise<Value>) {
+  const textsMs: number[] = []
+  let isOver = false
+  const write = async () => {
+    while (!isOver) {
+      textsMs.push((await timed(writer.send('bob', 'Meanwhile'))).ms)
+      await sleep(betweenTextsMs)
+    }
+  }
+  const working = timed(work).finally(() => {
+    isOver = true
+  })
+  const [done] = await Promise.all([working, write()])
+  return { ...done, textsMs }
+}
+
+async function withReaders(writer: Rookery, ask: ReadersAsk) {
+  const child = fork(readersProgram, { serialization: 'advanced' })
+  const ended = once(child, 'exit').then(() => Promise.reject(new Error('The readers have ended.')))
+  const nextWord = () => Promise.race([once(child, 'message'), ended])
+  try {
+    child.send(ask)
+    await nextWord()
+    return await withTexts(writer, nextWord())
+  } finally {
+    child.kill()
+  }
 }

@@ -17,7 +17,7 @@ export interface Circumstances {
   readonly wantedMs: number
   /** Devices that should show it by now. */
   readonly devices: readonly string[]
-  /** When its writer last came back from an absence of weeks, in which receipts have expired. */
+  /** When its writer last came back from an absence of weeks, in which receipts have expired. Infinity: he has left the group. */
   readonly writerBackAtMs?: number | undefined
   /** Devices that may be unable to follow its group until a node is back. */
   readonly cutOff?: readonly string[]

@@ -363,6 +363,7 @@ export class Life {
     const writer = this.people.find((one) => one.name === from)
     const writing = writer?.owned.find((one) => one.device.id === device)
     const reader = this.people.find((one) => one.name === name)
+    const hasLeft = this.ledger.isGone(written.conversation, from)
     const sinceMs = Math.max(
       atMs,
       this.calmSinceMs,
@@ -374,7 +375,7 @@ export class Life {
       togetherMs: Math.max(0, nowMs - sinceMs),
       wantedMs: this.decisions.wantedMs(written, name),
       devices: reader?.devicesFor(atMs, nowMs) ?? [],
-      writerBackAtMs: writing?.returnedAtMs,
+      writerBackAtMs: hasLeft ? Number.POSITIVE_INFINITY : writing?.returnedAtMs,
       cutOff: this.#cutOff(written, writing, reader, nowMs),
     }
   }
@@ -390,7 +391,9 @@ export class Life {
     if (off === undefined || conversation.startsWith('@')) return []
     if (off.isGone && nowMs - off.stoppedAtMs > movingMs) return []
     const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
-    const cut = reader?.owned.filter((one) => hasCome(one) || hasCome(writing)) ?? []
+    // Whoever has left it stays a member for so long.
+    const isEach = hasCome(writing) || this.ledger.isGone(conversation, reader?.name ?? '')
+    const cut = reader?.owned.filter((one) => isEach || hasCome(one)) ?? []
     return cut.map(({ device }) => device.id)
   }
 

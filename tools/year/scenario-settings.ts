@@ -6,6 +6,7 @@ export const scenarioNames = [
   'node-away',
   'stale',
   'order-gone',
+  'missed-change',
   'moved',
   'moved-without',
   'late-member',

@@ -1,4 +1,5 @@
 /** Short stories, each of one absence, with a clear end: what must be so when everybody is back. */
+import { missedChange } from './missed-change.js'
 import type { ScenarioName } from './scenario-settings.js'
 import { minuteMs } from './simulated-time.js'
 import { back, groupOfThree, type Scenario, say, secondDevice, toldOf } from './stage.js'
@@ -368,6 +369,7 @@ export const scenarios: Readonly<Record<ScenarioName, Scenario>> = {
   'node-away': nodeAway,
   stale,
   'order-gone': orderGone,
+  'missed-change': missedChange,
   moved,
   'moved-without': movedWithout,
   'late-member': lateMember,

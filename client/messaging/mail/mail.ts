@@ -50,6 +50,8 @@ export interface Letter {
   readonly envelope: Uint8Array
   /** SHA-256 of the receipt key. */
   readonly receiptHash: Uint8Array
+  /** Key of a home node that has it already: it goes there only if no other one answers. */
+  readonly alreadyAt?: Uint8Array
 }
 
 export interface Posted {

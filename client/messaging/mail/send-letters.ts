@@ -12,6 +12,7 @@ import type { Addressee, Letter, Ordered, Posted } from './mail.js'
 
 /** A home node that was silent is passed over for so long, so that not every letter waits for it. */
 const silenceKeptMs = 60_000
+const nowhere = new Uint8Array()
 
 /** One letter on its way. */
 interface Posting {
@@ -107,7 +108,8 @@ export class LetterSender {
     { context, letter, deadline, failures }: Posting,
     homes: readonly Uint8Array[],
   ): Promise<Posted | undefined> {
-    for (const [i, node] of homes.entries()) {
+    const hasIt = (node: Uint8Array) => Number(equalBytes(node, letter.alreadyAt ?? nowhere))
+    for (const [i, node] of [...homes].sort((a, b) => hasIt(a) - hasIt(b)).entries()) {
       const key = bytesToHex(node)
       try {
         // One more share for whoever relays it.

@@ -202,6 +202,6 @@ export async function foundGroup(
   if (welcome === undefined) return row
   const recipients = byName(members)
   const mailing = { conversation: row.conversation, group: key, message: welcome, recipients }
-  await putLetters(parts, transaction, { ...mailing, isInvitation: true })
+  await putLetters(parts, transaction, { ...mailing, isChange: true, isInvitation: true })
   return row
 }

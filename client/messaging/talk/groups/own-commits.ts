@@ -11,7 +11,7 @@ import type { Ordered } from '../../mail/mail.js'
 import { type Change, commit, copiedKeyOf } from '../../mls/committing.js'
 import { decodeGroup, encodeGroup, forget } from '../../mls/group.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
-import { putLetters } from '../outgoing/letters.js'
+import { putLetters, putSpare } from '../outgoing/letters.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
 import { sayToReturned } from '../outgoing/say-again.js'
 import { pinContact } from '../records/contacts.js'
@@ -284,18 +284,26 @@ async function distribute(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
-  { commit: message, welcome, added }: PendingRow,
+  pending: PendingRow,
 ): Promise<void> {
-  const { conversation, key: group } = before
+  const { commit: message, welcome, added } = pending
+  const { conversation, key: group, creator } = before
   const invitedAtMs = replaceInvitations(transaction, group, added)
   // Whoever comes in again cannot follow this change, and need not.
   const isRenewed = ({ deviceKey }: LeafRow) =>
     added.some((one) => equalBytes(one.deviceKey, deviceKey))
   const recipients = byName(before.members.filter((leaf) => !isRenewed(leaf)))
-  recipients.delete(before.creator)
-  await putLetters(parts, transaction, { conversation, group, message, recipients })
+  const isForCreator = recipients
+    .get(creator)
+    ?.some((key) => !equalBytes(key, parts.engine.deviceKey))
+  if (isForCreator && !conversation.startsWith('@')) {
+    putSpare(parts, transaction, { ...pending, recipient: creator, group }, before.sequencer)
+  }
+  recipients.delete(creator)
+  const change = { conversation, group, isChange: true }
+  await putLetters(parts, transaction, { ...change, message, recipients })
   if (welcome === undefined) return
-  const mailing = { conversation, group, message: welcome, recipients: byName(added) }
+  const mailing = { ...change, message: welcome, recipients: byName(added) }
   await putLetters(parts, transaction, { ...mailing, isInvitation: true, invitedAtMs })
 }
 

@@ -10,7 +10,7 @@ import { letterId } from '../records/contact-words.js'
 import { hasKey } from '../records/group-states.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import { drawnBelow } from '../state/timings.js'
-import type { LetterPart } from '../storage/message-store.js'
+import type { LetterPart, OutboxRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { copyDueAtMs, copyLane } from './own-copies.js'
 
@@ -58,6 +58,8 @@ export interface Mailing {
   readonly isCopy?: boolean
   /** Nothing waits until it has left: it is large, and a mailbox may have no room for it. */
   readonly isAside?: boolean
+  /** It is a commit or a Welcome; see `putSpare`. */
+  readonly isChange?: boolean
   /** It is a Welcome for the recipients. */
   readonly isInvitation?: boolean
   /** Since when names have been invited in vain. */
@@ -93,6 +95,7 @@ export async function putLetters(
         invited: keys,
         invitedAtMs: mailing.invitedAtMs?.get(recipient) ?? parts.timeMs(),
       }),
+      ...(mailing.isChange && !conversation.startsWith('@') && { needsSpare: true }),
       ...(timesAgain > 0 && { timesAgain }),
       stage: 'waiting',
       attempts: 0,
@@ -102,6 +105,43 @@ export async function putLetters(
     // The first leaves at once, the others by and by.
     if (!isCopy) dueAtMs = nowMs + delayMs + drawnBelow(parts.timings.spreadMs, parts.random)
   }
+}
+
+/**
+ * Sends a change of a group to a second home node. Texts go to whichever one answers, and whoever lacks a change can read none of
+ * them: so it must not lie only at a node that may be off when its recipient comes back.
+ * @param alreadyAt the home node that has it
+ */
+export function putSpare(
+  { mail, clock }: MessengerParts,
+  transaction: Transaction,
+  {
+    recipient,
+    group,
+    messageId,
+    envelope,
+    receiptKey,
+  }: LetterPart & Pick<OutboxRow, 'recipient' | 'group'>,
+  alreadyAt: Uint8Array,
+): void {
+  if (mail.remembered(recipient)?.addressee?.homeNodes.length === 1) return
+  const nowMs = clock.nowMs()
+  transaction.put('outbox', {
+    key: `${bytesToHex(messageId)}>spare`,
+    place: transaction.nextNumber(),
+    lane: `${group}>${recipient}>spare`,
+    recipient,
+    group,
+    messageId,
+    envelope,
+    receiptKey,
+    alreadyAt,
+    isExpendable: true,
+    stage: 'waiting',
+    attempts: 0,
+    dueAtMs: nowMs,
+    madeAtMs: nowMs,
+  })
 }
 
 /** The letter that carries a text to a name. */

@@ -27,7 +27,7 @@ import type { Delivery, HistoryRow, OutboxRow } from '../storage/message-store.j
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { directAddressOf } from './direct-mode.js'
 import { inviteUnheard, isHeard, repeatInvitation, takeBack } from './invitations.js'
-import { letterOf } from './letters.js'
+import { letterOf, putSpare } from './letters.js'
 import { copyDueAtOf, isWaitingCopy } from './own-copies.js'
 import {
   beginAnew,
@@ -157,7 +157,9 @@ async function send(parts: MessengerParts, row: OutboxRow): Promise<void> {
       deliver(transaction, current, { state: 'sent' }),
     )
   }
-  const posted = await mail.post(letterOf(row.recipient, row), callDeadline(parts))
+  const { alreadyAt } = row
+  const letter = { ...letterOf(row.recipient, row), ...(alreadyAt && { alreadyAt }) }
+  const posted = await mail.post(letter, callDeadline(parts))
   await withRow(parts, row, (transaction, current) =>
     takePosted(parts, transaction, current, posted),
   )
@@ -173,6 +175,7 @@ async function takePosted(
   // A copy for our other devices may leave before the text itself.
   if (row.recipient !== parts.name) await beginEnding(parts, transaction, row.text)
   const isStored = outcome === 'stored'
+  if (isStored && row.needsSpare) putSpare(parts, transaction, row, node)
   const isSettled = isStored ? !isWatched(parts, row) : row.isExpendable
   // A node that hands it on may promise any time.
   const keptUntilMs = isStored ? untilMs : Math.min(untilMs, row.madeAtMs + parts.timings.outboxMs)

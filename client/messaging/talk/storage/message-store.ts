@@ -371,6 +371,10 @@ export interface OutboxRow extends Row, LetterPart, ForUnready {
   readonly takenBy?: Uint8Array
   /** Kept so long by the node that has it. */
   readonly untilMs?: number
+  /** Once a home node has it, it goes to a second one. */
+  readonly needsSpare?: boolean
+  /** It is such a spare: the home node that has it already. */
+  readonly alreadyAt?: Uint8Array
 }
 
 /** A message that cannot be read yet. Key: its letter. Shelf: its group. */

@@ -1,0 +1,56 @@
+/**
+ * Many people who open one picture at the same moment, each by a Nym client of her own. For files.ts. They would sit at other
+ * computers, so they get only the processor time that node, mixnet and writer leave.
+ */
+import { constants, setPriority } from 'node:os'
+import process from 'node:process'
+import { type Client, connect, contextOf } from '../../client/core/connect.js'
+import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
+import { PieceTaker } from '../../client/messaging/files/piece-taker.js'
+import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { nodeSignatures } from '../../node/keys/signatures.js'
+import { throughput } from './measure.js'
+
+export interface ReadersAsk {
+  readonly invite: string
+  readonly apiUrl: string
+  readonly averageHopDelayMs: number
+  readonly readers: number
+  readonly file: AttachedFile
+}
+
+/** As `FileTransfers` takes them. */
+const piecesAtOnce = 2
+const patienceMs = 300_000
+
+async function read(client: Client, file: AttachedFile): Promise<void> {
+  const { federation, clock, closed: signal } = contextOf(client)
+  const taker = new PieceTaker({
+    clock,
+    signal,
+    file,
+    patienceMs,
+    open: async () => ({ federation, close: async () => {} }),
+    others: async () => [],
+    onWaiting: () => {},
+  })
+  await throughput(file.pieces, piecesAtOnce, async (number) => void (await taker.take(number)))
+}
+
+// Threads that begin later have it too.
+setPriority(constants.priority.PRIORITY_LOW)
+process.once('disconnect', () => process.exit())
+process.once('message', async ({ invite, readers, file, ...mixnet }: ReadersAsk) => {
+  const clients: Client[] = []
+  while (clients.length < readers) {
+    const client = await connect({
+      invite,
+      signatures: nodeSignatures,
+      openCarrier: (events) => openNymWasmCarrier({ ...mixnet, coverTraffic: false }, events),
+    })
+    clients.push(client)
+  }
+  process.send?.('connected')
+  await Promise.all(clients.map((client) => read(client, file)))
+  process.send?.('read')
+})
