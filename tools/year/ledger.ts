@@ -116,8 +116,8 @@ export function faultOf(
     return isWanted ? 'is held, although its writer was accepted long ago' : undefined
   }
   if (!isTime || isLeftOpen(told)) return undefined
-  // He was told that it is not confirmed, and the receipt that came later did not wait for him.
-  if (state === 'expired' && (told?.atMs ?? 0) < writerBackAtMs) return undefined
+  // Its receipt did not wait for him, and he reads that it is not confirmed.
+  if (state === 'expired' && writtenAtMs < writerBackAtMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
   // A device that was away may show it before it hears that its writer is blocked, and the others hide it.
   if (wantedMs <= patienceMs) return undefined

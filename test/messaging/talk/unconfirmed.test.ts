@@ -120,6 +120,24 @@ t.test(
   },
 )
 
+t.test('fetched, lost, and its reader goes away: it does not stay delivered', async (t) => {
+  const place = world(181)
+  const { clock, office } = place
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  await alice.messenger.send('bob', 'one')
+  await clock.pass(hourMs)
+  office.dropped.add('bob')
+  await alice.messenger.send('bob', 'two')
+  await clock.pass(hourMs)
+  await bob.messenger.close()
+  office.dropped.clear()
+  t.match(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
+  await clock.pass(17 * dayMs)
+  const reason = /received it, but never confirmed it/
+  t.match(await deliveryOf(alice, '@bob', 'two'), { state: 'expired', reason })
+  await closeAll(alice)
+})
+
 t.test('a text that no node knows of is not given up while a mailbox may have it', async (t) => {
   const place = world(180)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]

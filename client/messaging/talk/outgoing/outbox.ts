@@ -34,9 +34,12 @@ import {
   isExpiring,
   isFetchedInVain,
   isToSayAgain,
+  putEnd,
   putUnconfirmed,
   sayAgain,
   settleUnconfirmed,
+  settleUnread,
+  wasFetched,
 } from './say-again.js'
 import { askLater, dueAtOf, expectMailbox, isForLater, isUnreachable } from './unreachable-names.js'
 
@@ -291,7 +294,7 @@ async function takeExpired(
   // Before its time: the devices that it waited for are no longer those of the name.
   if (!isExpiring(parts, row) && isToSayAgain(row)) return sayAgain(parts, transaction, row)
   const reason = undeliveredReasons.away(row.recipient)
-  await deliver(transaction, row, { state: 'expired', reason })
+  await putEnd(parts, transaction, row, { state: 'expired', reason })
   await giveUp(parts, transaction, row)
 }
 
@@ -309,6 +312,7 @@ async function takeFetched(
   if (members === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
   // Whoever is out of the group may never have been in it, and then has no keys for the text.
   const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
+  if (isOut && (await wasFetched(transaction, row))) return settleUnread(transaction, row)
   if (await isFetchedInVain(parts, transaction, row)) await putUnconfirmed(transaction, row)
   else if (!isOut) await deliver(transaction, row, { state: 'delivered', reason })
   const { clock, timings } = parts
@@ -405,10 +409,10 @@ async function putOff(parts: MessengerParts, row: OutboxRow, error: unknown): Pr
       }
       transaction.put('outbox', { ...current, attempts, dueAtMs: checkAtMs(parts, attempts) })
     } else if (!isLater && !isRepeatable) {
-      await deliver(transaction, current, { state: 'failed', reason })
+      await putEnd(parts, transaction, current, { state: 'failed', reason })
       await giveUp(parts, transaction, current, true)
     } else if (isPast(parts, current.madeAtMs)) {
-      await deliver(transaction, current, { state: 'expired', reason })
+      await putEnd(parts, transaction, current, { state: 'expired', reason })
       await giveUp(parts, transaction, current)
     } else if (isLater) {
       // Changes of a group go on where only the user has to do something.

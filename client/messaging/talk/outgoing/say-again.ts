@@ -39,7 +39,7 @@ export async function sayAgain(
     const reason = undeliveredReasons['own-leave-unconfirmed'](row.recipient)
     const unsure = { state: 'stored', reason } as const
     // Its home node has said that it was fetched. Whoever had not come into the group by then could not read it.
-    const speaker = row.stage === 'fetched' ? 'recipient' : 'node'
+    const speaker = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
     return putDelivery(transaction, text.key, row.recipient, unsure, speaker)
   }
   const timesAgain = (row.timesAgain ?? 0) + 1
@@ -52,7 +52,7 @@ export async function sayAgain(
   const isMember = group?.members.some(({ name }) => name === row.recipient)
   if (group === undefined) return
   if (isMember) return sayText(parts, transaction, group, text, [row.recipient], timesAgain)
-  if (row.stage === 'fetched') return settleUnread(transaction, row)
+  if (await wasFetched(transaction, row)) return settleUnread(transaction, row)
   const reason = undeliveredReasons.left(row.recipient)
   await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
 }
@@ -66,11 +66,32 @@ export async function isFetchedInVain(
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<boolean> {
-  const { text = '', recipient, timesAgain = 0 } = row
-  if (timesAgain === 0) return false
-  const before = (await transaction.get('history', text))?.deliveries?.[recipient]
-  const isAgain = before?.state === 'delivered' || !isToSayAgain(row)
+  if (!row.timesAgain) return false
+  const isAgain = !isToSayAgain(row) || (await wasFetched(transaction, row))
   return isAgain && isAnswering(parts, transaction, row)
+}
+
+/** Whether a home node has said that this letter was fetched, or an earlier one with the same text. */
+export async function wasFetched(transaction: Transaction, row: OutboxRow): Promise<boolean> {
+  if (row.stage === 'fetched') return true
+  const text = await transaction.get('history', row.text ?? '')
+  return text?.deliveries?.[row.recipient]?.state === 'delivered'
+}
+
+/** Notes that a letter will not arrive. If only a home node has called its text delivered, nothing can confirm that any more. */
+export async function putEnd(
+  parts: MessengerParts,
+  transaction: Transaction,
+  row: OutboxRow,
+  delivery: Delivery,
+): Promise<void> {
+  const { text, recipient } = row
+  if (text === undefined) return
+  if (!((await wasFetched(transaction, row)) && (await isAnswering(parts, transaction, row)))) {
+    return putDelivery(transaction, text, recipient, delivery)
+  }
+  const reason = undeliveredReasons['received-unconfirmed'](recipient)
+  await putDelivery(transaction, text, recipient, { state: 'expired', reason }, 'recipient')
 }
 
 /** Takes back what its home node has said. A receipt can still come. */
@@ -95,7 +116,7 @@ export async function settleUnconfirmed(
     putDelivery(transaction, text, recipient, delivery, speaker)
   if (stage !== 'fetched') {
     const reason = undeliveredReasons.unconfirmed(recipient)
-    return tell({ state: 'expired', reason })
+    return putEnd(parts, transaction, row, { state: 'expired', reason })
   }
   if (await isAnswering(parts, transaction, row)) {
     const reason = undeliveredReasons['received-unconfirmed'](recipient)
@@ -168,7 +189,7 @@ export async function sayToReturned(
     } else if (row.stage === 'taken' && isOld) {
       transaction.remove('outbox', row.key)
       const reason = undeliveredReasons.away(row.recipient)
-      await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
+      await putEnd(parts, transaction, row, { state: 'expired', reason })
     } else if (!isOld) {
       const { recipient, timesAgain } = row
       await sayRow(parts, transaction, group, text, {
