@@ -3,7 +3,7 @@ import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import { qrCodeLines, qrCodeWidth } from '../files/qr-code.js'
 import { HomeError } from '../store/errors.js'
-import { type ExitCode, exitCodes } from './exit-codes.js'
+import { type ExitCode, exitCodes, UsageError } from './exit-codes.js'
 import { withCalls } from './home-calls.js'
 import { type Running, settingsFor } from './running.js'
 
@@ -24,17 +24,35 @@ export async function invite(running: Running): Promise<ExitCode> {
   return exitCodes.ok
 }
 
-/** A link that lets one friend in. @param asked undefined: the only name of the home */
-export function inviteFriend(running: Running, asked: string | undefined): Promise<ExitCode> {
-  return withCalls(running, { as: asked }, async ({ ask }) => {
+/**
+ * A link that lets one friend in.
+ * @param asked undefined: the only name of the home
+ * @param page the address of a chat page, where the link then opens the chat with us
+ */
+export async function inviteFriend(
+  running: Running,
+  asked: string | undefined,
+  page: string | undefined,
+): Promise<ExitCode> {
+  // Before one of few invitations is spent.
+  const address = page === undefined ? undefined : pageAddressOf(page)
+  return withCalls(running, { as: asked }, async ({ ask, name }) => {
     const { links, left } = await ask('inviteFriend', {})
-    const [link = ''] = links
+    const [made = ''] = links
+    const link = address === undefined ? made : `${address}#/${name}?${made}`
     running.print({ ok: true, invite: link, ...(left !== undefined && { left }) }, [link])
     if (left !== undefined) {
       running.talk.say(`It works for one person. You can invite ${left} more this month.`)
     }
     return exitCodes.ok
   })
+}
+
+/** @throws UsageError */
+function pageAddressOf(typed: string): string {
+  const url = URL.parse(typed)
+  if (url?.protocol === 'https:' || url?.protocol === 'http:') return `${url.origin}${url.pathname}`
+  throw new UsageError('--page must be the address of a chat page, such as https://chat.example/')
 }
 
 /** For a person at a terminal; others take the line of data. */

@@ -49,11 +49,20 @@ function joiningCommands(y: GlobalArgv, { env, running, run }: CommandsContext):
       (y) =>
         y
           .option('friend', flag('create a link that lets one friend register a name'))
+          .option('page', {
+            type: 'string',
+            requiresArg: true,
+            coerce: last<string | undefined>,
+            describe:
+              "with --friend: your community's chat page. The link opens a chat with you there",
+          })
           .option('as', ownNameOption(env)),
-      ({ friend, as: name, ...options }) =>
+      ({ friend, page, as: name, ...options }) =>
         run(
           import('./invite.js').then((m) =>
-            friend ? m.inviteFriend(running(options), name) : m.invite(running(options)),
+            friend || page !== undefined
+              ? m.inviteFriend(running(options), name, page)
+              : m.invite(running(options)),
           ),
         ),
     )

@@ -38,6 +38,16 @@ t.test('groups and contacts', async (t) => {
         stderr: /do not have the name/,
       })
 
+      t.match(await run('invite', '--friend'), { exitCode: 0, stdout: /^rookery:\S+\n$/ })
+      t.match(await run('invite', '--friend', '--page', 'https://chat.example/#/'), {
+        exitCode: 0,
+        stdout: /^https:\/\/chat\.example\/#\/\w+\?rookery:\S+\n$/,
+      })
+      t.match(await run('invite', '--friend', '--page', 'chat'), {
+        exitCode: 2,
+        stderr: /--page must be/,
+      })
+
       t.match(await run('send', 'ben', 'hello'), { exitCode: 0, stdout: 'stored\n' })
       t.match(await run('contacts', '--json'), {
         exitCode: 0,

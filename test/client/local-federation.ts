@@ -16,7 +16,10 @@ export interface LocalFederation {
   close(): Promise<void>
 }
 
-export async function startLocalFederation(admissionBits = 4): Promise<LocalFederation> {
+export async function startLocalFederation(
+  admissionBits = 4,
+  clock = Date.now,
+): Promise<LocalFederation> {
   const folder = temporaryFolder('rookery-net-')
   const mixnet = await startLocalnet({ dataDirectory: join(folder.path, 'mixnet') })
   const { apiUrl } = mixnet
@@ -31,7 +34,7 @@ export async function startLocalFederation(admissionBits = 4): Promise<LocalFede
       dataDirectory,
       settings: defaultSettings,
       loggers: createLoggers('silent', { write: () => undefined }),
-      clock: Date.now,
+      clock,
       openCarrier: (events, identity) => openCarrier({ kind: 'local', apiUrl }, events, identity),
     })
     const close = async () => {

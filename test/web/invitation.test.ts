@@ -6,6 +6,7 @@ import { readSite } from '../../client/web/site-files.js'
 import { startLocalFederation } from '../client/local-federation.js'
 import { runHere } from '../node/support/program.js'
 import { browserOptions, skip } from '../support/chromium.js'
+import { accessibilityFaults } from './accessibility.js'
 import { ChatUser } from './chat-user.js'
 
 t.setTimeout(300_000)
@@ -32,4 +33,53 @@ t.test('a printed link opens the page, and gives a name', { skip }, async (t) =>
   const friend = await ChatUser.open(browser, link)
   await friend.register('ann')
   t.same(friend.faults, [])
+})
+
+t.test('a member invites a friend, whose first chat is with her', { skip }, async (t) => {
+  // The node and ann begin 40 days ago.
+  let agoMs = 40 * 86_400_000
+  const { node, apiUrl, close } = await startLocalFederation(4, () => Date.now() - agoMs)
+  t.teardown(close)
+  const mixnet = { kind: 'local', apiUrl, averageHopDelayMs: 0 } as const
+  const site = await serveSite(readSite({ invite: node.invite, mixnet }), { port: 0 })
+  t.teardown(() => site.close())
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+  const context = await browser.newContext()
+  await context.addInitScript((agoMs) => {
+    const { now } = Date
+    if (localStorage.getItem('is today') === null) Date.now = () => now() - agoMs
+  }, agoMs)
+  const ann = await ChatUser.open(context, site.url)
+  await ann.register('ann')
+  await ann.button('New chat')
+  await ann.see(/^Send your link/)
+
+  await runHere(['propose', 'policy', '--names', 'invited', '--data', node.paths.directory])
+  await ann.page.reload()
+  await ann.button('New chat')
+  await ann.see('You can invite friends when your name is 30 days old.')
+
+  agoMs = 0
+  await ann.page.evaluate(() => localStorage.setItem('is today', 'yes'))
+  await ann.page.reload()
+  await ann.button('New chat')
+  await ann.see(/You have 3 invitations left this month/)
+  await ann.button('Create an invitation')
+  await ann.see(/You have 2 invitations left this month/)
+  t.same(await accessibilityFaults(ann.page), [], 'everybody can use it')
+  const shown = () => ann.page.getByRole('link', { name: /#\/ann\?rookery:/ }).getAttribute('href')
+  const link = (await shown()) ?? ''
+  await ann.page.reload()
+  await ann.button('New chat')
+  t.equal(await shown(), link, 'it is not lost with the window')
+  await ann.see(/You have 2 invitations left this month/)
+  await ann.button('Close')
+
+  const bob = await ChatUser.open(browser, link)
+  await bob.register('bob')
+  await bob.write('Thank you!')
+  await ann.open('bob')
+  await ann.hears('Thank you!')
+  t.same([ann.faults, bob.faults], [[], []])
 })

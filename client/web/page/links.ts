@@ -1,4 +1,4 @@
-/** Links to a chat: what stands behind their `#`. */
+/** Links to a chat, with what stands behind their `#`, and to a vote. */
 import { typedName } from '../../../proto/names/names.js'
 
 export interface Route {
@@ -56,4 +56,10 @@ function decoded(text: string): string {
 export function linkIn(typed: string): Route | undefined {
   const [hash] = /#\/\S+/.exec(typed) ?? []
   return hash === undefined ? undefined : readRoute(hash)
+}
+
+/** What of a text is a link to a secret vote. */
+export function pollLinkIn(text: string): string | undefined {
+  // What is cut off is told to the reader.
+  return /rookery-poll:[a-z2-7]{1,58}/.exec(text)?.[0]
 }

@@ -26,6 +26,7 @@ import {
 } from './account/home-secret.js'
 import { LateWaking } from './account/late-waking.js'
 import { MessageFiles } from './account/message-files.js'
+import { notedSignal } from './account/noted-signal.js'
 import { OldMessages } from './account/old-messages.js'
 import { loadFact, saveFact } from './account/page-facts.js'
 import { Profiles } from './account/profiles.js'
@@ -49,6 +50,8 @@ export interface Session {
   readonly search: TextSearch
   readonly profiles: Profiles
   readonly marks: ChatMarks
+  /** The invite with a code that was last made for a friend; empty: none. There are few, so it is kept. */
+  readonly lastInvitation: Signal<string>
   readonly stopAttending: () => void
   readonly drafts: Drafts
   readonly unsent: UnsentTexts
@@ -323,6 +326,11 @@ export class Page {
       search: new TextSearch(account),
       profiles: new Profiles(account),
       marks,
+      lastInvitation: notedSignal(notes, 'last invitation', {
+        none: '',
+        parse: String,
+        format: String,
+      }),
       stopAttending: followAttention(account),
       drafts,
       unsent: new UnsentTexts(account, notes, (conversation) => chats.answered(conversation)),

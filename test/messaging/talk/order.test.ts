@@ -237,6 +237,7 @@ t.test('whoever was away and fetches has followed every change, one after the ot
   t.equal(seen(carol, key), 'alice,bob,dave,erin,mallory')
   t.same(await carol.texts(key), ['Hello all'])
   // Whoever closes waits for what is on its way.
+  place.office.faults = noFaults
   await place.clock.pass(10_000)
   for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
 })

@@ -48,7 +48,14 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
       {facts.creator !== account.name.value && <p>{group.madeBy(facts.creator)}</p>}
       <h3>{group.members}</h3>
       <ul class="members">
-        {isMember && <li>{said.you}</li>}
+        {isMember && (
+          <li>
+            <span class="person">
+              <PersonAvatar session={session} name={account.name.value ?? ''} />
+              {said.you}
+            </span>
+          </li>
+        )}
         {facts.members.map((name) => (
           <li key={name}>
             <span class="person">

@@ -1,5 +1,5 @@
 import { formatInvite } from '../../../../proto/invites/invite.js'
-import { hrefOf } from '../links.js'
+import { hrefOf, readRoute } from '../links.js'
 import type { Session } from '../page.js'
 import { words } from '../words/words.js'
 import { CopyButton } from './copy-button.js'
@@ -14,15 +14,18 @@ export function OwnLink({ session }: { readonly session: Session }) {
 interface ShownLinkProps {
   readonly session: Session
   readonly title: string
+  /** What it is good for. */
+  readonly text?: string
   /** Behind the address of the page. */
   readonly path: string
 }
 
-export function ShownLink({ session, title, path }: ShownLinkProps) {
+export function ShownLink({ session, title, text, path }: ShownLinkProps) {
   const link = `${location.origin}${location.pathname}${path}${inviteIn(session, path)}`
   return (
     <section>
       <h3>{title}</h3>
+      {text !== undefined && <p>{text}</p>}
       <p class="link-line">
         <a href={link} onClick={(event) => event.preventDefault()}>
           {link}
@@ -37,7 +40,7 @@ export function ShownLink({ session, title, path }: ShownLinkProps) {
 /** One node is enough to begin with, and the link stays short. */
 function inviteIn({ invite, isInviteNeeded }: Session, path: string): string {
   const { federationId, addresses } = invite
-  return isInviteNeeded
+  return isInviteNeeded && readRoute(path).invite === undefined
     ? `${path.includes('?') ? '&' : '?'}${formatInvite({ federationId, addresses: addresses.slice(0, 1) })}`
     : ''
 }

@@ -2,6 +2,7 @@
 import type { RefObject } from 'preact'
 import type { OpenPoll } from '../../../library/polls/open-poll.js'
 import type { Message } from '../../../messaging/talk/events.js'
+import { pollLinkIn } from '../links.js'
 import { later } from './later.js'
 import { MessageText } from './message-text.js'
 import type { MessageActions } from './use-message-actions.js'
@@ -14,12 +15,6 @@ const SecretPollCard = later(
   async () => (await import('./secret-poll-card.js')).SecretPollCard,
   MessageText,
 )
-
-/** What of a text is a link to a secret vote. */
-export function pollLinkIn(text: string): string | undefined {
-  // What is cut off is told to the reader.
-  return /rookery-poll:[a-z2-7]{1,58}/.exec(text)?.[0]
-}
 
 export interface PollCardProps {
   readonly message: Message

@@ -1,6 +1,7 @@
 /** A message in one line, where its file is not shown. */
 import type { AttachedFile } from '../../../messaging/content/attached-file.js'
 import type { Message } from '../../../messaging/talk/events.js'
+import { pollLinkIn } from '../links.js'
 import { words } from '../words/words.js'
 
 /** What was spoken has no name; a song has one. */
@@ -9,7 +10,8 @@ export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): bo
 }
 
 export function saidText({ text, file }: Pick<Message, 'text' | 'file'>): string {
-  if (file === undefined) return text
+  const vote = pollLinkIn(text)
+  if (file === undefined) return vote ? text.replace(vote, words.value.chats.secretVote) : text
   const { picture, voice, other } = words.value.files
   const unnamed = isVoice(file) ? voice : other
   const what = file.type.startsWith('image/') ? picture : file.name || unnamed

@@ -5,11 +5,16 @@ import { expectPerson, isElsewhere, nameIn } from '../typed-names.js'
 import { words } from '../words/words.js'
 import { submitted } from './form.js'
 import { JoiningList } from './join-group.js'
+import { later } from './later.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
 import { OwnLink } from './own-link.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
+
+const FriendInvitation = later(
+  async () => (await import('./friend-invitation.js')).FriendInvitation,
+)
 
 interface StartChatProps {
   readonly session: Session
@@ -57,6 +62,7 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
         </p>
       </form>
       <JoiningList session={session} />
+      <FriendInvitation session={session} />
       <OwnLink session={session} />
     </Modal>
   )

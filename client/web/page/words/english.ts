@@ -133,6 +133,7 @@ export const english = {
     back: 'Back to chats',
     pick: 'Choose a chat, or start a new one.',
     draft: 'Draft:',
+    secretVote: 'Secret vote',
     knocks: (name: string) => `${name} wants to join`,
     menu: (title: string) => `Options for ${title}`,
     pin: 'Pin',
@@ -375,7 +376,8 @@ export const english = {
       'The numbers do not match. Do not share anything private here, and contact this person in another way.',
     noCamera: 'Could not use the camera. Allow it in your browser.',
     certificate: 'Who confirms this name',
-    certified: (votes: number, members: number) => `Confirmed by ${votes} of ${members} nodes:`,
+    certified: (votes: number, members: number) =>
+      `Confirmed by ${votes} of ${members} ${members === 1 ? 'node' : 'nodes'}:`,
     since: (date: string) => `The name has had this key since ${date}.`,
     known: (date: string) => `You first saw this key on ${date}. It has not changed.`,
     keyChanged: 'This key has changed. Compare the safety number above.',

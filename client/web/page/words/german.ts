@@ -119,6 +119,7 @@ export const german: Words = {
     unread: (count) => (count === 1 ? '1 neue Nachricht' : `${count} neue Nachrichten`),
     back: 'Zurück zu den Chats',
     pick: 'Wähle einen Chat, oder beginne einen neuen.',
+    secretVote: 'Geheime Abstimmung',
     draft: 'Entwurf:',
     knocks: (name) => `${name} möchte beitreten`,
     menu: (title) => `Optionen für ${title}`,

@@ -75,7 +75,8 @@ const english = {
   uncounted: 'Your vote was not counted.',
   incomplete: 'Count again later: other nodes may have more votes.',
   notVoted: 'You did not vote.',
-  byNodes: (counted: number, all: number) => `Counted with ${counted} of ${all} nodes.`,
+  byNodes: (counted: number, all: number) =>
+    `Counted with ${counted} of ${all} ${all === 1 ? 'node' : 'nodes'}.`,
   dropped: (count: number) =>
     count === 1 ? '1 ballot was not counted.' : `${count} ballots were not counted.`,
   save: 'Save the result',
