@@ -53,7 +53,7 @@ const house: readonly Room[] = [
     folder: 'client/library/',
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
-      ...['client/files/', 'client/native/'],
+      ...['client/files/', 'client/native/', 'client/nymchat/'],
     ],
   },
   {
@@ -218,6 +218,17 @@ t.test('objects have their properties written out', async (t) => {
   t.same(spreadLiterals('f({\n  ...{ a, b },\n  ...(c && { c }),\n  ...d,\n})'), [2])
   for (const file of tracked.filter((one) => /\.tsx?$/.test(one))) {
     t.same(spreadLiterals(readFileSync(join(root, file), 'utf8'), file), [], file)
+  }
+})
+
+/** What opens a store, a connection or a messenger. */
+const openers =
+  /\b(openHome|openSqlite|waysInto|openCarrier|openMessenger|openMailbox|createNymchatClient|openNym\w+Carrier)\(|\bconnect\(\{/
+
+t.test('commands leave it to the library to open stores, connections and messengers', async (t) => {
+  t.match('const home = openHome({ folder })', openers)
+  for (const file of tracked.filter((one) => /^client\/cli\/.*\.ts$/.test(one))) {
+    t.notMatch(readFileSync(join(root, file), 'utf8'), openers, file)
   }
 })
 

@@ -32,7 +32,7 @@ export async function init(running: Running, said: string): Promise<ExitCode> {
 
 function join(running: Running, newInvite: string): Promise<ExitCode> {
   return withClient(running, { newInvite }, async ({ client, home, connectMs }) => {
-    running.talk.doing('Looking for more nodes')
+    running.feedback.doing('Looking for more nodes')
     const { signal, options } = running
     const nodes = await client.nodes({ timeoutMs: options.timeoutMs, signal })
     const { manifest } = newestOf(client.manifests)
@@ -46,7 +46,7 @@ function join(running: Running, newInvite: string): Promise<ExitCode> {
       nodes: nodes.map(presenceData),
       connectMs: rounded(connectMs),
     }
-    running.talk.done()
+    running.feedback.done()
     running.print(data, [
       ...table([
         ['federation', data.federationId],
@@ -67,14 +67,14 @@ const siteMsMax = 20_000
 async function inviteFromSite(running: Running, said: string): Promise<string | undefined> {
   const address = inviteAddress(said)
   if (address === undefined) return undefined
-  const { talk, signal, options } = running
-  talk.doing(`Getting the invite from ${address.host}`)
+  const { feedback, signal, options } = running
+  feedback.doing(`Getting the invite from ${address.host}`)
   const timeout = AbortSignal.timeout(Math.min(siteMsMax, options.timeoutMs))
   try {
     const asking = { fetch, signal: AbortSignal.any([signal, timeout]) }
     const invite = await fetchInvite(address, asking)
-    talk.say(`${address.host} names the federation ${bytesToHex(invite.federationId)}.`)
-    talk.say(
+    feedback.show(`${address.host} names the federation ${bytesToHex(invite.federationId)}.`)
+    feedback.show(
       'That website can see who gets the invite. An invite that begins with rookery: is more private.',
     )
     return formatInvite(invite)
@@ -82,7 +82,7 @@ async function inviteFromSite(running: Running, said: string): Promise<string | 
     if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
     throw error
   } finally {
-    talk.done()
+    feedback.done()
   }
 }
 
@@ -150,11 +150,11 @@ export async function retire(running: Running, asked: string, isMeant: boolean):
 export function lookUp(running: Running, asked: string, assurance: Assurance): Promise<ExitCode> {
   const name = normalName(asked)
   return withCalls(running, { isNameless: true, uses: 'names' }, async (calls) => {
-    running.talk.doing('Looking up the name')
+    running.feedback.doing('Looking up the name')
     const startedMs = performance.now()
     const found = await calls.ask('lookup', { name, assurance })
     const ms = rounded(performance.now() - startedMs)
-    running.talk.done()
+    running.feedback.done()
     return showLookup(running, found, { ms, connectMs: rounded(calls.connectMs) })
   })
 }
@@ -177,13 +177,13 @@ function showLookup(
   if (status === 'absent') {
     running.print(data, absentLines(found))
     if (nameFault !== undefined) {
-      running.talk.say(`Nobody can register this name in this federation: ${nameFault}`)
+      running.feedback.show(`Nobody can register this name in this federation: ${nameFault}`)
     }
     return exitCodes.notFound
   }
   const lines = certificateLines(found, quorum)
   if (!found.settled) {
-    running.talk.say('Warning: no node is up to date. This registration may be outdated.')
+    running.feedback.show('Warning: no node is up to date. This registration may be outdated.')
   }
   if (status === 'held') running.print(data, lines)
   else running.print(data, [...lines, `'${name}' is retired. Nobody has it now.`])
@@ -207,9 +207,9 @@ function absentLines({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string
 /** Lists whoever is known by its presence, and the members of whom nothing is known. */
 export function nodes(running: Running, ask: boolean): Promise<ExitCode> {
   return withCalls(running, { isNameless: true, uses: 'names' }, async (calls) => {
-    running.talk.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
+    running.feedback.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
     const { nodes, missing } = await calls.ask('nodes', { ask })
-    running.talk.done()
+    running.feedback.done()
     const blocks = [...nodes.map(placeLines), ...missing.map(missingLines)]
     running.print(
       { ok: true, nodes, missing },

@@ -4,7 +4,7 @@ import { ClientError } from '../core/errors.js'
 import { plainLine } from './plain-text.js'
 import type { Running } from './running.js'
 
-type Asking = Pick<Running, 'talk' | 'signal'>
+type Asking = Pick<Running, 'feedback' | 'signal'>
 
 /** Whether somebody can answer. */
 export function canAsk({ terminal }: Pick<Running, 'terminal'>): boolean {
@@ -21,8 +21,8 @@ export async function confirm(
 }
 
 /** @throws ClientError `aborted` for Ctrl-C, and for an end without an answer */
-export async function ask({ talk, signal }: Asking, question: string): Promise<string> {
-  talk.done()
+export async function ask({ feedback, signal }: Asking, question: string): Promise<string> {
+  feedback.done()
   const asking = createInterface({ input: process.stdin, output: process.stderr })
   const ended = new AbortController()
   for (const event of ['SIGINT', 'close'] as const) asking.on(event, () => ended.abort())

@@ -8,7 +8,7 @@ import { unlessAborted } from '../core/waiting.js'
 import { enoughFor } from '../library/chats/sending.js'
 import { inviteFor } from '../library/homes/invite-for.js'
 import {
-  type HomeOfSpeaker,
+  type HomeOfActiveName,
   type HomeUse,
   openForCommand,
 } from '../library/homes/open-for-command.js'
@@ -19,7 +19,7 @@ import { nameMeant, namesIn, unlistedError } from './messaging/own-names.js'
 import { changeWarning, warningOf } from './messaging/show-messages.js'
 import { mixnetOf } from './mixnet.js'
 import { inviteFaults, mixnetFor, noteFailure, type Running } from './running.js'
-import { speakersOf } from './serving/answering.js'
+import { activeNamesOf } from './serving/answering.js'
 import { tellAsker } from './serving/asker.js'
 import { followHome, type HomeEvent } from './serving/home-events.js'
 import { type AnswerOf, type Method, type ParametersOf, requests } from './serving/methods.js'
@@ -81,7 +81,7 @@ export async function withCalls<T>(
       (remote) => work(callsThere(running, remote, asked)),
     )
   } finally {
-    running.talk.done()
+    running.feedback.done()
   }
 }
 
@@ -95,7 +95,7 @@ export async function untilDone(asked: Promise<unknown>): Promise<void> {
 }
 
 /** @returns undefined: nobody @throws UsageError */
-function speakerAmong(
+function activeNameAmong(
   names: readonly string[],
   { as, isNameless = false }: CallsWanted,
 ): string | undefined {
@@ -116,7 +116,7 @@ async function withOwn<T>(
     noteFailure(error)
     throw error
   } finally {
-    running.talk.done()
+    running.feedback.done()
     await opened.close()
   }
 }
@@ -125,16 +125,16 @@ async function withOwn<T>(
 async function sharing<T>(
   running: Running,
   holder: string,
-  opened: HomeOfSpeaker,
+  opened: HomeOfActiveName,
   work: () => Promise<T>,
 ): Promise<T> {
-  const { talk, signal } = running
-  talk.doing('Opening the mailbox')
+  const { feedback, signal } = running
+  feedback.doing('Opening the mailbox')
   await unlessAborted(opened.rookery.messenger(), signal)
-  talk.done()
+  feedback.done()
   // Loaded by those who need it: most commands do not.
   const { shareHome } = await import('./sharing/share-home.js')
-  const shared = await shareHome(running, { holder, opened, speaker: opened.rookery.name })
+  const shared = await shareHome(running, { holder, opened, activeName: opened.rookery.name })
   try {
     return await work()
   } finally {
@@ -144,11 +144,11 @@ async function sharing<T>(
 
 /** With a home that is open in this process. */
 export function callsHere(
-  { options, signal, talk }: Pick<Running, 'options' | 'signal' | 'talk'>,
-  opened: Omit<HomeOfSpeaker, 'client' | 'close'>,
+  { options, signal, feedback }: Pick<Running, 'options' | 'signal' | 'feedback'>,
+  opened: Omit<HomeOfActiveName, 'client' | 'close'>,
 ): HomeCalls {
   const { rookery, connectMs } = opened
-  const open = speakersOf(opened, rookery.name)
+  const open = activeNamesOf(opened, rookery.name)
   return {
     name: rookery.name ?? '',
     isOnline: rookery.client !== undefined,
@@ -158,7 +158,7 @@ export function callsHere(
     async ask(method, { as, ...params }) {
       const { answer } = requests[method]
       const timed = { ...timeOf(method, options.timeoutMs), ...params }
-      const call = { signal, tell: talk.tell }
+      const call = { signal, tell: feedback.tell }
       return (await answer(timed, await open(as), call)) as AnswerOf<typeof method>
     },
     async follow(listener) {
@@ -172,7 +172,7 @@ function timeOf(method: Method, timeoutMs: number) {
 }
 
 function callsThere(
-  { talk, options: { timeoutMs } }: Running,
+  { feedback, options: { timeoutMs } }: Running,
   remote: RemoteCalls,
   wanted: CallsWanted,
 ): HomeCalls {
@@ -183,10 +183,10 @@ function callsThere(
   if (!isOnline && wanted.uses !== 'home') {
     const sentence = `${remote.holder}, which uses this home, is offline.`
     if (!wanted.isOfflineToo) throw new ClientError('unreachable', sentence)
-    talk.say(offlineText(sentence, wanted))
+    feedback.show(offlineText(sentence, wanted))
   }
-  const name = speakerAmong(remote.names, wanted)
-  const warn = warningsOf(talk, wanted)
+  const name = activeNameAmong(remote.names, wanted)
+  const warn = warningsOf(feedback, wanted)
   return {
     name: name ?? '',
     isOnline,
@@ -206,11 +206,11 @@ function callsThere(
   }
 }
 
-function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfSpeaker> {
-  const { options, talk, signal, passphrase, ways } = running
+function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfActiveName> {
+  const { options, feedback, signal, passphrase, ways } = running
   const { isOfflineToo, isWriting = false, uses = 'messages', staysAs } = wanted
   const count = messagesCounted(running)
-  const warn = warningsOf(talk, wanted)
+  const warn = warningsOf(feedback, wanted)
   return openForCommand({
     folder: options.home,
     passphrase,
@@ -222,19 +222,19 @@ function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfSpeaker>
       const invite = inviteFor(home.setting('invite'), undefined, inviteFaults(home))
       // Whoever asks nobody needs no mixnet, whatever is said of it.
       const mixnet = mixnetOf(uses === 'home' ? {} : options, mixnetFor(home))
-      const name = speakerAmong(await namesIn(home), wanted)
+      const name = activeNameAmong(await namesIn(home), wanted)
       return { invite, mixnet, name }
     },
     uses,
-    onConnecting: () => talk.doing('Connecting to the mixnet'),
+    onConnecting: () => feedback.doing('Connecting to the mixnet'),
     onLeaving() {
-      if (!signal.aborted) talk.doing('Sending receipts and unsent messages')
+      if (!signal.aborted) feedback.doing('Sending receipts and unsent messages')
     },
     isWriting,
     isStaying: staysAs !== undefined,
     unlisted: unlistedError,
     ...(isOfflineToo && {
-      onOffline: (reason: ClientError) => talk.say(offlineText(reason.message, wanted)),
+      onOffline: (reason: ClientError) => feedback.show(offlineText(reason.message, wanted)),
     }),
     onEvent(event) {
       count(event)
@@ -250,35 +250,35 @@ function offlineText(sentence: string, { uses = 'messages' }: CallsWanted): stri
 }
 
 /** Shows how many have come, where much is fetched. */
-function messagesCounted({ talk }: Running): (event: RookeryEvent) => void {
+function messagesCounted({ feedback }: Running): (event: RookeryEvent) => void {
   let messages = 0
   return ({ kind }) => {
     if (kind !== 'message') return
     messages += 1
-    talk.progress(`${messages} messages so far`)
+    feedback.progress(`${messages} messages so far`)
   }
 }
 
 type Warn = (sentence: string) => void
 
-function warningsOf({ say }: Running['talk'], { onWarning }: CallsWanted): Warn {
-  return onWarning ?? ((sentence) => say(`Warning: ${sentence}`))
+function warningsOf({ show }: Running['feedback'], { onWarning }: CallsWanted): Warn {
+  return onWarning ?? ((sentence) => show(`Warning: ${sentence}`))
 }
 
-function tell({ talk }: Running, warn: Warn, event: RookeryEvent): void {
+function tell({ feedback }: Running, warn: Warn, event: RookeryEvent): void {
   if (event.kind === 'state-change') {
     // Letters of a group leave one by one, which takes some seconds.
     const states = Object.values(event.message.deliveries ?? {})
     const left = states.filter(({ state }) => enoughFor.stored.some((one) => one === state))
-    if (states.length > 1) talk.progress(`${left.length} of ${states.length}`)
+    if (states.length > 1) feedback.progress(`${left.length} of ${states.length}`)
   }
   if (event.kind === 'warning' && event.code === 'not-listed') {
     // What to type has a line of its own.
-    for (const line of event.sentence.split(/ (?=Until then,)/)) talk.say(line)
+    for (const line of event.sentence.split(/ (?=Until then,)/)) feedback.show(line)
     return
   }
   const warning = warningOf(event)
-  if (warning === undefined) tellAsker(talk, event)
+  if (warning === undefined) tellAsker(feedback, event)
   else warn(warning)
 }
 

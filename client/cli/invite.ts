@@ -42,7 +42,7 @@ export async function inviteFriend(
     const link = address === undefined ? made : `${address}#/${name}?${made}`
     running.print({ ok: true, invite: link, ...(left !== undefined && { left }) }, [link])
     if (left !== undefined) {
-      running.talk.say(`It works for one person. You can invite ${left} more this month.`)
+      running.feedback.show(`It works for one person. You can invite ${left} more this month.`)
     }
     return exitCodes.ok
   })
@@ -56,8 +56,9 @@ function pageAddressOf(typed: string): string {
 }
 
 /** For a person at a terminal; others take the line of data. */
-function showShort({ terminal: { screen, talk } }: Running, short: string): void {
+function showShort({ terminal: { screen, feedback } }: Running, short: string): void {
   if (screen === undefined) return
-  talk.write(`The same, shorter:\n${short}\n`)
-  if (qrCodeWidth(short) <= screen.output.columns) talk.write(`${qrCodeLines(short).join('\n')}\n`)
+  feedback.write(`The same, shorter:\n${short}\n`)
+  if (qrCodeWidth(short) <= screen.output.columns)
+    feedback.write(`${qrCodeLines(short).join('\n')}\n`)
 }

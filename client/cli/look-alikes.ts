@@ -29,7 +29,7 @@ export async function heedLookAlikes(
 ): Promise<void> {
   const likeness = await likenessIn(calls, `@${name}`)
   if (likeness === undefined) return
-  if (running.options.json || !canAsk(running)) return running.talk.say(`Warning: ${likeness}`)
+  if (running.options.json || !canAsk(running)) return running.feedback.show(`Warning: ${likeness}`)
   const { question, refusal } = actions[action]
   if (await confirm(running, `${likeness} ${question} '${name}'`)) return
   throw new ClientError('aborted', refusal)

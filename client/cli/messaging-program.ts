@@ -18,8 +18,11 @@ import { pollCommands } from './polls/polls-program.js'
 import { fileOption, groupOption, keepDetailsOption, textRule, waitOption } from './send-options.js'
 
 export function messagingCommands(y: GlobalArgv, context: CommandsContext): GlobalArgv {
-  const withTalk = serveCommand(conversationsCommand(talkCommands(y, context), context), context)
-  const withContacts = profileCommand(contactsCommand(withTalk, context), context)
+  const withFeedback = serveCommand(
+    conversationsCommand(talkCommands(y, context), context),
+    context,
+  )
+  const withContacts = profileCommand(contactsCommand(withFeedback, context), context)
   const withPeople = groupCommand(withContacts, context)
   const withPolls = pollCommands(withPeople, context)
   const withPlaces = homeCommand(devicesCommand(withPolls, context), context)
@@ -182,13 +185,15 @@ function contactsCommand(y: GlobalArgv, { env, running, run }: CommandsContext):
         'block <name>',
         'block a person',
         (d) => named(d),
-        (o) => run(load().then((m) => m.blockContact(running(o), o.as, o.name, true))),
+        (o) =>
+          run(load().then((m) => m.blockContact(running(o), o.as, o.name, { isBlocked: true }))),
       )
       .command(
         'unblock <name>',
         'unblock a person and show the messages they sent meanwhile',
         (d) => named(d),
-        (o) => run(load().then((m) => m.blockContact(running(o), o.as, o.name, false))),
+        (o) =>
+          run(load().then((m) => m.blockContact(running(o), o.as, o.name, { isBlocked: false }))),
       ),
   )
 }

@@ -5,11 +5,11 @@ import { type FilePassphrase, readPassphraseFile } from '../files/passphrase-fil
 import { HomeError } from '../store/errors.js'
 import type { Passphrase } from '../store/passphrase.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
-import type { Talk } from './talk.js'
+import type { Feedback } from './feedback.js'
 
 export interface PassphraseOptions {
   readonly file: string | undefined
-  readonly talk: Talk
+  readonly feedback: Feedback
   readonly input: NodeJS.ReadStream
   readonly output: { write(text: string): unknown; readonly isTTY?: boolean }
   /** What a person is asked; of the home's keys when absent. */
@@ -20,15 +20,15 @@ export interface PassphraseOptions {
 
 /** Only the first line counts, so that editors may end the file with a newline. */
 export function passphraseSource(options: PassphraseOptions): PassphraseSource {
-  const { file, talk, input } = options
-  if (file !== undefined) return async (isNew) => passphraseIn(file, isNew, talk)
+  const { file, feedback, input } = options
+  if (file !== undefined) return async (isNew) => passphraseIn(file, isNew, feedback)
   return async (isNew) => {
     if (!input.isTTY) {
       const sentence =
         'Missing passphrase for your private keys. Use --passphrase-file or ROOKERY_PASSPHRASE_FILE.'
       throw new HomeError('passphrase', sentence)
     }
-    talk.done()
+    feedback.done()
     const { question = 'Passphrase: ', newQuestion = 'New passphrase for your keys: ' } = options
     const first = await ask(options, isNew ? newQuestion : question)
     if (!isNew) return first
@@ -38,18 +38,20 @@ export function passphraseSource(options: PassphraseOptions): PassphraseSource {
 }
 
 /** @throws HomeError `passphrase` */
-function passphraseIn(file: string, isNew: boolean, talk: Talk): Passphrase {
+function passphraseIn(file: string, isNew: boolean, feedback: Feedback): Passphrase {
   const { text, earlier, fault } = readFile(file)
   const facts = statSync(file, { throwIfNoEntry: false })
   if (facts?.isFile() && (facts.mode & 0o077) !== 0) {
-    talk.say(`Warning: other users can read the passphrase file ${file}. Run: chmod 600 ${file}`)
+    feedback.show(
+      `Warning: other users can read the passphrase file ${file}. Run: chmod 600 ${file}`,
+    )
   }
   if (text === '') throw new HomeError('passphrase', `The passphrase file ${file} is empty.`)
   if (text !== undefined) return { text, earlier }
   const [before] = earlier
   if (isNew || before === undefined) throw new HomeError('passphrase', fault ?? '')
   // Keys may have been made with it, when such files were still taken.
-  talk.say(`Warning: ${fault}`)
+  feedback.show(`Warning: ${fault}`)
   return { text: before, earlier: [] }
 }
 

@@ -16,7 +16,7 @@ export async function backupToStdout(
     )
   }
   return withTemporaryFile(async (file) => {
-    const write = (text: string) => void terminal.talk.write(text.replaceAll(file, 'stdout'))
+    const write = (text: string) => void terminal.feedback.write(text.replaceAll(file, 'stdout'))
     const exitCode = await exportTo(file, { ...terminal, write })
     if (exitCode === exitCodes.ok) await pipeToStdout(createReadStream(file))
     return exitCode

@@ -80,9 +80,9 @@ async function runHere({ words, text }: TypedLine, options: ProgramOptions): Pro
     )
   const exportToStdout = async () => {
     const { backupToStdout } = await import('./piped-backup.js')
-    return backupToStdout(terminal, (file, talking) => {
+    return backupToStdout(terminal, (file, online) => {
       const named = words.map((word) => (word === '-' ? file : word))
-      return runProgram(named, { ...options, terminal: talking })
+      return runProgram(named, { ...options, terminal: online })
     })
   }
   const context: CommandsContext = { env, running, run, text, exportToStdout }

@@ -7,11 +7,11 @@ import type { Running } from './running.js'
 export function report(running: Running): Promise<ExitCode> {
   const wanted = { isNameless: true, uses: 'names', isOfflineToo: true } as const
   return withCalls(running, wanted, async ({ ask }) => {
-    running.talk.doing('Checking your home nodes')
+    running.feedback.doing('Checking your home nodes')
     const { text, ...facts } = await ask('report', {})
-    running.talk.done()
+    running.feedback.done()
     running.print({ ok: true, ...facts }, text.split('\n'))
-    running.talk.say(
+    running.feedback.show(
       'This report was not sent to anybody. Read it, then copy it to the person who helps you.',
     )
     return exitCodes.ok

@@ -39,21 +39,21 @@ interface Typed {
 function report(error: unknown, terminal: Terminal, { isJson, home }: Typed): ExitCode {
   // Whoever has read enough needs no reason.
   if (error instanceof OutputError && error.isClosed) return exitCodes.failed
-  const say = (lines: readonly string[]) =>
-    terminal.talk.write(`${lines.map(plainLine).join('\n')}\n`)
+  const show = (lines: readonly string[]) =>
+    terminal.feedback.write(`${lines.map(plainLine).join('\n')}\n`)
   const print = (told: object) => {
     if (isJson) terminal.write(`${plainJson({ ok: false, error: told })}\n`)
   }
   const failure = failureOf(error)
   if (failure === undefined) {
     const trace = error instanceof Error ? (error.stack ?? error.message) : String(error)
-    say(['This is a bug in rookery. Please report it.', ...trace.split('\n')])
+    show(['This is a bug in rookery. Please report it.', ...trace.split('\n')])
     print({ code: 'bug', message: String(error) })
     return exitCodes.failed
   }
   const { exitCode, code, details } = failure
   const message = forHome(failure.message, home)
-  say([message])
+  show([message])
   print({ code, message, ...details })
   return exitCode
 }

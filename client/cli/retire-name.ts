@@ -6,11 +6,11 @@ import type { Running } from './running.js'
 
 /** @param name in normal form @throws UsageError when another one is typed, ClientError `aborted` */
 export async function expectRetirementMeant(running: Running, name: string): Promise<void> {
-  const { terminal, talk } = running
-  const hasPerson = terminal.screen !== undefined && terminal.talk.isTTY
+  const { terminal, feedback } = running
+  const hasPerson = terminal.screen !== undefined && terminal.feedback.isTTY
   // Whoever lends a terminal has asked there, before the command came.
   if (terminal.isLent || !hasPerson) return
-  talk.say(
+  feedback.show(
     `This gives up '${name}'. You will no longer receive messages for it. You can register it again; others can after a waiting period, usually 30 days.`,
   )
   const typed = await ask(running, 'To confirm, type the name: ')

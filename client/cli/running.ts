@@ -16,13 +16,13 @@ import { HomeError } from '../store/errors.js'
 import { defaultHome, type Home, hasHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
 import { exitCodes, failureOf, UsageError } from './exit-codes.js'
+import { createFeedback, type Feedback } from './feedback.js'
 import { warningOf } from './messaging/show-messages.js'
 import { type MixnetOptions, mixnetOf, storedMixnet } from './mixnet.js'
 import { forHome } from './next-steps.js'
 import { plainJson, plainLine } from './plain-text.js'
 import { tellAsker } from './serving/asker.js'
 import { hereOrThere, untilFree } from './sharing/home-elsewhere.js'
-import { createTalk, type Talk } from './talk.js'
 import type { Terminal } from './terminal.js'
 
 export interface GlobalOptions extends MixnetOptions {
@@ -50,7 +50,7 @@ export interface Surroundings {
 
 export interface Running extends Surroundings {
   readonly options: GlobalOptions
-  readonly talk: Talk
+  readonly feedback: Feedback
   /** Of the home's keys. */
   readonly passphrase: PassphraseSource
   /** Data: one JSON object with --json, otherwise lines for people. */
@@ -61,31 +61,34 @@ export function createRunning(said: GlobalOptions, surroundings: Surroundings): 
   const { terminal, home = said.home } = surroundings
   const options = { ...said, home }
   const { verbose, json, passphraseFile: file } = options
-  const plain = createTalk({ stream: terminal.talk, verbose })
-  const talk = { ...plain, say: (line: string) => plain.say(forHome(line, options.typedHome)) }
+  const plain = createFeedback({ stream: terminal.feedback, verbose })
+  const feedback = {
+    ...plain,
+    show: (line: string) => plain.show(forHome(line, options.typedHome)),
+  }
   return {
     ...surroundings,
     options,
-    talk,
+    feedback,
     passphrase(isNew) {
-      talk.done()
+      feedback.done()
       return terminal.passphrase({ file, isNew })
     },
     print(data, lines) {
-      talk.done()
+      feedback.done()
       const text = json ? plainJson(data) : lines.map(plainLine).join('\n')
       terminal.write(`${text}\n`)
     },
   }
 }
 
-/** Opens the home without asking anybody. @param create makes it where it is not there */
+/** Opens the home without asking anybody. @param opening `create` makes it where it is not there */
 export function withHome<T>(
   running: Running,
-  create: boolean,
+  opening: Pick<Opening, 'create'>,
   work: (home: Home) => Promise<T>,
 ): Promise<T> {
-  return withOpenedHome(running, { create }, ({ home }) => work(home))
+  return withOpenedHome(running, opening, ({ home }) => work(home))
 }
 
 interface Opening {
@@ -101,7 +104,7 @@ function withOpenedHome<T>(
   { create, connecting, isStaying = false }: Opening,
   work: (opened: OpenedHome) => Promise<T>,
 ): Promise<T> {
-  const { options, talk, signal, passphrase } = running
+  const { options, feedback, signal, passphrase } = running
   const { timeoutMs, receiptDelayMs } = options
   const open = () =>
     openHomeForCommand({
@@ -114,8 +117,8 @@ function withOpenedHome<T>(
         ...(receiptDelayMs !== undefined && { receiptDelayMs }),
         onEvent(event) {
           const warning = warningOf(event)
-          if (warning === undefined) tellAsker(talk, event)
-          else talk.say(`Warning: ${warning}`)
+          if (warning === undefined) tellAsker(feedback, event)
+          else feedback.show(`Warning: ${warning}`)
         },
       },
       command: {
@@ -126,7 +129,7 @@ function withOpenedHome<T>(
           const { unlistedError } = await import('./messaging/own-names.js')
           return unlistedError(home, name)
         },
-        onLeaving: () => talk.doing('Sending receipts and unsent messages'),
+        onLeaving: () => feedback.doing('Sending receipts and unsent messages'),
       },
     })
   return writingTo(options.home ?? defaultHome(), async () => {
@@ -138,13 +141,19 @@ function withOpenedHome<T>(
         noteFailure(error)
         throw error
       } finally {
-        talk.done()
+        feedback.done()
         await opened.close()
       }
     } finally {
-      talk.done()
+      feedback.done()
     }
   })
+}
+
+/** Asks for the passphrase that the home has. */
+export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseSource> {
+  const isNew = false
+  return passphrase(isNew)
 }
 
 /** For `rookery report`. What was typed wrong is no problem. */
@@ -188,7 +197,7 @@ export async function withClient<T>(
   { newInvite, keys = false, contacts = false, expect, ...opening }: Wanted,
   work: (connected: Connected) => Promise<T>,
 ): Promise<T> {
-  const { options, talk, ways } = running
+  const { options, feedback, ways } = running
   // What is wrong is said before a home is made.
   if (!hasHome(options.home)) mixnetOf(options, undefined)
   const given = newInvite === undefined ? undefined : givenInvite(newInvite)
@@ -202,7 +211,7 @@ export async function withClient<T>(
     usesKeys: keys,
     hidesContacts: contacts,
     isKept: given !== undefined,
-    onConnecting: () => talk.doing('Connecting to the mixnet'),
+    onConnecting: () => feedback.doing('Connecting to the mixnet'),
     ways,
   }
   const wanted = { ...opening, create: given !== undefined, connecting }
@@ -235,7 +244,7 @@ export function settingsOf(home: Home) {
 export function settingsFor(running: Running): Promise<ReturnType<typeof settingsOf>> {
   return hereOrThere(
     running,
-    () => withHome(running, false, async (home) => settingsOf(home)),
+    () => withHome(running, { create: false }, async (home) => settingsOf(home)),
     async (remote) => remote,
   )
 }

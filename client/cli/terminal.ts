@@ -1,10 +1,10 @@
 /** Where a command reads and writes. */
 import { readTextStream } from '../files/text-file.js'
 import type { Passphrase } from '../store/passphrase.js'
+import { createFeedback } from './feedback.js'
 import type { Output } from './output.js'
 import { passphraseSource } from './passphrase.js'
 import type { RpcStreams } from './sharing/rpc-connection.js'
-import { createTalk } from './talk.js'
 
 /** What is asked for a passphrase, and of whom. */
 export interface PassphraseQuestion {
@@ -35,7 +35,7 @@ export interface Terminal {
   /** Resolves when all of it was written: a message counts as shown from then on. @throws OutputError */
   written(): Promise<void>
   /** What a person reads meanwhile: stderr. */
-  readonly talk: { write(text: string): unknown; readonly isTTY: boolean }
+  readonly feedback: { write(text: string): unknown; readonly isTTY: boolean }
   /** All of stdin; once more gives the same. @throws FileError for what is too long, or no text */
   readAll(): Promise<string>
   /** @throws HomeError `passphrase`, ClientError `aborted` */
@@ -57,15 +57,15 @@ export function ownTerminal(output: Output): Terminal {
     },
     write: output.write,
     written: output.written,
-    talk: { write: (text) => stderr.write(text), isTTY: stderr.isTTY === true },
+    feedback: { write: (text) => stderr.write(text), isTTY: stderr.isTTY === true },
     readAll() {
       all ??= readTextStream(stdin, { what: 'The input on stdin', bytesMax: inputBytesMax })
       return all
     },
     passphrase({ isNew, file, question, newQuestion }) {
-      const talk = createTalk({ stream: stderr, verbose: false })
+      const feedback = createFeedback({ stream: stderr, verbose: false })
       const questions = { ...(question && { question }), ...(newQuestion && { newQuestion }) }
-      return passphraseSource({ ...questions, file, talk, input: stdin, output: stderr })(isNew)
+      return passphraseSource({ ...questions, file, feedback, input: stdin, output: stderr })(isNew)
     },
     screen:
       stdin.isTTY && stdout.isTTY

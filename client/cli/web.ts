@@ -30,7 +30,7 @@ export async function web(running: Running, options: WebOptions): Promise<ExitCo
 }
 
 async function serve(
-  { print, signal, talk }: Running,
+  { print, signal, feedback }: Running,
   configuration: SiteConfiguration,
   { port, host, open }: WebOptions,
 ): Promise<ExitCode> {
@@ -40,7 +40,8 @@ async function serve(
     const lines = [`Open ${url} in your browser. Press Ctrl-C to stop the server.`]
     if (configuration.invite === undefined) lines.push('The page will ask you for an invite.')
     print({ event: 'ready', url }, lines)
-    if (open) openBrowser(url, () => talk.say(`Could not open a browser. Open ${url} yourself.`))
+    if (open)
+      openBrowser(url, () => feedback.show(`Could not open a browser. Open ${url} yourself.`))
     await untilAborted(signal)
     return exitCodes.ok
   } finally {
@@ -57,7 +58,7 @@ function withAdvice(error: unknown): never {
 }
 
 async function exportTo(
-  { print, talk, terminal }: Running,
+  { print, feedback, terminal }: Running,
   configuration: SiteConfiguration,
   to: string,
 ): Promise<ExitCode> {
@@ -72,7 +73,7 @@ async function exportTo(
     '_headers; for nginx, include nginx.conf. With SHA256SUMS, others can verify the files of the site.',
   ])
   if (mixnet.kind === 'local') {
-    talk.say(
+    feedback.show(
       `This page uses a local mixnet: it only works for people who can reach ${[mixnet.apiUrl].flat().join(', ')}.`,
     )
   }
@@ -92,10 +93,12 @@ async function configurationFor(
   return { ...(invite !== undefined && { invite }), mixnet: mixnetFor(running, home?.mixnet) }
 }
 
-function mixnetFor({ options, talk }: Running, stored: string | undefined): SiteMixnet {
+function mixnetFor({ options, feedback }: Running, stored: string | undefined): SiteMixnet {
   const found = mixnetOf(options, stored === undefined ? undefined : storedMixnet(stored))
   if (found.kind === 'nym-client') {
-    talk.say('The page cannot use your nym-client. It connects to the public network by itself.')
+    feedback.show(
+      'The page cannot use your nym-client. It connects to the public network by itself.',
+    )
     return { kind: 'nym' }
   }
   const { kind, apiUrl } = found

@@ -20,84 +20,84 @@ import { replaceDevices } from './devices/replace-devices.js'
 import { homeNodesOf } from './home-nodes/home-nodes.js'
 import { homesSettled, isPassing } from './home-nodes/homes.js'
 import { backupFile } from './homes/backing-up.js'
+import { ActiveName, type ActiveNameParts } from './messenger/active-name.js'
 import { fetchWaiting } from './messenger/fetching.js'
 import type { InHand } from './messenger/incoming.js'
 import { ownNames } from './messenger/own-names.js'
-import { Speaker, type SpeakerParts } from './messenger/speaker.js'
 import { passesOf } from './polls/passes-of.js'
 import { pollsOf } from './polls/polls-of.js'
 import type { IncomingMessage, Rookery } from './rookery.js'
 
 /** The Rookery closes client and place. */
-export async function createRookery(parts: SpeakerParts): Promise<Rookery> {
+export async function createRookery(parts: ActiveNameParts): Promise<Rookery> {
   return rookeryOf(parts, await ownNames(parts.place))
 }
 
-const speakers = new WeakMap<Rookery, Speaker>()
+const activeNames = new WeakMap<Rookery, ActiveName>()
 
 /** What a Rookery works with: for commands, which are built on it. Not for its users. */
-export function speakerOf(rookery: Rookery): Speaker {
-  const speaker = speakers.get(rookery)
-  if (speaker === undefined) throw new TypeError('This is no Rookery of `createRookery`')
-  return speaker
+export function activeNameOf(rookery: Rookery): ActiveName {
+  const activeName = activeNames.get(rookery)
+  if (activeName === undefined) throw new TypeError('This is no Rookery of `createRookery`')
+  return activeName
 }
 
 /** @param names those that are ours by now */
-export function rookeryOf(parts: SpeakerParts, names: readonly string[]): Rookery {
+export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Rookery {
   const { place, client, federationId, listeners } = parts
-  const speaker = new Speaker(parts, names)
-  const { timeoutMs } = speaker
-  const sender = new TextSender(speaker, client)
-  const { sendGroupFile, ...files } = fileCallsOf(speaker, sender)
-  const messenger = () => speaker.messenger()
-  const reading = async () => (await speaker.reading()).messenger
+  const activeName = new ActiveName(parts, names)
+  const { timeoutMs } = activeName
+  const sender = new TextSender(activeName, client)
+  const { sendGroupFile, ...files } = fileCallsOf(activeName, sender)
+  const messenger = () => activeName.messenger()
+  const reading = async () => (await activeName.reading()).messenger
   const { companion, whileOpen, ...polls } = pollsOf({
-    speaker,
+    activeName,
     place,
     client,
     federationId,
     tell: listeners.tell,
     checks: parts.countChecks,
   })
-  speaker.accompany(companion)
+  activeName.accompany(companion)
   const rookery: Rookery = {
     get name() {
-      return speaker.name
+      return activeName.name
     },
     federationId: bytesToHex(federationId),
     client,
     messenger,
     get homes() {
-      return speaker.openMessenger?.homes ?? []
+      return activeName.openMessenger?.homes ?? []
     },
     async login(call) {
-      return homesSettled(await messenger(), speaker.untilOf(call))
+      return homesSettled(await messenger(), activeName.untilOf(call))
     },
-    async fetch({ signal = speaker.signal } = {}) {
+    async fetch({ signal = activeName.signal } = {}) {
       return fetchWaiting(await messenger(), { signal, onProgress: () => {} })
     },
-    unsent: async () => (await speaker.talking()).pending.untried,
+    unsent: async () => (await activeName.messaging()).pending.untried,
     async register(text, call = {}) {
       const name = normalName(text)
-      const registering = speaker.expectClient().register(name, { timeoutMs, ...call })
+      const registering = activeName.expectClient().register(name, { timeoutMs, ...call })
       const { certificate, changed } = await registering
       return {
         name,
         changed,
         certificate,
         fingerprint: fingerprintOf(certificate.registration.ownerKey),
-        homes: speaker.registered(name) ? await becomeReachable(rookery, call) : [],
+        homes: activeName.registered(name) ? await becomeReachable(rookery, call) : [],
       }
     },
-    lookup: async (name, call) => speaker.expectClient().lookup(name, { timeoutMs, ...call }),
+    lookup: async (name, call) => activeName.expectClient().lookup(name, { timeoutMs, ...call }),
     send: (to, text, call) => sender.send(to, text, call),
     ...files,
     react: async (key, emoji) => (await messenger()).react(key, emoji),
     edit: async (key, text) => (await messenger()).edit(key, text),
     deleteForAll: async (key) => (await messenger()).deleteForAll(key),
     async *messages({ notes = false, signal } = {}) {
-      speaker.expectOpen()
-      const { messenger: one, incoming } = await speaker.talking()
+      activeName.expectOpen()
+      const { messenger: one, incoming } = await activeName.messaging()
       for await (const inHand of incoming.each(signal)) {
         if (notes || inHand.message.kind === 'text') yield incomingMessageOf(inHand, one, sender)
       }
@@ -107,14 +107,14 @@ export function rookeryOf(parts: SpeakerParts, names: readonly string[]): Rooker
       reading,
       sendGroup: (group, text, call) => sender.sendGroup(group, text, call),
       sendFile: sendGroupFile,
-      untilOf: (call) => speaker.untilOf(call),
+      untilOf: (call) => activeName.untilOf(call),
     }),
     contacts: contactsOf(messenger, reading),
     profiles: profilesOf(messenger, reading),
-    devices: devicesOf({ speaker, place, federationId, tell: listeners.tell }),
-    homeNodes: homeNodesOf(speaker, place.keys),
+    devices: devicesOf({ activeName, place, federationId, tell: listeners.tell }),
+    homeNodes: homeNodesOf(activeName, place.keys),
     polls,
-    passes: passesOf({ speaker, place, whileOpen }),
+    passes: passesOf({ activeName, place, whileOpen }),
     conversations: async () => (await reading()).conversations(),
     archive: async (typed, { stays = false } = {}) =>
       archived(await reading(), conversationKey(typed), stays ? 'always' : 'until-text'),
@@ -129,28 +129,28 @@ export function rookeryOf(parts: SpeakerParts, names: readonly string[]): Rooker
       (await reading()).deleteConversation(conversationKey(typed)),
     history: async (typed, page) => (await reading()).history(conversationKey(typed), page),
     message: async (key) => (await reading()).message(key),
-    unread: async (typed) => (await speaker.reading()).marks.count(conversationKey(typed)),
+    unread: async (typed) => (await activeName.reading()).marks.count(conversationKey(typed)),
     async newMessages(typed, { after, limit = 50 } = {}) {
-      const { marks } = await speaker.reading()
+      const { marks } = await activeName.reading()
       return marks.unshown(conversationKey(typed), Math.min(limit, historyPageMax), after)
     },
-    markRead: async (messages) => (await speaker.reading()).marks.add(messages),
+    markRead: async (messages) => (await activeName.reading()).marks.add(messages),
     async *backup(passphrase) {
-      speaker.expectOpen()
+      activeName.expectOpen()
       try {
         yield* backupFile(place, passphrase)
       } catch (error) {
         // What was closed meanwhile cannot be read to its end.
-        speaker.expectOpen()
+        activeName.expectOpen()
         throw error
       }
     },
     async words() {
-      speaker.expectOpen()
-      return ownerWords(place, speaker.expectName())
+      activeName.expectOpen()
+      return ownerWords(place, activeName.expectName())
     },
     async recover(words, { name: typed, ...call } = {}) {
-      const asked = speaker.expectClient()
+      const asked = activeName.expectClient()
       const { keyOfWords } = await import('./devices/owner-words.js')
       const privateKey = keyOfWords(words)
       const name = typed === undefined ? await nameOfKey(place, privateKey) : normalName(typed)
@@ -160,20 +160,20 @@ export function rookeryOf(parts: SpeakerParts, names: readonly string[]): Rooker
       return { ...(await rookery.register(name, call)), changed: true }
     },
     async replaceDevices(call) {
-      const asked = speaker.expectClient()
-      const name = speaker.expectName()
+      const asked = activeName.expectClient()
+      const name = activeName.expectName()
       await replaceDevices(place, asked, name, { timeoutMs, ...call })
-      speaker.registered(name)
+      activeName.registered(name)
     },
     async report(call) {
       const { makeReport } = await import('./report/make-report.js')
-      return makeReport({ speaker, place, client }, call)
+      return makeReport({ activeName, place, client }, call)
     },
     onEvent: listeners.add,
-    close: () => speaker.close(),
-    [Symbol.asyncDispose]: () => speaker.close(),
+    close: () => activeName.close(),
+    [Symbol.asyncDispose]: () => activeName.close(),
   }
-  speakers.set(rookery, speaker)
+  activeNames.set(rookery, activeName)
   return withChecks(rookery)
 }
 

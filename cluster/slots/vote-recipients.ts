@@ -98,7 +98,7 @@ export class VoteRecipients {
     }
     const { nodeId } = this.#parts.membership
     const recipients = this.#some(firstQuorum(slot, nodeId, this.#parts))
-    if (recipients !== undefined) this.#add(slot, nodeId, false)
+    if (recipients !== undefined) this.#add(slot, nodeId, { isGathered: false })
     return recipients
   }
 
@@ -109,7 +109,7 @@ export class VoteRecipients {
     this.#silent.count()
     const asked = othersToAsk(slot, (node) => this.#silent.has(node), this.#parts)
     if (asked === undefined) return undefined
-    this.#add(slot, membership.nodeId, true, asked)
+    this.#add(slot, membership.nodeId, { isGathered: true }, asked)
     return new Set(asked)
   }
 
@@ -118,17 +118,17 @@ export class VoteRecipients {
     if (this.#isBusy) return
     const { membership } = this.#parts
     if (this.#isLarge && membership.isMember(coordinator) && !this.#withoutPolka.has(coordinator)) {
-      this.#add(slot, coordinator, true)
+      this.#add(slot, coordinator, { isGathered: true })
       return
     }
     const first = firstQuorum(slot, coordinator, this.#parts)
-    if (first?.includes(membership.nodeId)) this.#add(slot, coordinator, false)
+    if (first?.includes(membership.nodeId)) this.#add(slot, coordinator, { isGathered: false })
   }
 
   #add(
     slot: Uint8Array,
     coordinator: NodeId,
-    isGathered: boolean,
+    { isGathered }: { readonly isGathered: boolean },
     asked: readonly NodeId[] = [],
   ): void {
     const areAllAsked = asked.length === 0

@@ -51,7 +51,10 @@ export class RingNumbers {
     return this.#read(({ devicesOf }) => devicesOf.get(name) !== undefined)
   }
 
-  async setDue({ name, device }: RungDevice, isDue: boolean): Promise<void> {
+  async setDue(
+    { name, device }: RungDevice,
+    { isDue }: { readonly isDue: boolean },
+  ): Promise<void> {
     await this.#database.write(() => this.#statements.setDue.run(Number(isDue), name, device))
   }
 

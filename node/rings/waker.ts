@@ -95,7 +95,7 @@ export function createWaker(parts: WakerParts): Waker {
         return
       }
     }
-    await numbers.setDue(device, false)
+    await numbers.setDue(device, { isDue: false })
   }
 
   for (const device of numbers.due()) ringSoon(device, rungOf(device), 0)
@@ -110,7 +110,7 @@ export function createWaker(parts: WakerParts): Waker {
         // It was here since the last ring when nothing of before is left.
         const hasCome = count === 1
         ringSoon(device, rung, rung.lastMs + (hasCome ? pauseMs : unheardPauseMs))
-        inBackground(numbers.setDue(device, true))
+        inBackground(numbers.setDue(device, { isDue: true }))
       }
     },
     async close() {

@@ -1,10 +1,11 @@
 /** What commands ask of a home, with one that is open already. */
+
+import { createFeedback } from '../../client/cli/feedback.js'
 import { callsHere, type HomeCalls } from '../../client/cli/home-calls.js'
-import { createTalk } from '../../client/cli/talk.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Home } from '../../client/store/home.js'
 
-export const silentTalk = createTalk({ stream: { write: () => undefined }, verbose: false })
+export const silentTalk = createFeedback({ stream: { write: () => undefined }, verbose: false })
 
 /** @param rookery with as much as is asked for */
 export function callsOf(
@@ -15,7 +16,7 @@ export function callsOf(
   const home = { keys: { list: async () => [] } } as unknown as Home
   const options = { json: false, verbose: false, timeoutMs: 60_000 }
   return callsHere(
-    { options, signal, talk: silentTalk },
-    { home, rookery: speaking, connectMs: 0, speaker: async () => speaking },
+    { options, signal, feedback: silentTalk },
+    { home, rookery: speaking, connectMs: 0, activeName: async () => speaking },
   )
 }

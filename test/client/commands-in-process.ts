@@ -78,7 +78,7 @@ export function commandsOf(
           stdout += text
           onOutput(stdout)
         },
-        talk: {
+        feedback: {
           isTTY: false,
           write(text) {
             stderr += text

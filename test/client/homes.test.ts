@@ -11,7 +11,7 @@ import { shareHome } from '../../client/cli/sharing/share-home.js'
 import { createRookery } from '../../client/library/create-rookery.js'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
 import { createListeners } from '../../client/library/listeners.js'
-import { speakersIn } from '../../client/library/messenger/speakers.js'
+import { activeNamesIn } from '../../client/library/messenger/active-names.js'
 import type { HomeState } from '../../client/messaging/mail/mail.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -62,7 +62,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
       // Each command opens its own messenger, and closes it at the end.
       const options = { timeoutMs: 60_000, receiptDelayMs: 0 }
       const { federationId } = client
-      const speakers = speakersIn({ place: home, client, federationId, options })
+      const speakers = activeNamesIn({ place: home, client, federationId, options })
       const opened = { home, client, connectMs: 0, ...speakers }
       const surroundings = {
         signal: new AbortController().signal,
@@ -76,7 +76,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
           write: (text: string) => {
             stdout += text
           },
-          talk: {
+          feedback: {
             isTTY: false,
             write: (text: string) => {
               stderr += text

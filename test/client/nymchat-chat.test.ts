@@ -3,10 +3,10 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
 import { openContactView } from '../../client/cli/nymchat/chat.js'
-import { memorisedText, type Nymchatting } from '../../client/cli/nymchat/nymchatting.js'
 import { recipientMeant } from '../../client/cli/nymchat/requests.js'
 import { callsTo } from '../../client/cli/nymchat/with-nymchat.js'
 import { systemClock } from '../../client/core/ports.js'
+import { memorisedText, type OnlineAccount } from '../../client/library/nymchat/online-account.js'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createNymchatClient, freshSecrets } from '../../client/nymchat/client.js'
 import { openDatabase } from '../../client/store/database.js'
@@ -64,7 +64,7 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
   })
   t.teardown(() => client.close())
   await client.register()
-  const talking: Nymchatting = {
+  const online: OnlineAccount = {
     account,
     memory,
     client,
@@ -76,12 +76,12 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
       return () => listeners.delete(listener)
     },
   }
-  const calls = callsTo({ account, memory, talking: () => talking }, new AbortController().signal)
-  return { world, talking, calls, hear, problems, alice: account.publicKey }
+  const calls = callsTo({ account, memory, online: () => online }, new AbortController().signal)
+  return { world, online, calls, hear, problems, alice: account.publicKey }
 }
 
 t.test('both sides, with what became of them; what was read is read', async (t) => {
-  const { world, talking, calls, hear, problems, alice } = await opened(t)
+  const { world, online, calls, hear, problems, alice } = await opened(t)
   const bob = new NymchatClient(world, 'bob')
   t.equal(await bob.register(), 'success')
   const view = await openContactView(calls, 'bob')
@@ -96,7 +96,7 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
   t.equal(await port.submit('//slash'), 'stay')
   const body = sealBody({ kind: 'chat', text: 'hi' }, bob.signer, alice, secrets())
   hear(await bob.send('alice', body))
-  await talking.client.settled()
+  await online.client.settled()
   await new Promise<void>((resolve) => {
     if (port.view().items.length === 3) resolve()
     else port.onChange(() => port.view().items.length === 3 && resolve())
@@ -106,7 +106,7 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
     { isOwn: true, text: '/slash', state: 'accepted' },
     { isOwn: false, sender: 'bob', text: 'hi', isAlarming: false },
   ])
-  t.notOk(talking.memory.texts().some(({ isShown }) => !isShown))
+  t.notOk(online.memory.texts().some(({ isShown }) => !isShown))
   t.ok(changes >= 3)
 
   await t.rejects(port.submit('/bogus'), /Commands: \/help, \/quit/)
@@ -120,13 +120,13 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
 })
 
 t.test('a stranger with a similar name does not get what is for another one', async (t) => {
-  const { world, talking } = await opened(t)
+  const { world, online } = await opened(t)
   const stranger = { peer: 'Bob', direction: 'in', text: 'hi', atMs: 1 } as const
-  talking.memory.add({ ...stranger, isDirect: false, isVerified: true, isShown: true })
-  t.equal(await recipientMeant(talking, 'bob'), 'Bob', 'nobody else is meant')
+  online.memory.add({ ...stranger, isDirect: false, isVerified: true, isShown: true })
+  t.equal(await recipientMeant(online, 'bob'), 'Bob', 'nobody else is meant')
   t.equal(await new NymchatClient(world, 'bob').register(), 'success')
-  t.equal(await recipientMeant(talking, 'bob'), 'bob')
-  t.equal(await recipientMeant(talking, 'Bob'), 'Bob')
+  t.equal(await recipientMeant(online, 'bob'), 'bob')
+  t.equal(await recipientMeant(online, 'Bob'), 'Bob')
 })
 
 t.test('what the server refuses is said, and stays', async (t) => {

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
-import { createTalk } from '../../client/cli/talk.js'
 import { openHome } from '../../client/store/home.js'
 import type { PassphraseSource } from '../../client/store/sealed-keys.js'
 
@@ -13,8 +13,8 @@ const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 function sourceOf(file: string) {
   let said = ''
   const stream = { write: (text: string) => (said += text) }
-  const talk = createTalk({ stream, verbose: false })
-  const source = passphraseSource({ file, talk, input: process.stdin, output: stream })
+  const feedback = createFeedback({ stream, verbose: false })
+  const source = passphraseSource({ file, feedback, input: process.stdin, output: stream })
   return { source, said: () => said }
 }
 

@@ -1,8 +1,8 @@
 /** The question for a passphrase, as it is answered by hand or from the clipboard. */
 import { PassThrough } from 'node:stream'
 import t from 'tap'
+import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
-import { createTalk } from '../../client/cli/talk.js'
 
 /** A terminal at which somebody answers each question. */
 function terminal(...answers: string[]) {
@@ -26,7 +26,7 @@ function terminal(...answers: string[]) {
   }
   const source = passphraseSource({
     file: undefined,
-    talk: createTalk({ stream: output, verbose: false }),
+    feedback: createFeedback({ stream: output, verbose: false }),
     input: input as unknown as NodeJS.ReadStream,
     output,
   })

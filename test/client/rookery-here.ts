@@ -3,9 +3,9 @@
  * short command costs is to load it.
  */
 import { readFileSync } from 'node:fs'
+import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
-import { createTalk } from '../../client/cli/talk.js'
 import type { Terminal } from '../../client/cli/terminal.js'
 import { repositoryFile } from '../support/vectors.js'
 import type { Ended } from './rookery.js'
@@ -19,7 +19,7 @@ export async function rookeryHere(
 ): Promise<Ended> {
   let stdout = ''
   let stderr = ''
-  const talk = {
+  const feedback = {
     isTTY: false,
     write(text: string) {
       stderr += text
@@ -27,7 +27,7 @@ export async function rookeryHere(
   }
   const terminal: Terminal = {
     folder: process.cwd(),
-    talk,
+    feedback,
     screen: undefined,
     readAll: async () => '',
     written: async () => {},
@@ -35,8 +35,8 @@ export async function rookeryHere(
       stdout += text
     },
     passphrase({ file, isNew }) {
-      const options = { file, talk: createTalk({ stream: talk, verbose: false }) }
-      return passphraseSource({ ...options, input: process.stdin, output: talk })(isNew)
+      const options = { file, feedback: createFeedback({ stream: feedback, verbose: false }) }
+      return passphraseSource({ ...options, input: process.stdin, output: feedback })(isNew)
     },
   }
   const exitCode = await runToExitCode(words, {

@@ -2,12 +2,12 @@
 import t from 'tap'
 import { readTyped } from '../../client/cli/chat/typed.js'
 import { failureOf } from '../../client/cli/exit-codes.js'
+import { createFeedback } from '../../client/cli/feedback.js'
 import { seenAs } from '../../client/cli/messaging/titles.js'
 import { plainJson, plainLine } from '../../client/cli/plain-text.js'
 import { table } from '../../client/cli/show.js'
 import { placeData, placeLines } from '../../client/cli/show-nodes.js'
 import { quorumData, quorumText } from '../../client/cli/show-quorum.js'
-import { createTalk } from '../../client/cli/talk.js'
 import { ClientError } from '../../client/core/errors.js'
 import { type MemberAnswer, type MemberView, viewOf } from '../../client/core/names/quorum-view.js'
 import { showDuration, showTime } from '../../client/core/show-time.js'
@@ -38,7 +38,7 @@ t.test('a node cannot forge lines: of what it says about itself, or on stderr', 
   let written = ''
   const stream = { write: (text: string) => (written += text) }
   const reason = new ClientError('refused', evil)
-  createTalk({ stream, verbose: false }).onEvent({ kind: 'next-node', node: 'here', reason })
+  createFeedback({ stream, verbose: false }).onEvent({ kind: 'next-node', node: 'here', reason })
   t.equal(written, `Node here could not help: ${harmless}\n`)
   t.end()
 })
@@ -71,7 +71,7 @@ t.test('durations are shown in the unit that fits', (t) => {
 t.test('a clock that is off: by how much, and what follows', (t) => {
   let written = ''
   const stream = { write: (text: string) => (written += text) }
-  const { onEvent } = createTalk({ stream, verbose: false })
+  const { onEvent } = createFeedback({ stream, verbose: false })
   onEvent({ kind: 'clock-skew', node: 'here', aheadMs: 7_200_000, isSigned: true })
   onEvent({ kind: 'clock-skew', node: 'here', aheadMs: -864_000_000, isSigned: false })
   t.match(

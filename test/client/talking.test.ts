@@ -241,7 +241,7 @@ t.test('a text that comes while one stays online costs nothing of the history', 
     const stop = new AbortController()
     const staying = showArrivals(
       {
-        talk: silentTalk,
+        feedback: silentTalk,
         terminal: { written: async () => undefined },
         print: (data) => void printed.push('text' in data ? String(data.text) : ''),
       },
@@ -378,7 +378,7 @@ t.test('a chat: history page by page, states, commands, notices', async (t) => {
   await t.rejects(view.port.submit('/frob now'), { message: /Unknown command: \/frob/ })
   await t.rejects(view.port.submit('x'.repeat(20_000)), { code: 'invalid-input' })
   t.equal(await view.port.submit('/quit'), 'quit')
-  view.notice('The key has changed.', true)
+  view.warn('The key has changed.')
   t.match(items().at(-1), { kind: 'notice', isAlarming: true })
 
   await one.send('carol', 'elsewhere')

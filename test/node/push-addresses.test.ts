@@ -60,7 +60,7 @@ t.test('numbers go with the devices that a name drops', async (t) => {
   if (!phone || !tablet) throw new Error('two devices')
   const place = { node: three, number: four }
   for (const device of [phone, tablet]) await numbers.leave(device, place, startMs)
-  await numbers.setDue(phone, true)
+  await numbers.setDue(phone, { isDue: true })
   await numbers.leave(phone, { ...place, number: three }, startMs)
   t.equal(numbers.due().length, 1, 'what came is not forgotten with a new number')
   await numbers.keepOnly('ada', [phone.device])

@@ -5,7 +5,7 @@ export const silentTerminal: Terminal = {
   folder: '.',
   write: () => {},
   written: async () => {},
-  talk: { write: () => {}, isTTY: false },
+  feedback: { write: () => {}, isTTY: false },
   readAll: async () => '',
   passphrase: async () => '',
   screen: undefined,

@@ -19,7 +19,7 @@ export function begin(words: readonly string[], variables: Variables = {}) {
       said.stdout += text
       onPrinted()
     },
-    talk: {
+    feedback: {
       write(text) {
         said.stderr += text
       },

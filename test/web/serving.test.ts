@@ -163,8 +163,8 @@ t.test('the command takes invite and mixnet from the home, also while that is op
   const options = { json: false, verbose: false, timeoutMs: 1_000 }
   const { signal } = new AbortController()
   const running = createRunning(options, { signal, terminal: silentTerminal, version: 'another' })
-  const speaker = () => Promise.reject(new Error('Nobody speaks here'))
-  const opened = { home, client: undefined, connectMs: 0, speaker, close: async () => {} }
+  const activeName = () => Promise.reject(new Error('Nobody speaks here'))
+  const opened = { home, client: undefined, connectMs: 0, activeName, close: async () => {} }
   const shared = await shareHome(running, { opened, holder: 'rookery serve' })
   t.match(await told(words), { ...wanted, stderr: '' }, 'by the process that has it open')
   await shared.close()

@@ -50,7 +50,7 @@ export class CommandUser {
       folder: this.#parts.folder,
       write: take,
       written: async () => {},
-      talk: { write: take, isTTY: false },
+      feedback: { write: take, isTTY: false },
       readAll: async () => '',
       passphrase: async () => this.#parts.passphrase,
       screen: undefined,

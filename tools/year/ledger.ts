@@ -68,7 +68,7 @@ export const patienceMs = 1.5 * dayMs
 const nodesWordMs = 3.5 * dayMs
 /** Nobody gives a text up sooner. */
 export const keptMsMin = 13 * dayMs
-/** Older texts are not said again to whoever comes later (`say-again.ts`). */
+/** Older texts are not said again to whoever comes later (`repeats.ts`). */
 const keptMsMax = 28 * dayMs
 
 const ranks = { waiting: 0, sent: 1, queued: 2, stored: 3, held: 3, delivered: 4 } as const

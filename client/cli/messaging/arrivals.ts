@@ -12,7 +12,7 @@ import { messageLines } from './show-messages.js'
 const pageMax = 200
 
 /** What is needed of a command. */
-export interface Printing extends Pick<Running, 'talk' | 'print'> {
+export interface Printing extends Pick<Running, 'feedback' | 'print'> {
   readonly terminal: Pick<Terminal, 'written'>
 }
 
@@ -24,7 +24,7 @@ type Conversation = Extract<HomeEvent, { readonly kind: 'group-changed' }>['data
  * @param only of this conversation
  */
 export async function showArrivals(
-  { talk, print, terminal }: Printing,
+  { feedback, print, terminal }: Printing,
   { ask, follow, signal }: Pick<HomeCalls, 'ask' | 'follow' | 'signal'>,
   only?: string,
 ): Promise<void> {
@@ -67,7 +67,7 @@ export async function showArrivals(
     if (kind === 'group') groups.set(key, conversation)
     if (isMeant(key) && unread > 0) later(() => showEarlier(key))
   }
-  talk.say('Online. Press Ctrl-C to stop.')
+  feedback.show('Online. Press Ctrl-C to stop.')
   await untilAborted(signal)
   await untilDone(tail)
   expectStoppedByUser({ signal })

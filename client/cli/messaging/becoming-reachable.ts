@@ -28,15 +28,18 @@ export function reachingMs({ timeoutMs }: Pick<Running['options'], 'timeoutMs'>)
  * @throws ClientError `aborted`
  */
 export async function tellReachable(
-  { talk }: Running,
+  { feedback }: Running,
   name: string,
   login: () => Promise<readonly Supplied[]>,
 ): Promise<void> {
-  talk.doing('Connecting to your home nodes')
+  feedback.doing('Connecting to your home nodes')
   const reason = await reasonAgainst(login)
-  talk.done()
-  if (reason === undefined) talk.say(`'${name}' can receive messages now.`)
-  else talk.say(`'${name}' cannot receive messages yet: ${reason} Try again: rookery login ${name}`)
+  feedback.done()
+  if (reason === undefined) feedback.show(`'${name}' can receive messages now.`)
+  else
+    feedback.show(
+      `'${name}' cannot receive messages yet: ${reason} Try again: rookery login ${name}`,
+    )
 }
 
 /** @returns undefined: they can */

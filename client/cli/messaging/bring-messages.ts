@@ -58,9 +58,9 @@ export async function offerMessages(
     isWanted || (await confirm(running, `Copy your chats to the new device (${size})`))
   if (!isMeant) return exitCodes.ok
   await ask('devices.bring', { device })
-  running.talk.say('On the other device, run: rookery devices bring')
+  running.feedback.show('On the other device, run: rookery devices bring')
   const transfers = await followTransfers(running, ask, device)
-  for (const sentence of transfers.map(sentenceOf)) running.talk.say(sentence)
+  for (const sentence of transfers.map(sentenceOf)) running.feedback.show(sentence)
   return codeOf(transfers)
 }
 
@@ -70,24 +70,24 @@ async function followTransfers(
   ask: HomeCalls['ask'],
   device?: string,
 ): Promise<readonly Transfer[]> {
-  const { talk, signal } = running
-  talk.doing('Copying messages')
+  const { feedback, signal } = running
+  feedback.doing('Copying messages')
   for (let isTold = false; ; ) {
     const all = (await ask('devices.bringing', {})).transfers
     const transfers = all.filter((one) => device === undefined || one.device === device)
     const [first] = transfers.filter(isUnderWay)
     if (first === undefined && transfers.length > 0) {
-      talk.done()
+      feedback.done()
       return transfers
     }
-    if (first !== undefined) talk.progress(howFar(first))
+    if (first !== undefined) feedback.progress(howFar(first))
     else if (!isTold) {
-      talk.say(forHome(fromHere, running.options.typedHome))
-      talk.doing('Waiting for messages from your other device')
+      feedback.show(forHome(fromHere, running.options.typedHome))
+      feedback.doing('Waiting for messages from your other device')
       isTold = true
     }
     await pause(lookMs, { clock: systemClock, signal }).catch((error: unknown) => {
-      if (error instanceof ClientError) talk.say(goesOn(running))
+      if (error instanceof ClientError) feedback.show(goesOn(running))
       throw error
     })
   }

@@ -46,12 +46,12 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
       messageTools(calls, place, user),
     )
     // How we are connected is in the title; only what somebody should know is told.
-    const stopDiversion = running.talk.divert((line) => {
-      if (line.startsWith('Warning')) view.notice(line, true)
+    const stopDiversion = running.feedback.divert((line) => {
+      if (line.startsWith('Warning')) view.warn(line)
     })
     const likeness = await likenessIn(calls, conversation)
-    if (likeness !== undefined) view.notice(likeness, true)
-    warnings.tellTo((sentence) => view.notice(sentence, true))
+    if (likeness !== undefined) view.warn(likeness)
+    warnings.tellTo((sentence) => view.warn(sentence))
     let typed = ''
     try {
       typed = await openChat({
@@ -66,7 +66,7 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
     }
     if (signal.reason instanceof HomeError) {
       // Nobody is there to keep it.
-      if (typed !== '') running.talk.say(`Not sent: ${typed}`)
+      if (typed !== '') running.feedback.show(`Not sent: ${typed}`)
     } else {
       await view.close()
       await ask('saveDraft', { conversation, text: typed })
@@ -93,7 +93,7 @@ function createWarnings() {
 
 /** @throws ClientError `unknown-name`, UsageError */
 async function conversationKey(
-  { talk }: Running,
+  { feedback }: Running,
   { ask, name: own, isOnline }: HomeCalls,
   { name, group }: ChatOptions,
 ): Promise<string> {
@@ -103,9 +103,9 @@ async function conversationKey(
   const key = `@${peer}`
   const { conversations } = await ask('conversations', {})
   if (conversations.some((one) => one.key === key) || !isOnline) return key
-  talk.doing('Looking up the name')
+  feedback.doing('Looking up the name')
   const { status } = await ask('lookup', { name: peer })
-  talk.done()
+  feedback.done()
   if (status === 'held' || status === 'pending') return key
   throw new ClientError('unknown-name', `'${peer}' is not registered.`)
 }

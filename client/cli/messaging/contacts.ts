@@ -34,9 +34,9 @@ export function listContacts(running: Running, as: As): Promise<ExitCode> {
 export function showContact(running: Running, as: As, typed: string): Promise<ExitCode> {
   const name = normalName(typed)
   return withCalls(running, { as, isOfflineToo: true }, async ({ ask, isOnline }) => {
-    running.talk.doing('Checking the current key')
+    running.feedback.doing('Checking the current key')
     const contact = await ask(isOnline ? 'contacts.check' : 'contacts.show', { name })
-    running.talk.done()
+    running.feedback.done()
     const { keyChange, trustedKey, ownerKey, knownSince, safetyNumber, displayName } = contact
     running.print({ ok: true, ...contact }, [
       ...table([
@@ -84,7 +84,7 @@ export function blockContact(
   running: Running,
   as: As,
   typed: string,
-  isBlocked: boolean,
+  { isBlocked }: { readonly isBlocked: boolean },
 ): Promise<ExitCode> {
   const name = normalName(typed)
   return withCalls(running, { as, isOfflineToo: true }, async (calls) => {

@@ -18,7 +18,9 @@ import { lifetimeText, typedLifetimeMs } from './typed-lifetime.js'
 export interface ConversationView {
   readonly port: ChatPort
   /** Something that only this screen says. */
-  notice(sentence: string, isAlarming: boolean): void
+  notice(sentence: string): void
+  /** The same, so that it catches the eye. */
+  warn(sentence: string): void
   close(): Promise<void>
 }
 
@@ -79,7 +81,8 @@ class OpenView implements ConversationView {
     this.#conversation = conversation
     this.#tools = openTools?.({
       messages: () => this.#inOrder(),
-      notice: (sentence, isAlarming) => this.notice(sentence, isAlarming),
+      notice: (sentence) => this.notice(sentence),
+      warn: (sentence) => this.warn(sentence),
       onProgress: (key) => this.#moved(key),
     })
     this.port = {
@@ -130,7 +133,11 @@ class OpenView implements ConversationView {
     this.#changed()
   }
 
-  notice(sentence: string, isAlarming: boolean): ChatItem {
+  warn(sentence: string): void {
+    this.notice(sentence, { isAlarming: true })
+  }
+
+  notice(sentence: string, { isAlarming = false } = {}): ChatItem {
     this.#noticed += 1
     const notice: ChatItem = {
       key: `notice ${this.#noticed}`,
@@ -206,7 +213,7 @@ class OpenView implements ConversationView {
       ? [`${sender} sent you a message.`, `${sender} sent you ${texts} messages.`]
       : [`${sender} wrote in ${titleOf(group)}.`, `${texts} new messages in ${titleOf(group)}.`]
     const sentence = texts === 1 ? one : several
-    this.#elsewhere.set(conversation, { notice: this.notice(sentence, false), texts })
+    this.#elsewhere.set(conversation, { notice: this.notice(sentence), texts })
   }
 
   /** What is on the screen is not new any more. */
@@ -294,7 +301,7 @@ class OpenView implements ConversationView {
   }: Extract<Typed, { kind: 'command' }>): Promise<'stay' | 'quit'> {
     switch (word) {
       case '/help':
-        this.notice(help, false)
+        this.notice(help)
         return 'stay'
       case '/quit':
         return 'quit'
@@ -335,25 +342,25 @@ class OpenView implements ConversationView {
   async #safety(name: string): Promise<void> {
     const { safetyNumber } = await this.#calls.ask('contacts.show', { name })
     const sentence = `Compare this number with '${name}' in person or in a call. It must be the same for both of you.`
-    this.notice([sentence, ...halvesOf(safetyNumber)].join('\n'), false)
+    this.notice([sentence, ...halvesOf(safetyNumber)].join('\n'))
   }
 
   async #accept(argument: string | undefined): Promise<void> {
     const { ask } = this.#calls
     if (argument === undefined && (await this.#isRequest())) {
       await this.#answerStranger('accept')
-      this.notice('Message request accepted.', false)
+      this.notice('Message request accepted.')
       return
     }
     const name = this.#peer(argument)
     const { contacts } = await ask('contacts.list', {})
     const contact = contacts.find((one) => one.name === name)
     if (contact?.state !== 'changed') {
-      this.notice(`There is nothing to accept from '${name}'.`, false)
+      this.notice(`There is nothing to accept from '${name}'.`)
       return
     }
     await ask('contacts.accept', { name })
-    this.notice(`You now trust the new key of '${name}'.`, false)
+    this.notice(`You now trust the new key of '${name}'.`)
   }
 
   async #dismiss(): Promise<'quit'> {
@@ -379,15 +386,12 @@ class OpenView implements ConversationView {
     const names = contacts.map(({ name, state }) => {
       return state === 'changed' ? `${name} (key changed)` : name
     })
-    this.notice(
-      names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`,
-      false,
-    )
+    this.notice(names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`)
   }
 
   async #members(): Promise<void> {
     const { members = [], creator = '' } = (await this.#current()) ?? {}
-    this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.`, false)
+    this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.`)
   }
 
   /** The conversation shows what has changed. */
@@ -395,7 +399,7 @@ class OpenView implements ConversationView {
     const lifetimeMs = typedLifetimeMs(argument)
     await this.#calls.ask('setLifetime', { conversation: this.#conversation, lifetimeMs })
     if (lifetimeMs > 0) {
-      this.notice('Messages do not disappear for people with an older version of Rookery.', false)
+      this.notice('Messages do not disappear for people with an older version of Rookery.')
     }
   }
 
@@ -407,7 +411,7 @@ class OpenView implements ConversationView {
     if (failed.length + files === 0)
       throw new ClientError('invalid-input', 'There are no failed messages.')
     for (const { key } of failed) await this.#calls.ask('retry', { key })
-    this.notice(`Sending ${counted(failed.length + files, 'message')} again.`, false)
+    this.notice(`Sending ${counted(failed.length + files, 'message')} again.`)
   }
 }
 

@@ -70,7 +70,7 @@ export function setLifetime(
   return changed(running, options, async ({ ask }, { key: conversation }) => {
     const data = await ask('setLifetime', { conversation, lifetimeMs })
     if (lifetimeMs === 0) return [data, 'keeps new messages from now on.']
-    running.talk.say('Messages do not disappear for people with an older version of Rookery.')
+    running.feedback.show('Messages do not disappear for people with an older version of Rookery.')
     const after = lifetimeText(lifetimeMs)
     return [data, `deletes new messages ${after} after they were read.`]
   })
@@ -83,7 +83,7 @@ export function deleteConversation(
 ): Promise<ExitCode> {
   return changed(running, options, async ({ ask }, found) => {
     if (!options.yes && canAsk(running)) {
-      for (const line of whatGoes(found)) running.talk.say(line)
+      for (const line of whatGoes(found)) running.feedback.show(line)
       if (!(await confirm(running, `Delete the conversation '${titleOf(found)}'`))) {
         throw new UsageError('Nothing was changed.')
       }

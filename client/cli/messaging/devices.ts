@@ -16,9 +16,9 @@ export function listDevices(running: Running, asked: string): Promise<ExitCode> 
   const name = normalName(asked)
   const wanted = { as: undefined, isNameless: true, uses: 'names' } as const
   return withCalls(running, wanted, async ({ ask }) => {
-    running.talk.doing('Looking up the name')
+    running.feedback.doing('Looking up the name')
     const { sequence, devices } = await ask('devices.list', { name })
-    running.talk.done()
+    running.feedback.done()
     running.print(
       { ok: true, name, sequence, devices },
       table(
@@ -62,7 +62,7 @@ export async function addDevice(
     if (!answer.changed) {
       return reportDevices(running, answer, [`This device is already added to '${answer.name}'.`])
     }
-    running.talk.say(`Added the device ${fingerprintIn(answer.device)}`)
+    running.feedback.show(`Added the device ${fingerprintIn(answer.device)}`)
     reportDevices(running, answer, [
       'Device added. On the new device, run: rookery login',
       forHome(
@@ -92,7 +92,7 @@ export async function removeDevice(
       throw new ClientError('not-owner', sentence)
     }
     const answer = await asTyped(() => ask('devices.remove', { device }))
-    running.talk.say(`Removed the device ${fingerprintIn(answer.device)}`)
+    running.feedback.show(`Removed the device ${fingerprintIn(answer.device)}`)
     return reportDevices(running, answer, [
       'Device removed. It no longer receives messages.',
       'Earlier messages stay on it.',
@@ -117,7 +117,7 @@ export function reportDevices(
   { name, sequence, changed, devices }: ChangedDevices,
   sentences: readonly string[],
 ): ExitCode {
-  running.talk.done()
+  running.feedback.done()
   const keys = devices.map(({ key }) => key)
   running.print({ ok: true, name, sequence, changed, devices: keys }, [
     ...table([['devices', keys.map(fingerprintIn)]]),

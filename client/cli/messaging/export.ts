@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { expandedPath } from '../../files/folders.js'
 import { openedBy, type Passphrase, textOf } from '../../store/passphrase.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { type Running, withHome } from '../running.js'
+import { knownPassphrase, type Running, withHome } from '../running.js'
 import { backUp, expectFree } from '../serving/back-up.js'
 import { hereOrThere } from '../sharing/home-elsewhere.js'
 import { table } from '../show.js'
@@ -24,7 +24,7 @@ export async function exportHome(running: Running, options: ExportOptions): Prom
   const path = resolve(running.terminal.folder, expandedPath(options.file))
   const place = { path, replace: options.force }
   expectFree(place)
-  const { talk, signal } = running
+  const { feedback, signal } = running
   const done = await hereOrThere(
     running,
     () => {
@@ -33,24 +33,24 @@ export async function exportHome(running: Running, options: ExportOptions): Prom
         ofHome = await running.passphrase(isNew)
         return ofHome
       }
-      return withHome({ ...running, passphrase }, false, async (home) => {
+      return withHome({ ...running, passphrase }, { create: false }, async (home) => {
         await home.keys.unlock()
         const own = await ownPassphrase(running, options)
-        talk.doing('Writing the backup')
-        return backUp(home, place, own ?? textOf(ofHome), { signal, tell: talk.tell })
+        feedback.doing('Writing the backup')
+        return backUp(home, place, own ?? textOf(ofHome), { signal, tell: feedback.tell })
       })
     },
     async ({ request }) => {
       const own = await ownPassphrase(running, options)
       // The home is open, and its passphrase protects the backup all the same.
-      const said = own ?? (await running.passphrase(false))
-      talk.doing('Writing the backup')
+      const said = own ?? (await knownPassphrase(running))
+      feedback.doing('Writing the backup')
       return openedBy(said, async (passphrase) => {
         const asked = { ...place, passphrase, isNew: own !== undefined }
         return (await request('backup', asked)) as BackedUp
       })
     },
-  ).finally(talk.done)
+  ).finally(feedback.done)
   show(running, done)
   return exitCodes.ok
 }
@@ -73,11 +73,11 @@ function show(running: Running, done: BackedUp): void {
 
 /** @returns undefined: the home's serves */
 async function ownPassphrase(
-  { talk, terminal }: Running,
+  { feedback, terminal }: Running,
   { backupPassphraseFile: file, askPassphrase }: ExportOptions,
 ): Promise<string | undefined> {
   if (file === undefined && !askPassphrase) return undefined
-  talk.done()
+  feedback.done()
   const newQuestion = 'New passphrase for the backup: '
   return textOf(await terminal.passphrase({ file, newQuestion, isNew: true }))
 }

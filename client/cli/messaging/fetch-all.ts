@@ -5,12 +5,13 @@ import type { AnswerOf } from '../serving/methods.js'
 
 /** @returns the home nodes, as they have answered @throws `timeout` when none does */
 export async function fetchAll(
-  { talk }: Running,
+  { feedback }: Running,
   { ask }: HomeCalls,
 ): Promise<AnswerOf<'fetch'>['homes']> {
-  talk.doing('Getting new messages')
+  feedback.doing('Getting new messages')
   const { left, homes } = await ask('fetch', {})
-  talk.done()
-  if (left > 0) talk.say(`${left} more arrived in the meantime. Run the command again to get them.`)
+  feedback.done()
+  if (left > 0)
+    feedback.show(`${left} more arrived in the meantime. Run the command again to get them.`)
   return homes
 }

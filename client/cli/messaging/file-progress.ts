@@ -35,7 +35,7 @@ export function progressWords(files: readonly Moving[]): string {
 
 /** Does something that files move for. */
 export async function withFileProgress<Done>(
-  { talk }: Running,
+  { feedback }: Running,
   calls: HomeCalls,
   direction: Moving['direction'],
   work: () => Promise<Done>,
@@ -44,7 +44,7 @@ export async function withFileProgress<Done>(
   const look = async () => {
     while (!over.signal.aborted) {
       const files = await filesMoving(calls, direction)
-      if (files.length > 0 && !over.signal.aborted) talk.progress(progressWords(files))
+      if (files.length > 0 && !over.signal.aborted) feedback.progress(progressWords(files))
       await pause(lookEveryMs, undefined, { signal: over.signal }).catch(() => undefined)
     }
   }
@@ -59,13 +59,13 @@ export async function withFileProgress<Done>(
 
 /** Waits until no file of ours is on its way to a node, or nothing has moved for as long as a command waits for an answer. */
 export async function untilFilesLeft(running: Running, calls: HomeCalls): Promise<void> {
-  const { signal, options, talk } = running
+  const { signal, options, feedback } = running
   let [moved, sinceMs] = ['', performance.now()]
   while (!signal.aborted) {
     const files = await filesMoving(calls, 'up')
     // What has just failed is tried again later.
     if (files.every(({ reason }) => reason !== undefined)) return
-    talk.progress(progressWords(files))
+    feedback.progress(progressWords(files))
     const now = files.map(({ message, doneBytes }) => `${message} ${doneBytes}`).join()
     if (now !== moved) [moved, sinceMs] = [now, performance.now()]
     else if (performance.now() - sinceMs > options.timeoutMs) return

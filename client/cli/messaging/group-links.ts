@@ -40,17 +40,17 @@ export function linkGroup(
       { ok: true, name: calls.name, key, title, link, entry: now },
       link === undefined ? [`The group '${title}' has no link.`] : [link],
     )
-    if (now !== undefined) running.talk.say(entrySentences[now])
+    if (now !== undefined) running.feedback.show(entrySentences[now])
     return exitCodes.ok
   })
 }
 
 export function joinGroup(running: Running, as: As, link: string): Promise<ExitCode> {
   return withCalls(running, { as }, async (calls) => {
-    running.talk.doing('Looking up the members')
+    running.feedback.doing('Looking up the members')
     const { group, joining } = await calls.ask('groups.join', { link })
     if (group !== undefined) return report(running, calls, group, 'You are in the group.')
-    running.talk.done()
+    running.feedback.done()
     const { title = '', names = [] } = joining ?? {}
     const fetching = forHome('rookery inbox', running.options.typedHome)
     running.print({ ok: true, name: calls.name, joining }, [

@@ -26,7 +26,7 @@ export function createGroup(
   const members = namesIn(names)
   return withCalls(running, { as }, async (calls) => {
     for (const name of members) await heedLookAlikes(running, calls, name, 'invite')
-    running.talk.doing('Looking up the devices of all members')
+    running.feedback.doing('Looking up the devices of all members')
     const group = await calls.ask('groups.create', { title, members })
     return report(running, calls, group, 'Group created.')
   })
@@ -124,7 +124,7 @@ export function recreateGroup(
   reason: string,
 ): Promise<ExitCode> {
   return changed(running, as, asked, 'The old group is replaced by this one.', ({ ask }, group) => {
-    running.talk.doing('Looking up the devices of all members')
+    running.feedback.doing('Looking up the devices of all members')
     return ask('groups.recreate', { group, reason })
   })
 }
@@ -158,13 +158,15 @@ export function changed(
 ): Promise<ExitCode> {
   return withCalls(running, { as }, async (calls) => {
     const { key } = await meant(calls, asked)
-    running.talk.doing('Waiting for the group to accept the change')
+    running.feedback.doing('Waiting for the group to accept the change')
     try {
       return report(running, calls, await change(calls, key), sentence)
     } catch (error) {
       if (failureOf(error)?.code !== 'timeout') throw error
     }
-    running.talk.say('The change is not confirmed yet. It will continue the next time you connect.')
+    running.feedback.show(
+      'The change is not confirmed yet. It will continue the next time you connect.',
+    )
     report(running, calls, await meant(calls, key), undefined)
     return exitCodes.timeout
   })
@@ -176,7 +178,7 @@ export function report(
   group: Group,
   sentence: string | undefined,
 ): ExitCode {
-  running.talk.done()
+  running.feedback.done()
   const { key, title, creator, ownDevices, changesWaiting, successor, knocks = [] } = group
   running.print({ ok: true, name, ...group }, [
     ...table([

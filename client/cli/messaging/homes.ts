@@ -25,9 +25,9 @@ export interface LeavingOptions extends HomeOptions {
 /** Asks nobody for a passphrase. */
 export function showHomes(running: Running, { as }: HomeOptions): Promise<ExitCode> {
   return withCalls(running, { as, uses: 'names' }, async ({ name, ask }) => {
-    running.talk.doing('Checking your home nodes')
+    running.feedback.doing('Checking your home nodes')
     const { homes } = await ask('homeNodes.list', {})
-    running.talk.done()
+    running.feedback.done()
     const isReached = homes.some(({ answers }) => answers)
     running.print({ ok: isReached, name, homes }, [
       ...table([
@@ -61,7 +61,9 @@ export function addHomes(
 ): Promise<ExitCode> {
   const advice = 'Remove one (rookery home remove NODE) or replace it (rookery home move NODE).'
   return withCalls(running, { as }, async ({ ask }) => {
-    running.talk.doing(nodes.length === 0 ? 'Looking for nodes that answer' : 'Checking the node')
+    running.feedback.doing(
+      nodes.length === 0 ? 'Looking for nodes that answer' : 'Checking the node',
+    )
     return report(running, await asTyped(() => ask('homeNodes.add', { nodes }), advice))
   })
 }
@@ -71,7 +73,7 @@ export function removeHome(
   node: string,
   options: LeavingOptions,
 ): Promise<ExitCode> {
-  return leaving(running, options, ({ ask }, leaveSilent) =>
+  return leaving(running, options, ({ ask }, { leaveSilent }) =>
     asTyped(
       () => ask('homeNodes.remove', { node, leaveSilent }),
       'Add another one first: rookery home add',
@@ -87,7 +89,7 @@ export function moveHome(
   options: LeavingOptions,
 ): Promise<ExitCode> {
   const nodes = { from, ...(to !== undefined && { to }) }
-  return leaving(running, options, ({ ask }, leaveSilent) =>
+  return leaving(running, options, ({ ask }, { leaveSilent }) =>
     asTyped(() => ask('homeNodes.move', { ...nodes, leaveSilent })),
   )
 }
@@ -98,25 +100,25 @@ type Change = AnswerOf<'homeNodes.add'>
 function leaving(
   running: Running,
   { as, yes }: LeavingOptions,
-  change: (calls: HomeCalls, leaveSilent: boolean) => Promise<Change>,
+  change: (calls: HomeCalls, how: { readonly leaveSilent: boolean }) => Promise<Change>,
 ): Promise<ExitCode> {
   return withCalls(running, { as }, async (calls) => {
-    running.talk.doing('Getting new messages')
+    running.feedback.doing('Getting new messages')
     try {
-      return await report(running, await change(calls, yes))
+      return await report(running, await change(calls, { leaveSilent: yes }))
     } catch (error) {
       const failure = failureOf(error)
       if (failure?.details?.silentNode === undefined) throw error
       await expectLossMeant(running, failure.message.replace(/\.$/, ''))
     }
-    running.talk.doing('Getting new messages')
-    return report(running, await change(calls, true))
+    running.feedback.doing('Getting new messages')
+    return report(running, await change(calls, { leaveSilent: true }))
   })
 }
 
 /** @throws ClientError `timeout` when its owner does not leave a silent node all the same */
 async function expectLossMeant(running: Running, loss: string): Promise<void> {
-  running.talk.done()
+  running.feedback.done()
   if (await confirm(running, `${loss}. Remove it anyway`)) return
   throw new ClientError('timeout', `${loss}. Try again later, or remove it anyway with --yes.`)
 }
@@ -125,7 +127,7 @@ async function report(
   running: Running,
   { name, changed, homeNodes, homes }: Change,
 ): Promise<ExitCode> {
-  running.talk.done()
+  running.feedback.done()
   running.print({ ok: true, name, changed, homes: homeNodes.map((node) => ({ node })) }, [
     ...table([
       ['name', name],

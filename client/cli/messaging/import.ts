@@ -35,10 +35,10 @@ export async function importHome(running: Running, options: ImportOptions): Prom
   const folder = resolve(running.options.home ?? defaultHome())
   expectNoHome(folder)
   const { restored, passphrase } = await readInto(running, folder, options).finally(() => {
-    running.talk.done()
+    running.feedback.done()
   })
   const { facts, devices } = restored
-  running.talk.say(`Restored the backup of ${showTime(facts.madeAtMs)} to ${folder}.`)
+  running.feedback.show(`Restored the backup of ${showTime(facts.madeAtMs)} to ${folder}.`)
   const owned = devices.filter(({ isOwned, former }) => isOwned && former.length > 0)
   const isWanted =
     owned.length > 0 && (options.replaceDevice ?? (await askToReplace(running, owned)))
@@ -52,7 +52,7 @@ async function readInto(
   folder: string,
   { file, backupPassphraseFile }: ImportOptions,
 ): Promise<{ restored: Restored; passphrase: string }> {
-  const { options, terminal, signal, talk } = running
+  const { options, terminal, signal, feedback } = running
   const isPiped = file === '-'
   const stream = isPiped ? createReadStream('', { fd: 0 }) : createReadStream(expandedPath(file))
   const what = isPiped ? 'The input on stdin' : file
@@ -63,7 +63,7 @@ async function readInto(
       question: 'Passphrase of the backup: ',
       isNew: false,
     })
-    talk.doing('Decrypting')
+    feedback.doing('Decrypting')
     const opened = await openedBy(said, (passphrase) => backup.open(passphrase))
     const parts = decodeBackup(backup.format, opened, what)
     const passphrase = textOf(said)
@@ -91,14 +91,14 @@ async function* bytesOf(
 }
 
 function makeHome(
-  { talk, options, signal, passphrase: ofHome }: Running,
+  { feedback, options, signal, passphrase: ofHome }: Running,
   folder: string,
   parts: AsyncIterable<BackupPart>,
   backupPassphrase: string,
 ): Promise<Restored> {
   // One passphrase for both, unless the home is given another one.
   const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : ofHome
-  talk.doing('Restoring the backup')
+  feedback.doing('Restoring the backup')
   return writingTo(folder, () => makeRestoredHome({ folder, passphrase, signal }, parts))
 }
 
@@ -116,13 +116,13 @@ function replaceFormer(
 ): Promise<readonly string[]> {
   const own =
     running.options.passphraseFile === undefined ? async () => passphrase : running.passphrase
-  const { options, signal, talk } = running
+  const { options, signal, feedback } = running
   const { timeoutMs } = options
   return withClient({ ...running, passphrase: own }, { keys: true }, async ({ home, client }) => {
     for (const { name } of owned) {
-      talk.doing('Looking up the name')
+      feedback.doing('Looking up the name')
       await replaceDevices(home, client, name, { timeoutMs, signal })
-      talk.done()
+      feedback.done()
     }
     return owned.map(({ name }) => name)
   })
@@ -134,7 +134,7 @@ async function report(
   { facts, devices, messages }: Restored,
   replaced: readonly string[],
 ): Promise<void> {
-  const codes = await withHome(running, false, (home) =>
+  const codes = await withHome(running, { create: false }, (home) =>
     Promise.all(devices.map(async ({ name }) => [name, await requestedCode(home, name)] as const)),
   )
   const lines = devices.flatMap(({ name, publicKey, isOwned }) => {

@@ -62,26 +62,26 @@ function watch(running: Running, options: InboxOptions): Promise<ExitCode> {
 
 /** @returns false: nobody could be asked, which keeps nobody from reading what is here */
 async function fetchNow(running: Running, calls: HomeCalls): Promise<boolean> {
-  const { talk } = running
+  const { feedback } = running
   if (!calls.isOnline) return false
   try {
     const homes = await fetchAll(running, calls)
     const { length } = homes.filter(({ state }) => state !== 'live')
     if (length > 0) {
       const sentence = `${length} of ${homes.length} home nodes did not answer. Messages stored there will arrive later.`
-      talk.say(sentence)
+      feedback.show(sentence)
     }
   } catch (error) {
-    talk.done()
+    feedback.done()
     const failure = failureOf(error)
     if (failure?.code === 'not-owner') {
       // As after a restore.
-      talk.say(failure.message)
-      talk.say('Until then, you can read the messages on this device.')
+      feedback.show(failure.message)
+      feedback.show('Until then, you can read the messages on this device.')
       return false
     }
     if (failure === undefined || !['timeout', 'unreachable'].includes(failure.code)) throw error
-    talk.say(`No home node of '${calls.name}' answers. Showing only messages on this device.`)
+    feedback.show(`No home node of '${calls.name}' answers. Showing only messages on this device.`)
     return false
   }
   // What is here can be read, whatever our other devices have.
@@ -162,7 +162,7 @@ interface Shown {
 }
 
 /** For the last file that came. */
-function sayHowToSave({ talk }: Running, shown: readonly Shown[]): void {
+function sayHowToSave({ feedback }: Running, shown: readonly Shown[]): void {
   const files = shown.flatMap(({ conversation, messages }) =>
     messages.flatMap((message) =>
       message.file !== undefined && message.direction === 'in' ? { conversation, message } : [],
@@ -172,7 +172,7 @@ function sayHowToSave({ talk }: Running, shown: readonly Shown[]): void {
   if (last === undefined) return
   const { key, kind } = last.conversation
   const from = kind === 'pair' ? key.slice(1) : `--group ${shortKeyOf(key)}`
-  talk.say(`To save a file, for example: rookery save ${from} ${fileNumber(last.message)}`)
+  feedback.show(`To save a file, for example: rookery save ${from} ${fileNumber(last.message)}`)
 }
 
 function linesOf(message: Message): string[] {
@@ -188,14 +188,14 @@ async function markRead({ ask }: HomeCalls, messages: readonly Message[]): Promi
 
 /** Homes of others that do not answer keep nobody from reading. */
 async function askAfterTexts(
-  { talk, signal }: Running,
+  { feedback, signal }: Running,
   { ask }: HomeCalls,
   conversations: readonly Conversation[],
 ): Promise<void> {
-  talk.doing('Checking whether your messages were delivered')
+  feedback.doing('Checking whether your messages were delivered')
   const asked = conversations.map(({ key }) => ask('checkDeliveries', { conversation: key }))
   await within(Promise.all(asked), askingMsMax, { clock: systemClock, signal })
-  talk.done()
+  feedback.done()
 }
 
 /** The last ones, oldest first. */

@@ -28,15 +28,15 @@ export function login(running: Running, { name: as, stay }: LoginOptions): Promi
 
 async function logIn(running: Running, calls: HomeCalls): Promise<ExitCode> {
   const { name, ask } = calls
-  running.talk.doing('Connecting to your home nodes')
+  running.feedback.doing('Connecting to your home nodes')
   const { device, homes } = await ask('login', {})
   const isLive = homes.some(({ state }) => state === 'live')
   if (isLive) await fetchAll(running, calls)
   if (isLive && calls.isClosedAfter) {
-    running.talk.doing('Sending files')
+    running.feedback.doing('Sending files')
     await untilFilesLeft(running, calls)
   }
-  running.talk.done()
+  running.feedback.done()
   const { conversations } = await ask('conversations', {})
   const news = conversations.filter(({ unread }) => unread > 0)
   const { unsent } = await ask('unsent', {})

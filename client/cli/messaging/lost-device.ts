@@ -41,14 +41,14 @@ async function dropOthers(
   { name, ask }: HomeCalls,
   options: LosingOptions,
 ): Promise<ChangedDevices> {
-  const { talk, terminal } = running
+  const { feedback, terminal } = running
   const text = `Replacing the owner key of '${name}' and removing other devices`
-  talk.doing(text)
+  feedback.doing(text)
   try {
     return await ask('devices.lost', {})
   } catch (error) {
     if (failureOf(error)?.code !== 'not-owner') throw error
-    talk.done()
+    feedback.done()
     const file = options.backup ?? (await askForBackup(running, name))
     if (file === undefined) throw error
     const said = await terminal.passphrase({
@@ -56,7 +56,7 @@ async function dropOthers(
       question: 'Passphrase of the backup: ',
       isNew: false,
     })
-    talk.doing(text)
+    feedback.doing(text)
     const backup = resolve(terminal.folder, file)
     return openedBy(said, (passphrase) => ask('devices.lost', { backup, passphrase }))
   }
@@ -65,14 +65,16 @@ async function dropOthers(
 /** @returns undefined: nobody can be asked, or has one */
 async function askForBackup(running: Running, name: string): Promise<string | undefined> {
   if (!isPersonHere(running)) return undefined
-  running.talk.say(`This device does not have the owner key of '${name}'. A backup may have it.`)
+  running.feedback.show(
+    `This device does not have the owner key of '${name}'. A backup may have it.`,
+  )
   return (await askPerson(running, 'Backup file: ')) || undefined
 }
 
 /** @throws UsageError when it is not */
 async function expectMeant(running: Running): Promise<void> {
   if (!isPersonHere(running)) return
-  running.talk.say(
+  running.feedback.show(
     'Your name gets a new owner key, and all other devices are removed. Your contacts will be asked to accept the new key.',
   )
   if (await confirm(running, 'Do you want to remove all other devices')) return
@@ -80,5 +82,5 @@ async function expectMeant(running: Running): Promise<void> {
 }
 
 function isPersonHere({ terminal }: Running): boolean {
-  return !terminal.isLent && terminal.screen !== undefined && terminal.talk.isTTY
+  return !terminal.isLent && terminal.screen !== undefined && terminal.feedback.isTTY
 }

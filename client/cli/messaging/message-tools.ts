@@ -28,7 +28,8 @@ export type Command = Extract<Typed, { kind: 'command' }>
 export interface ToolUser {
   /** Those that were loaded, oldest first. */
   readonly messages: () => readonly Message[]
-  notice(sentence: string, isAlarming: boolean): void
+  notice(sentence: string): void
+  warn(sentence: string): void
   /** The file of this message has moved. */
   onProgress(key: string): void
 }
@@ -83,10 +84,10 @@ export function messageTools(
       .catch((error: unknown) => {
         const failure = failureOf(error)
         if (failure === undefined) throw error
-        if (!signal.aborted) user.notice(failure.message, true)
+        if (!signal.aborted) user.warn(failure.message)
       })
       .then((sentence) => {
-        if (sentence !== undefined) user.notice(sentence, false)
+        if (sentence !== undefined) user.notice(sentence)
       })
       .finally(() => fetching.delete(key))
     fetching.set(key, task)
@@ -176,7 +177,7 @@ export function messageTools(
     if (about.chosen === undefined) {
       const sentence =
         'This deletes the selected message for everybody. To confirm, type /delete again. Others may have read it already, and older versions of Rookery still show it.'
-      user.notice(sentence, false)
+      user.notice(sentence)
       return { choose: key }
     }
     await ask('deleteForAll', { key })

@@ -7,7 +7,7 @@ import { ask as askPerson } from '../confirm.js'
 import { asTyped, type ExitCode, exitCodes, failureOf, UsageError } from '../exit-codes.js'
 import { type HomeCalls, withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
+import { knownPassphrase, type Running } from '../running.js'
 import type { AnswerOf } from '../serving/methods.js'
 import { tellReachable } from './becoming-reachable.js'
 import { reportDevices } from './devices.js'
@@ -25,20 +25,20 @@ export async function showWords(
   running: Running,
   { name: asked, print }: WordsOptions,
 ): Promise<ExitCode> {
-  const { terminal, talk } = running
+  const { terminal, feedback } = running
   if (!print && terminal.screen === undefined) {
     const sentence =
       'These words are secret, so they are only shown in a terminal. To print them anyway, add --print.'
     throw new UsageError(sentence)
   }
   return withCalls(running, { as: asked, uses: 'home' }, async ({ name, ask }) => {
-    const said = await running.passphrase(false)
+    const said = await knownPassphrase(running)
     const { words } = await openedBy(said, (passphrase) => ask('words', { passphrase }))
     running.print({ ok: true, name, words }, [`name: ${name}`, '', ...rowsOf(words.split(' '))])
-    talk.say(
+    feedback.show(
       'Write down the words and the name, and keep the paper safe: anybody who has the words can take over the name.',
     )
-    talk.say(
+    feedback.show(
       `To recover the name on a new device: rookery recover ${name}. You get new words after that, and with each new owner key.`,
     )
     return exitCodes.ok
@@ -88,7 +88,7 @@ async function bringBack(
   { ask }: Pick<HomeCalls, 'ask'>,
   { name, words }: Paper,
 ): Promise<AnswerOf<'recover'>> {
-  running.talk.doing('Recovering the name')
+  running.feedback.doing('Recovering the name')
   try {
     return await asTyped(() => ask('recover', { words, ...(name !== undefined && { name }) }))
   } catch (error) {
@@ -107,8 +107,8 @@ const nameLine = /^\s*name:\s*(\S+)\s*$/im
 
 /** @throws UsageError, ClientError `aborted` */
 async function paperOf(running: Running): Promise<Paper> {
-  const { terminal, talk } = running
-  talk.done()
+  const { terminal, feedback } = running
+  feedback.done()
   const isPerson = terminal.screen !== undefined
   if (isPerson && terminal.isLent) {
     const sentence = 'rookery recover needs the home to itself. End the process that has it open.'
@@ -121,14 +121,16 @@ async function paperOf(running: Running): Promise<Paper> {
 
 /** Some at a time, as they stand on the paper. A line with a slip is typed again. */
 async function askForWords(running: Running): Promise<string> {
-  running.talk.say(`Type your ${ownerWordsCount} recovery words, on one or more lines.`)
+  running.feedback.show(`Type your ${ownerWordsCount} recovery words, on one or more lines.`)
   let text = ''
   for (let count = 0; count < ownerWordsCount; count = typedWords(text).length) {
     const longer = `${text} ${await askPerson(running, `From word ${count + 1}: `)}`
     const fault = findWordsFault(longer)
     if (fault?.kind !== 'unknown') text = longer
     else
-      running.talk.say(`'${fault.word}' is not a recovery word. Did you mean '${fault.nearest}'?`)
+      running.feedback.show(
+        `'${fault.word}' is not a recovery word. Did you mean '${fault.nearest}'?`,
+      )
   }
   return text
 }

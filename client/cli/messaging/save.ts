@@ -85,13 +85,13 @@ async function saved(
   { key, file }: Message,
   { path, isReplaced }: Target,
 ): Promise<string> {
-  running.talk.doing(`Downloading ${file === undefined ? 'the file' : fileWords(file)}`)
+  running.feedback.doing(`Downloading ${file === undefined ? 'the file' : fileWords(file)}`)
   // What is replaced stays until the other is there whole.
   const beside = join(dirname(path), `.${randomBytes(6).toString('hex')}.part`)
   const done = await withFileProgress(running, calls, 'down', () =>
     calls.ask('saveFile', { key, path: isReplaced ? beside : path }),
   )
-  running.talk.done()
+  running.feedback.done()
   if (!isReplaced) return done.path
   renameSync(beside, path)
   return path

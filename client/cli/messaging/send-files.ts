@@ -56,7 +56,7 @@ export async function sendFiles(
   for (const path of paths) {
     const words = sent.length === 0 && text !== '' ? { text } : {}
     const said = { path, ...words, ...(wait && { wait }), ...(keepDetails && { keepDetails }) }
-    running.talk.doing(`Sending ${basename(path)}`)
+    running.feedback.doing(`Sending ${basename(path)}`)
     try {
       const message = await withFileProgress(running, calls, 'up', () =>
         'name' in to
@@ -66,7 +66,7 @@ export async function sendFiles(
       sent.push(await followed(running, calls, message))
     } catch (error) {
       if (sent.length > 0)
-        running.talk.say(`Only ${sent.length} of ${paths.length} files were sent.`)
+        running.feedback.show(`Only ${sent.length} of ${paths.length} files were sent.`)
       throw error
     }
   }

@@ -43,13 +43,13 @@ export async function send(running: Running, options: SendOptions): Promise<Exit
     const { ask } = calls
     if (to !== undefined) {
       await heedLookAlikes(running, calls, to)
-      running.talk.doing('Sending')
+      running.feedback.doing('Sending')
       if (paths.length === 0) return report(running, [await ask('send', { to, text, wait })], wait)
       const files = { paths, text, wait, keepDetails, to: { name: to } }
       return report(running, await sendFiles(running, calls, files), wait)
     }
     const { key: group } = groupMeant((await ask('groups.list', {})).groups, asked ?? '')
-    running.talk.doing('Sending')
+    running.feedback.doing('Sending')
     if (paths.length === 0) {
       return report(running, [await ask('groups.send', { group, text, wait })], wait)
     }
@@ -77,7 +77,7 @@ async function textOf(
 
 /** @param all one text, or each file */
 function report(running: Running, all: readonly SentFile[], wait: WaitFor): ExitCode {
-  running.talk.done()
+  running.feedback.done()
   const exitCode = worstOf(all.map((sent) => exitCodeOf(sent, wait)))
   const [first] = all
   const said = all.length === 1 ? first : { messages: all }
@@ -86,14 +86,14 @@ function report(running: Running, all: readonly SentFile[], wait: WaitFor): Exit
     all.flatMap(all.length === 1 ? outcomeLines : fileLines),
   )
   if (exitCode === exitCodes.waiting) {
-    running.talk.say(
+    running.feedback.show(
       all.every((sent) => reasonOf(sent) === undefined)
         ? 'Not sent yet. It will be sent the next time you connect, for example with: rookery login'
         : 'Not sent yet. Rookery tries again each time you connect, for up to 14 days, for example with: rookery login',
     )
   }
   if (exitCode === exitCodes.timeout) {
-    running.talk.say(
+    running.feedback.show(
       all.some(({ upload }) => upload?.state === 'waiting')
         ? 'The file is not completely uploaded yet. To continue, run: rookery login'
         : `Sent, but not ${wait} yet. To check, run: rookery inbox`,

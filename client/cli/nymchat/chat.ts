@@ -32,7 +32,7 @@ export async function chat(running: NymchatRunning, asked: string): Promise<Exit
     const view = await openContactView(calls, typed)
     warn = (sentence) => view.notice(sentence)
     for (const sentence of warnings) view.notice(sentence)
-    const restore = running.talk.divert(() => {})
+    const restore = running.feedback.divert(() => {})
     try {
       await openChat({
         port: view.port,
@@ -93,7 +93,7 @@ class ContactView {
     }
   }
 
-  notice(sentence: string, isAlarming = true): void {
+  notice(sentence: string, { isAlarming = true } = {}): void {
     const key = `notice ${this.#notices.length}`
     const item = { kind: 'notice', isOwn: false, sender: '', text: sentence } as const
     this.#notices.push({ ...item, key, atMs: Date.now(), isAlarming })
@@ -148,7 +148,9 @@ class ContactView {
     const typed = readTyped(text)
     if (typed.kind === 'command' && typed.word === '/quit') return 'quit'
     if (typed.kind === 'command' && typed.word === '/help') {
-      this.notice(`${commandsText} Ctrl-J starts a new line, PageUp and PageDown scroll.`, false)
+      this.notice(`${commandsText} Ctrl-J starts a new line, PageUp and PageDown scroll.`, {
+        isAlarming: false,
+      })
       return 'stay'
     }
     if (typed.kind === 'command') throw new UsageError(commandsText)

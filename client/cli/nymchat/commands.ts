@@ -19,9 +19,9 @@ const directText = 'sent directly, without confirmation of delivery'
 export async function register(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const newName = nameAtServer(asked)
   return withNymchat(running, { newName }, async ({ ask }) => {
-    running.talk.doing('Registering')
+    running.feedback.doing('Registering')
     const { name, ownerKey, changed } = await ask('nymchat.register', {})
-    running.talk.done()
+    running.feedback.done()
     const fingerprint = fingerprintOf(hexToBytes(ownerKey))
     const data = { ok: true, server: running.server, name, fingerprint, changed }
     running.print(data, [
@@ -62,9 +62,9 @@ export function login(running: NymchatRunning, stay: boolean): Promise<ExitCode>
 export function lookUp(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const name = nameAtServer(asked)
   return withNymchat(running, {}, async ({ ask }) => {
-    running.talk.doing('Asking the server')
+    running.feedback.doing('Asking the server')
     const { ownerKey } = await ask('nymchat.lookup', { name })
-    running.talk.done()
+    running.feedback.done()
     const { server } = running
     if (ownerKey === undefined) {
       running.print({ ok: false, status: 'absent', verified: false, name, server }, [
@@ -98,9 +98,9 @@ export async function send(
   }
   expectFittingServer(text)
   return withNymchat(running, {}, async ({ ask }) => {
-    running.talk.doing('Sending')
+    running.feedback.doing('Sending')
     const sent = await ask('nymchat.send', { to, text, isDirect })
-    running.talk.done()
+    running.feedback.done()
     running.print({ ok: true, ...shownData(sent) }, [
       isDirect ? directText : 'accepted by the server',
     ])
@@ -133,25 +133,25 @@ export async function inbox(
   })
 }
 
-export async function logIn({ talk }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
-  talk.doing('Logging in')
+export async function logIn({ feedback }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
+  feedback.doing('Logging in')
   await ask('nymchat.login', {})
-  talk.done()
+  feedback.done()
 }
 
-async function fetchAll({ talk }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
-  talk.doing('Fetching')
+async function fetchAll({ feedback }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
+  feedback.doing('Fetching')
   await ask('nymchat.fetch', {})
-  talk.done()
+  feedback.done()
 }
 
 /** A server that keeps messages takes them for arrived when it hears us some ten seconds after it gave them. */
-async function confirm({ talk, signal }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
-  talk.doing('Confirming the messages')
+async function confirm({ feedback, signal }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
+  feedback.doing('Confirming the messages')
   const { isConfirmed } = await ask('nymchat.confirm', {})
-  talk.done()
+  feedback.done()
   if (isConfirmed || signal.aborted) return
-  talk.say(
+  feedback.show(
     'Could not confirm the messages. The server will send them again; they will not be shown twice.',
   )
 }
@@ -179,7 +179,7 @@ async function showArrivals(running: NymchatRunning, calls: NymchatCalls): Promi
   const { texts } = await ask('nymchat.texts', { isNew: true })
   for (const text of [...texts, ...early]) show(text)
   hear = show
-  running.talk.say('Online. Press Ctrl-C to stop.')
+  running.feedback.show('Online. Press Ctrl-C to stop.')
   await untilAborted(signal)
   await untilDone(tail)
   expectStoppedByUser({ signal })

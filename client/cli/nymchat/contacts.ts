@@ -12,9 +12,9 @@ type Contact = NymchatAnswer<'nymchat.contacts.list'>['contacts'][number]
 export function greet(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const typed = nameAtServer(asked)
   return withNymchat(running, {}, async ({ ask }) => {
-    running.talk.doing('Sending')
+    running.feedback.doing('Sending')
     const { name, address } = await ask('nymchat.greet', { name: typed })
-    running.talk.done()
+    running.feedback.done()
     running.print({ ok: true, name, address }, [
       `accepted by the server: '${name}' can now write to you directly, at ${address}`,
     ])
@@ -38,9 +38,9 @@ export function listContacts(running: NymchatRunning): Promise<ExitCode> {
 export function showContact(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const typed = nameAtServer(asked)
   return withNymchat(running, {}, async ({ ask }) => {
-    running.talk.doing('Asking the server')
+    running.feedback.doing('Asking the server')
     const contact = await ask('nymchat.contacts.check', { name: typed })
-    running.talk.done()
+    running.feedback.done()
     const { name, state, trustedKey, keyNow, address } = contact
     running.print({ ok: true, ...contact }, [
       ...table([
@@ -60,9 +60,9 @@ export function showContact(running: NymchatRunning, asked: string): Promise<Exi
 export function acceptContact(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const typed = nameAtServer(asked)
   return withNymchat(running, {}, async ({ ask }) => {
-    running.talk.doing('Asking the server')
+    running.feedback.doing('Asking the server')
     const accepted = await ask('nymchat.contacts.accept', { name: typed })
-    running.talk.done()
+    running.feedback.done()
     const { name, changed, trustedKey, formerKey } = accepted
     running.print({ ok: true, ...accepted }, [
       changed ? `Accepted the key of '${name}'.` : `The key of '${name}' is already accepted.`,

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { registrationErrors } from '../../../proto/nymchat/answers.js'
 import { showTime } from '../../core/show-time.js'
+import type { OnlineAccount } from '../../library/nymchat/online-account.js'
 import { showable } from '../../messaging/content/showable.js'
 import { NymchatError } from '../../nymchat/ports.js'
 import type {
@@ -21,14 +22,13 @@ import {
 } from '../serving/parameters.js'
 import { requestsTo } from '../serving/request.js'
 import { nameAtServer, nameMeant } from './names.js'
-import type { Nymchatting } from './nymchatting.js'
 
 /** An account of the home. */
 export interface NymchatAsked {
   readonly account: NymchatAccount
   readonly memory: NymchatMemory
   /** @throws HomeError `locked`: the home is open for something else */
-  talking(): Nymchatting
+  online(): OnlineAccount
 }
 
 /** A server does not say how many messages wait: after so much silence none does. */
@@ -40,42 +40,42 @@ const place = wholeNumber(1, Number.MAX_SAFE_INTEGER)
 
 export const nymchatRequests = {
   'nymchat.register': request({}, async (_, asked) => {
-    const talking = asked.talking()
-    const changed = await registerOrOwn(talking)
-    talking.registered()
+    const online = asked.online()
+    const changed = await registerOrOwn(online)
+    online.registered()
     const { name, publicKey } = asked.account
     return { name, ownerKey: bytesToHex(publicKey), changed }
   }),
   'nymchat.login': request({}, async (_, asked) => {
-    const { client, serverKeys } = asked.talking()
+    const { client, serverKeys } = asked.online()
     await client.login()
     return { serverKeys: hexOf(serverKeys()) }
   }),
   'nymchat.fetch': request({}, async ({ signal }, asked) => {
-    await untilSilent(asked.talking(), signal)
+    await untilSilent(asked.online(), signal)
     return {}
   }),
   'nymchat.confirm': request({}, async (_, asked) => ({
-    isConfirmed: await asked.talking().client.confirmed(),
+    isConfirmed: await asked.online().client.confirmed(),
   })),
   'nymchat.server': request({}, async (_, { account: { name, serverKeys } }) => ({
     name,
     serverKeys: hexOf(serverKeys),
   })),
   'nymchat.lookup': request(named, async ({ name }, asked) => {
-    const key = await asked.talking().client.lookUp(nameAtServer(name))
+    const key = await asked.online().client.lookUp(nameAtServer(name))
     return { ownerKey: key && bytesToHex(key) }
   }),
   'nymchat.send': request(
     { to: text, text, isDirect: optional(yesOrNo) },
     async ({ to, text, isDirect }, asked) => {
-      const talking = asked.talking()
-      const name = await recipientMeant(talking, nameAtServer(to))
-      return textData(await say(talking, name, text, isDirect))
+      const online = asked.online()
+      const name = await recipientMeant(online, nameAtServer(to))
+      return textData(await sendText(online, name, text, isDirect))
     },
   ),
   'nymchat.recipient': request(named, async ({ name }, asked) => ({
-    name: await recipientMeant(asked.talking(), nameAtServer(name)),
+    name: await recipientMeant(asked.online(), nameAtServer(name)),
   })),
   'nymchat.texts': request(
     {
@@ -99,8 +99,8 @@ export const nymchatRequests = {
     }
     return {}
   }),
-  'nymchat.greet': request(named, async ({ name: asked }, { talking }) => {
-    const { client, memory, address } = talking()
+  'nymchat.greet': request(named, async ({ name: asked }, { online }) => {
+    const { client, memory, address } = online()
     const name = await recipientMeant({ client, memory }, nameAtServer(asked))
     await client.greet(name)
     return { name, address }
@@ -108,8 +108,8 @@ export const nymchatRequests = {
   'nymchat.contacts.list': request({}, async (_, { memory }) => ({
     contacts: memory.contactList().map(contactData),
   })),
-  'nymchat.contacts.check': request(named, async ({ name: asked }, { talking }) => {
-    const { client, memory } = talking()
+  'nymchat.contacts.check': request(named, async ({ name: asked }, { online }) => {
+    const { client, memory } = online()
     const name = nameMeant(nameAtServer(asked), namesKnown(memory))
     const contact = memory.contactList().find((one) => one.name === name)
     if (contact?.key === undefined) {
@@ -127,8 +127,8 @@ export const nymchatRequests = {
       ...(now !== undefined && { keyNow: bytesToHex(now) }),
     }
   }),
-  'nymchat.contacts.accept': request(named, async ({ name: asked }, { talking }) => {
-    const { client, memory } = talking()
+  'nymchat.contacts.accept': request(named, async ({ name: asked }, { online }) => {
+    const { client, memory } = online()
     const name = await recipientMeant({ client, memory }, nameAtServer(asked))
     const { key, former } = await client.accept(name)
     return {
@@ -170,7 +170,7 @@ function hexOf(keys: readonly Uint8Array[] | undefined): string[] {
 }
 
 /** An answer may have been lost: whether a taken name is ours, a login tells. @returns false: it was ours */
-async function registerOrOwn({ client }: Nymchatting): Promise<boolean> {
+async function registerOrOwn({ client }: OnlineAccount): Promise<boolean> {
   try {
     await client.register()
     return true
@@ -190,8 +190,8 @@ async function registerOrOwn({ client }: Nymchatting): Promise<boolean> {
  * @param isDirect past the server, which then says nothing
  * @throws NymchatError
  */
-export async function say(
-  { client, memory }: Nymchatting,
+export async function sendText(
+  { client, memory }: OnlineAccount,
   peer: string,
   written: string,
   isDirect = false,
@@ -233,7 +233,7 @@ function namesKnown(memory: NymchatMemory): string[] {
  * @throws NymchatError as `keyAtServer`
  */
 export async function recipientMeant(
-  { client, memory }: Pick<Nymchatting, 'client' | 'memory'>,
+  { client, memory }: Pick<OnlineAccount, 'client' | 'memory'>,
   typed: string,
 ): Promise<string> {
   const known = nameMeant(typed, namesKnown(memory))
@@ -242,9 +242,9 @@ export async function recipientMeant(
 }
 
 /** Resolves when no text has come for a while, or nobody waits any more. */
-async function untilSilent(talking: Nymchatting, signal: AbortSignal): Promise<void> {
+async function untilSilent(online: OnlineAccount, signal: AbortSignal): Promise<void> {
   let lastMs = performance.now()
-  const stop = talking.onText(() => {
+  const stop = online.onText(() => {
     lastMs = performance.now()
   })
   while (!signal.aborted && performance.now() - lastMs < silenceMs) await pause(100)

@@ -21,9 +21,9 @@ export function showServer(running: NymchatRunning): Promise<ExitCode> {
 export function acceptServer(running: NymchatRunning): Promise<ExitCode> {
   return withNymchat(running, { forgetServerKeys: true }, async ({ ask }) => {
     const { serverKeys: former } = await ask('nymchat.server', {})
-    running.talk.doing('Logging in')
+    running.feedback.doing('Logging in')
     const { serverKeys: now } = await ask('nymchat.login', {})
-    running.talk.done()
+    running.feedback.done()
     const [one = '', ...others] = now
     const isSame = others.length === 0 && former.includes(one)
     const data = { ok: true, server: running.server, changed: !isSame }

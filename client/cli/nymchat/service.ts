@@ -1,4 +1,6 @@
 /** Answers requests about accounts at nymCHAT servers, in the process that has the home open. */
+
+import type { OnlineAccount } from '../../library/nymchat/online-account.js'
 import type { Home } from '../../store/home.js'
 import { answerAt } from '../serving/answering.js'
 import { nymchatParameters } from '../serving/common-parameters.js'
@@ -6,14 +8,13 @@ import { parametersOf } from '../serving/parameters.js'
 import { needsHomeAlone } from '../sharing/home-elsewhere.js'
 import { isObject, type RpcConnection } from '../sharing/rpc-connection.js'
 import { accountOf } from './accounts.js'
-import type { Nymchatting } from './nymchatting.js'
 import { type NymchatAsked, nymchatRequests, textData } from './requests.js'
 
 /** An account that is online in this process. */
 export interface HeldAccount {
   /** Mixnet address. */
   readonly server: string
-  readonly talking: Nymchatting
+  readonly online: OnlineAccount
 }
 
 interface Held {
@@ -32,7 +33,7 @@ export function answerNymchat(connection: RpcConnection, held: Held): void {
   }
   connection.method('nymchat.subscribe', async (params) => {
     const { asked } = await accountIn(held, params)
-    const stop = asked.talking().onText((one) => connection.notify('nymchat.text', textData(one)))
+    const stop = asked.online().onText((one) => connection.notify('nymchat.text', textData(one)))
     connection.signal.addEventListener('abort', stop)
     return {}
   })
@@ -47,9 +48,9 @@ async function accountIn({ home, holder, nymchat }: Held, params: unknown) {
   const asked: NymchatAsked = {
     account,
     memory: accounts.memory(account.name),
-    talking() {
-      const talking = nymchat?.server === server ? nymchat?.talking : undefined
-      if (talking?.account.name === account.name) return talking
+    online() {
+      const online = nymchat?.server === server ? nymchat?.online : undefined
+      if (online?.account.name === account.name) return online
       const here = { holder, process: process.pid }
       throw needsHomeAlone('This command at a nymCHAT server', here)
     },

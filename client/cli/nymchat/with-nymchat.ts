@@ -1,7 +1,10 @@
 /** Asks an account at a nymCHAT server for one command: here, or through the process that has the home open. */
-import { waysInto } from '../../library/homes/mixnet.js'
 import { openHomeForCommand } from '../../library/homes/opened-home.js'
-import type { Frame } from '../../mixnet/carrier.js'
+import {
+  type AccountAtHome,
+  type OnlineAccount,
+  withOnlineAccount,
+} from '../../library/nymchat/online-account.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { Home } from '../../store/home.js'
 import { unlistedError } from '../messaging/own-names.js'
@@ -10,7 +13,6 @@ import { type Running, withHome } from '../running.js'
 import { hereOrThere, needsHomeAlone } from '../sharing/home-elsewhere.js'
 import type { RemoteCalls } from '../sharing/remote-calls.js'
 import { accountOf } from './accounts.js'
-import { type AccountAtHome, type Nymchatting, openAccount } from './nymchatting.js'
 import {
   type NymchatAnswer,
   type NymchatAsked,
@@ -72,7 +74,7 @@ function withOwn<T>(
   work: (calls: NymchatCalls) => Promise<T>,
 ): Promise<T> {
   const { newName, isOffline = false } = wanted
-  return withHome(running, newName !== undefined, async (home) => {
+  return withHome(running, { create: newName !== undefined }, async (home) => {
     // What is wrong is said before a key is made.
     if (newName !== undefined) configurationOf(running, home)
     const accounts = await home.nymchat(running.server)
@@ -82,10 +84,10 @@ function withOwn<T>(
         : (accounts.list().find(({ name }) => name === newName) ?? accounts.create(newName))
     const memory = accounts.memory(account.name)
     if (!isOffline) return withClient(running, wanted, { home, accounts, account, memory }, work)
-    const talking = () => {
+    const online = () => {
       throw new TypeError('This command works offline.')
     }
-    return work(callsTo({ account, memory, talking }, running.signal))
+    return work(callsTo({ account, memory, online }, running.signal))
   })
 }
 
@@ -100,32 +102,23 @@ async function withClient<T>(
   if (home.setting('mixnet') === undefined) {
     home.saveSettings({ mixnet: JSON.stringify(configuration) })
   }
-  let hear = (_frame: Frame) => {}
-  running.talk.doing('Connecting to the mixnet')
-  const { openCarrier } = waysInto(configuration, home, running.options.timeoutMs)
-  const carrier = await openCarrier({ onFrame: (frame) => hear(frame) })
+  const { forgetServerKeys = false, staysAs } = wanted
+  const warn = wanted.onWarning ?? ((one: string) => running.feedback.show(`Warning: ${one}`))
+  const { timeoutMs } = running.options
+  const server = { address: running.server, isForgotten: forgetServerKeys, timeoutMs }
+  running.feedback.doing('Connecting to the mixnet')
+  const connecting = { mixnet: configuration, signal: running.signal, warn }
   try {
-    const { forgetServerKeys = false } = wanted
-    const warn = wanted.onWarning ?? ((one: string) => running.talk.say(`Warning: ${one}`))
-    const { timeoutMs } = running.options
-    const server = { address: running.server, isForgotten: forgetServerKeys, timeoutMs }
-    const talking = await openAccount(server, found, carrier, warn)
-    hear = (frame) => talking.client.hear(frame)
-    const stop = () => talking.client.close()
-    running.signal.addEventListener('abort', stop)
-    try {
-      const calls = callsTo({ account, memory, talking: () => talking }, running.signal)
-      if (wanted.staysAs === undefined) return await work(calls)
-      return await sharing(running, wanted.staysAs, { home, talking }, () => work(calls))
-    } finally {
-      running.signal.removeEventListener('abort', stop)
-      running.talk.done()
-      await talking.client.settled()
-      stop()
-    }
+    return await withOnlineAccount(server, found, connecting, (online) => {
+      const calls = callsTo({ account, memory, online: () => online }, running.signal)
+      const working =
+        staysAs === undefined
+          ? work(calls)
+          : sharing(running, staysAs, { home, online }, () => work(calls))
+      return working.finally(running.feedback.done)
+    })
   } finally {
-    running.talk.done()
-    await carrier.close()
+    running.feedback.done()
   }
 }
 
@@ -141,7 +134,7 @@ export function callsTo(asked: NymchatAsked, signal: AbortSignal): NymchatCalls 
       >
     },
     async follow(listener) {
-      asked.talking().onText((text) => listener(textData(text)))
+      asked.online().onText((text) => listener(textData(text)))
     },
   }
 }
@@ -173,7 +166,7 @@ async function callsThere(
 async function sharing<T>(
   running: NymchatRunning,
   holder: string,
-  { home, talking }: { readonly home: Home; readonly talking: Nymchatting },
+  { home, online }: { readonly home: Home; readonly online: OnlineAccount },
   work: () => Promise<T>,
 ): Promise<T> {
   const { server, passphrase, signal } = running
@@ -186,7 +179,7 @@ async function sharing<T>(
     options: {},
     command: { signal, isWriting: false, unlisted: unlistedError },
   })
-  const shared = await shareHome(running, { holder, opened, nymchat: { server, talking } })
+  const shared = await shareHome(running, { holder, opened, nymchat: { server, online } })
   try {
     return await work()
   } finally {

@@ -41,7 +41,7 @@ export function countPolls(
   }
   if (others.length > 0) throw new UsageError('Give one link, or result files.')
   return withCalls(running, { as }, async ({ ask }) => {
-    running.talk.doing('Getting all ballots from the members')
+    running.feedback.doing('Getting all ballots from the members')
     const { file, ...count } = await asTyped(() => ask('polls.count', { link, ...place }))
     return report(running, count, file)
   })
@@ -55,16 +55,18 @@ async function countFiles(
   const texts = paths.map((path) =>
     readText(path, { what: `The result file ${path}`, bytesMax: fileBytesMax }),
   )
-  running.talk.doing('Verifying the ballots')
+  running.feedback.doing('Verifying the ballots')
   const checks = await nativeChecks()
-  const counted = await asTyped(() => countResultFiles(texts, checks)).finally(running.talk.done)
+  const counted = await asTyped(() => countResultFiles(texts, checks)).finally(
+    running.feedback.done,
+  )
   if (place !== undefined) await writeTextAt(place, writePollResult(counted.result))
   return report(running, resultOf(counted, undefined), place?.path)
 }
 
 function report(running: Running, count: PollCount, file: string | undefined): ExitCode {
   const { question, choices, votes, members, late, double, isOwnCounted, federationId } = count
-  running.talk.done()
+  running.feedback.done()
   const width = Math.max(...votes.map((one) => `${one}`.length))
   const sum = votes.reduce((before, one) => before + one, 0)
   running.print({ ok: true, ...count, file }, [

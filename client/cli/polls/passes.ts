@@ -26,7 +26,7 @@ export function createService(
   const days = typedCount(typedDays, '--days')
   const ageDays = typedCount(age, '--age')
   return withCalls(running, { as }, async ({ ask }) => {
-    running.talk.doing('Getting keys from the members')
+    running.feedback.doing('Getting keys from the members')
     const created = await asTyped(() =>
       ask('passes.create', {
         what: what.join(' '),
@@ -35,7 +35,9 @@ export function createService(
       }),
     )
     running.print({ ok: true, ...created }, created.service.trimEnd().split('\n'))
-    running.talk.say('This is the service file. Publish it where everybody gets the same copy.')
+    running.feedback.show(
+      'This is the service file. Publish it where everybody gets the same copy.',
+    )
     return exitCodes.ok
   })
 }
@@ -53,7 +55,7 @@ export async function drawPass(
   if (day !== undefined) typedDayMs(day)
   const service = serviceIn(running, file)
   return withCalls(running, { as }, async ({ ask }) => {
-    running.talk.doing('Asking the members to sign your pass')
+    running.feedback.doing('Asking the members to sign your pass')
     const drawn = await asTyped(() =>
       ask('passes.draw', { service, ...(day !== undefined && { day }) }),
     )
@@ -72,7 +74,7 @@ export async function checkPass(running: Running, { service, pass }: PassCheck):
   const text = serviceIn(running, service)
   const id = await asTyped(() => verifyPass(text, pass))
   running.print({ ok: true, id }, [id])
-  running.talk.say(
+  running.feedback.show(
     'The pass is valid. Keep its id, and refuse passes with an id that you have seen before.',
   )
   return exitCodes.ok

@@ -33,7 +33,7 @@ export function createPoll(
   const ageDays = typedCount(age, '--age')
   if (until !== undefined) typedDayMs(until)
   return withCalls(running, { as }, async ({ ask }) => {
-    running.talk.doing('Getting keys from the members')
+    running.feedback.doing('Getting keys from the members')
     const poll = await asTyped(() =>
       ask('polls.create', {
         question: question.join(' '),
@@ -42,10 +42,10 @@ export function createPoll(
         ...(ageDays !== undefined && { ageDays }),
       }),
     )
-    running.talk.done()
+    running.feedback.done()
     running.print({ ok: true, ...poll }, [poll.link])
-    running.talk.say(`People can vote until the end of ${lastDayOf(poll)} (UTC).`)
-    running.talk.say('Share the link with them. Anybody who has it can see the poll.')
+    running.feedback.show(`People can vote until the end of ${lastDayOf(poll)} (UTC).`)
+    running.feedback.show('Share the link with them. Anybody who has it can see the poll.')
     return exitCodes.ok
   })
 }
@@ -94,16 +94,16 @@ export function vote(
     const before = await opened(running, calls, link)
     const choice = choiceMeant(before, typed.join(' '))
     const { warning } = before.own
-    if (warning !== undefined) running.talk.say(`Warning: ${warning.sentence}`)
+    if (warning !== undefined) running.feedback.show(`Warning: ${warning.sentence}`)
     const mayVote = before.own.state !== 'refused' && !before.isOver
     if (!yes && mayVote && canAsk(running)) {
-      running.talk.say(`${before.question} You cannot change your vote later.`)
+      running.feedback.show(`${before.question} You cannot change your vote later.`)
       const isMeant = await confirm(running, `Vote for '${before.choices[choice]}'`)
       if (!isMeant) throw new UsageError('You have not voted.')
     }
-    running.talk.doing('Voting')
+    running.feedback.doing('Voting')
     const poll = await calls.ask('polls.vote', { link, choice, isNow })
-    running.talk.done()
+    running.feedback.done()
     running.print({ ok: true, ...poll }, ownLines(running, poll))
     return exitCodes.ok
   })
@@ -114,17 +114,17 @@ const lookMs = 200
 
 /** With what has come of our ballot, which members are asked for now. */
 async function opened(running: Running, { ask }: HomeCalls, link: string): Promise<Poll> {
-  const { talk, signal, options } = running
-  talk.doing('Loading the poll')
+  const { feedback, signal, options } = running
+  feedback.doing('Loading the poll')
   let poll = await asTyped(() => ask('polls.open', { link }))
   const deadline = deadlineIn(systemClock, options.timeoutMs, signal)
-  talk.doing('Getting your ballot from the members')
+  feedback.doing('Getting your ballot from the members')
   while (poll.own.state === 'none' && !poll.isOver && remainingMs(deadline) > 0) {
     await pause(lookMs, deadline)
     const { polls } = await ask('polls.list', {})
     poll = polls.find((one) => one.link === poll.link) ?? poll
   }
-  talk.done()
+  feedback.done()
   return poll
 }
 

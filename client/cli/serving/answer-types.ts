@@ -6,11 +6,11 @@ import type {
   pollData,
   settledHomeData,
 } from '../answer-data.js'
+import type { Told } from '../feedback.js'
 import type { conversationData, joiningData } from '../messaging/show-messages.js'
 import type { NymchatAnswer, NymchatMethod, TextData } from '../nymchat/requests.js'
 import type { certificateData } from '../show.js'
 import type { placeData } from '../show-nodes.js'
-import type { Told } from '../talk.js'
 import type { backUp } from './back-up.js'
 import type { HomeEvent } from './home-events.js'
 import type { AnswerOf, Method, placedData, progressData } from './methods.js'

@@ -1,10 +1,10 @@
 /** Answers requests at a connection, with the names of a home that is open. */
 import type { OpenedHome } from '../../library/homes/opened-home.js'
+import type { Told } from '../feedback.js'
 import { ownName } from '../messaging/own-names.js'
 import { isObject, type RpcConnection } from '../sharing/rpc-connection.js'
-import type { Told } from '../talk.js'
 import { askedBy } from './asker.js'
-import { progressParameters, speakerParameters } from './common-parameters.js'
+import { activeNameParameters, progressParameters } from './common-parameters.js'
 import { requests } from './methods.js'
 import { parametersOf } from './parameters.js'
 import type { Asked, Call } from './request.js'
@@ -13,13 +13,13 @@ import type { Asked, Call } from './request.js'
 export type Open = (as?: string) => Promise<Asked>
 
 /** @param name speaks unless another one is asked for; undefined: the only one, or none */
-export function speakersOf(
-  { home, speaker }: Pick<OpenedHome, 'home' | 'speaker'>,
+export function activeNamesOf(
+  { home, activeName }: Pick<OpenedHome, 'home' | 'activeName'>,
   name: string | undefined,
 ): Open {
   return async (as) => {
     const asked = as === undefined ? name : await ownName(home, as)
-    return { home, rookery: await speaker(asked) }
+    return { home, rookery: await activeName(asked) }
   }
 }
 
@@ -27,17 +27,17 @@ export function speakersOf(
 export function answerRequests(connection: RpcConnection, open: Open): void {
   for (const [name, { answer }] of Object.entries(requests)) {
     answerAt(connection, name, async (params, call) => {
-      const { as, rest } = speakerIn(params)
+      const { as, rest } = activeNameIn(params)
       return answer(rest, await open(as), call)
     })
   }
 }
 
 /** Every request may say which name speaks. */
-function speakerIn(params: unknown) {
+function activeNameIn(params: unknown) {
   if (!isObject(params) || params.as === undefined) return { as: undefined, rest: params }
   const { as, ...rest } = params
-  return { as: parametersOf({ as }, speakerParameters).as, rest }
+  return { as: parametersOf({ as }, activeNameParameters).as, rest }
 }
 
 /** Whoever asks may want to be told meanwhile what is done. */

@@ -1,7 +1,7 @@
 /** Who has asked for what is being done, where several share a connection: what it tells meanwhile is for that one. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { RookeryEvent } from '../../library/rookery.js'
-import { type Talk, toldOf } from '../talk.js'
+import { type Feedback, toldOf } from '../feedback.js'
 import type { Call } from './request.js'
 
 const asking = new AsyncLocalStorage<Call>()
@@ -10,9 +10,9 @@ export function askedBy<T>(asker: Call, work: () => Promise<T>): Promise<T> {
   return asking.run(asker, work)
 }
 
-/** @param talk of this process, for what nobody has asked for */
-export function tellAsker(talk: Pick<Talk, 'tell'>, event: RookeryEvent): void {
+/** @param feedback of this process, for what nobody has asked for */
+export function tellAsker(feedback: Pick<Feedback, 'tell'>, event: RookeryEvent): void {
   const asker = asking.getStore()
   const isThere = asker !== undefined && !asker.signal.aborted
-  ;(isThere ? asker : talk).tell(toldOf(event))
+  ;(isThere ? asker : feedback).tell(toldOf(event))
 }

@@ -2,7 +2,7 @@
 import { optional, text, yesOrNo } from './parameters.js'
 
 /** Which name speaks. */
-export const speakerParameters = { as: optional(text) }
+export const activeNameParameters = { as: optional(text) }
 /** Whether whoever asks is told meanwhile what is done. */
 export const progressParameters = { progress: optional(yesOrNo) }
 /** Of those about an account at a nymCHAT server. */
@@ -11,6 +11,6 @@ export const nymchatParameters = { server: text, as: optional(text) }
 export const processRequests = {
   settings: {},
   backup: { path: text, passphrase: text, isNew: optional(yesOrNo), replace: optional(yesOrNo) },
-  subscribe: { ...speakerParameters, markRead: optional(yesOrNo) },
+  subscribe: { ...activeNameParameters, markRead: optional(yesOrNo) },
   unsubscribe: {},
 } as const

@@ -7,7 +7,7 @@ import { namesIn } from '../messaging/own-names.js'
 import { answerNymchat, type HeldAccount } from '../nymchat/service.js'
 import { settingsOf } from '../running.js'
 import type { RpcConnection } from '../sharing/rpc-connection.js'
-import { answerAt, answerRequests, speakersOf } from './answering.js'
+import { activeNamesOf, answerAt, answerRequests } from './answering.js'
 import { backUp } from './back-up.js'
 import { processRequests } from './common-parameters.js'
 import { followHome, type HomeEvent } from './home-events.js'
@@ -20,7 +20,7 @@ export interface SharedHome {
   /** What has it open, as it was typed: `rookery login --stay`. */
   readonly holder: string
   /** The name that speaks for programs; undefined: the only one there is. */
-  readonly speaker?: string | undefined
+  readonly activeName?: string | undefined
   /** It is at a nymCHAT server instead, and reaches nobody else. */
   readonly nymchat?: HeldAccount | undefined
 }
@@ -30,9 +30,9 @@ export interface ProgramService {
 }
 
 export function createProgramService(shared: SharedHome): ProgramService {
-  const { opened, holder, speaker, nymchat } = shared
+  const { opened, holder, activeName, nymchat } = shared
   const { home } = opened
-  const open = speakersOf(opened, speaker)
+  const open = activeNamesOf(opened, activeName)
   const subscriptions = new WeakMap<Rookery, Subscriptions>()
 
   function subscriptionsOf(rookery: Rookery): Subscriptions {
@@ -93,6 +93,6 @@ export async function settingsData({ opened, holder, nymchat }: SharedHome) {
     isOnline: opened.client !== undefined,
     holder,
     process: process.pid,
-    nymchat: nymchat && { server: nymchat.server, name: nymchat.talking.account.name },
+    nymchat: nymchat && { server: nymchat.server, name: nymchat.online.account.name },
   }
 }

@@ -1,7 +1,7 @@
 /** One request that an open home answers: its parameters are checked before anything is done. */
 import type { Rookery } from '../../library/rookery.js'
 import type { Home } from '../../store/home.js'
-import type { Told } from '../talk.js'
+import type { Told } from '../feedback.js'
 import { type Kinds, type Parameters, parametersOf } from './parameters.js'
 
 /** What most requests work with. */

@@ -6,17 +6,17 @@ import type { Running } from '../running.js'
 import { failedCode } from '../sharing/rpc-errors.js'
 import { answerSchemas, notificationSchemas, objectSchemas } from './answer-schemas.js'
 import {
+  activeNameParameters,
   nymchatParameters,
   processRequests,
   progressParameters,
-  speakerParameters,
 } from './common-parameters.js'
 import { requests } from './methods.js'
 import type { Kinds } from './parameters.js'
 
 /** @returns JSON, by https://spec.open-rpc.org */
 export function serviceSchema() {
-  const common = { ...speakerParameters, ...progressParameters }
+  const common = { ...activeNameParameters, ...progressParameters }
   const ofServer = { ...nymchatParameters, ...progressParameters }
   const kindsOf = (table: Readonly<Record<string, { readonly kinds: Kinds }>>, more: Kinds) =>
     Object.entries(table).map(([name, { kinds }]) => [name, { ...kinds, ...more }] as const)

@@ -56,27 +56,27 @@ function serveHome(running: Running, { as, socket, stdio }: ServeOptions): Promi
     keys: true,
     contacts: true,
     isStaying: true,
-    expect: (home: Home) => speakerOf(home, as),
+    expect: (home: Home) => activeNameOf(home, as),
   }
   return withClient(running, wanted, async (opened) => {
     const { home } = opened
-    const speaker = await speakerOf(home, as)
-    const shared = await shareHome(running, { opened, speaker, holder: 'rookery serve' })
-    const { terminal, signal, options, talk } = running
+    const activeName = await activeNameOf(home, as)
+    const shared = await shareHome(running, { opened, activeName, holder: 'rookery serve' })
+    const { terminal, signal, options, feedback } = running
     let other: OpenSocket | undefined
     try {
       if (socket !== undefined) {
         const answer = (one: Socket) => void shared.answer(socketStreams(one))
         other = await openSocket(resolve(terminal.folder, expandedPath(socket)), answer)
       }
-      if (speaker !== undefined) {
-        talk.doing('Connecting to your home nodes')
-        const rookery = await opened.speaker(speaker)
+      if (activeName !== undefined) {
+        feedback.doing('Connecting to your home nodes')
+        const rookery = await opened.activeName(activeName)
         await unlessAborted(rookery.login({ timeoutMs: options.timeoutMs }), signal)
-        talk.done()
+        feedback.done()
       }
       if (stdio) await answerAtStdio(running, shared)
-      else await answerAtSocket(running, other?.path ?? shared.socketPath, speaker)
+      else await answerAtSocket(running, other?.path ?? shared.socketPath, activeName)
       return exitCodes.ok
     } finally {
       other?.close()
@@ -86,13 +86,13 @@ function serveHome(running: Running, { as, socket, stdio }: ServeOptions): Promi
 }
 
 /** @returns undefined: there is none yet, and `register` claims one @throws UsageError when there are several */
-async function speakerOf(home: Home, as: string | undefined): Promise<string | undefined> {
+async function activeNameOf(home: Home, as: string | undefined): Promise<string | undefined> {
   const hasNone = (await home.keys.list()).length === 0
   return hasNone && as === undefined ? undefined : ownName(home, as)
 }
 
 async function answerAtSocket(
-  { print, signal, talk }: Running,
+  { print, signal, feedback }: Running,
   socket: string | undefined,
   name: string | undefined,
 ): Promise<void> {
@@ -100,7 +100,7 @@ async function answerAtSocket(
     throw new UsageError('Could not create the socket. Choose another path with --socket.')
   }
   const advice = unreachableSocket(socket)
-  if (advice !== undefined) talk.say(`Warning: ${advice}`)
+  if (advice !== undefined) feedback.show(`Warning: ${advice}`)
   print({ event: 'ready', name, socket }, [`Ready. Listening on ${socket}`])
   await untilAborted(signal)
 }

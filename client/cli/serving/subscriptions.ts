@@ -11,7 +11,7 @@ export interface Subscriptions {
 }
 
 /** What they hear. */
-interface Speaker extends Pick<Rookery, 'messenger' | 'onEvent'> {
+interface ActiveName extends Pick<Rookery, 'messenger' | 'onEvent'> {
   readonly messages: (options: MessagesOptions) => AsyncIterable<Message>
 }
 
@@ -19,7 +19,7 @@ interface Speaker extends Pick<Rookery, 'messenger' | 'onEvent'> {
  * All that are subscribed hear the same. A message that came while nobody was is told to the next one. Once it has been
  * written to one of them it counts as shown: `rookery inbox` is another way to read it.
  */
-export function createSubscriptions(rookery: Speaker): Subscriptions {
+export function createSubscriptions(rookery: ActiveName): Subscriptions {
   const subscribed = new Set<RpcConnection>()
   let listening: AbortController | undefined
 

@@ -5,7 +5,7 @@ import { ClientError } from '../../core/errors.js'
 import { writingTo } from '../../files/disk.js'
 import { HomeError } from '../../store/errors.js'
 import { defaultHome } from '../../store/home.js'
-import type { Talk } from '../talk.js'
+import type { Feedback } from '../feedback.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteFacts } from './remote-calls.js'
 
@@ -20,7 +20,7 @@ export class HomeElsewhere extends Error {
 /** What is needed of a command. */
 interface Waiting {
   readonly options: { readonly home?: string | undefined; readonly timeoutMs: number }
-  readonly talk: Talk
+  readonly feedback: Feedback
   readonly signal: AbortSignal
 }
 
@@ -28,7 +28,7 @@ const lookAgainMs = 100
 
 /** Waits for a process that has the home for a moment. @throws HomeElsewhere, HomeError, ClientError `aborted` */
 export async function untilFree<Opened>(
-  { options, talk, signal }: Waiting,
+  { options, feedback, signal }: Waiting,
   open: () => Promise<Opened>,
 ): Promise<Opened> {
   const folder = options.home ?? defaultHome()
@@ -42,7 +42,7 @@ export async function untilFree<Opened>(
       if (socket !== undefined) throw new HomeElsewhere(socket)
       if (performance.now() > untilMs) throw error
     }
-    if (!isTold) talk.say('Another command uses this home. Waiting for it to finish.')
+    if (!isTold) feedback.show('Another command uses this home. Waiting for it to finish.')
     await pause(lookAgainMs)
     if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
   }

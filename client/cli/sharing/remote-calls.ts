@@ -4,8 +4,8 @@ import { JSONRPCErrorException } from 'json-rpc-2.0'
 import { ClientError } from '../../core/errors.js'
 import { unlessAborted } from '../../core/waiting.js'
 import { ToldError } from '../exit-codes.js'
+import type { Feedback, Told } from '../feedback.js'
 import { type HomeEvent, homeEventKinds } from '../serving/home-events.js'
-import type { Talk, Told } from '../talk.js'
 import { isObject, openRpc, type RpcConnection, socketStreams } from './rpc-connection.js'
 import { endedError, rpcErrorOf } from './rpc-errors.js'
 
@@ -39,7 +39,7 @@ export interface RemoteCalls extends RemoteFacts {
 /** @returns undefined: the process ends, or is of a version that takes whole commands only */
 export async function openRemoteCalls(
   socket: Socket,
-  { signal, talk }: { readonly signal: AbortSignal; readonly talk: Talk },
+  { signal, feedback }: { readonly signal: AbortSignal; readonly feedback: Feedback },
 ): Promise<RemoteCalls | undefined> {
   const connection = openRpc(socketStreams(socket), {
     lineBytesMax: Number.POSITIVE_INFINITY,
@@ -59,7 +59,7 @@ export async function openRemoteCalls(
   const gone = new AbortController()
   connection.lastHeard.addEventListener('abort', () => gone.abort(endedError()))
   connection.method('progress', (params) => {
-    if (isObject(params)) talk.tell(params as Told)
+    if (isObject(params)) feedback.tell(params as Told)
   })
   const request = async (method: string, params: object) => {
     const asked = connection.request(method, params)

@@ -38,7 +38,7 @@ export async function shareHome(running: Running, shared: SharedHome): Promise<S
   const path = homeSocketPath(folder)
   const socket = await openSocket(path, onConnection).catch((error: unknown) => {
     const reason = error instanceof Error ? error.message : String(error)
-    running.talk.say(`Warning: other commands must wait until this one ends: ${reason}`)
+    running.feedback.show(`Warning: other commands must wait until this one ends: ${reason}`)
     return undefined
   })
   return {

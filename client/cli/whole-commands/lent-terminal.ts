@@ -19,7 +19,7 @@ export function lendTerminal(connection: RpcConnection, terminal: Terminal): Ter
     return terminal.written()
   })
   connection.method('talk', (params) => {
-    terminal.talk.write(textOf(params))
+    terminal.feedback.write(textOf(params))
   })
   connection.method('readAll', () => terminal.readAll())
   connection.method('passphrase', (params) => {
@@ -31,11 +31,11 @@ export function lendTerminal(connection: RpcConnection, terminal: Terminal): Ter
       isNew: isNew === true,
     })
   })
-  const { folder, talk, screen } = terminal
+  const { folder, feedback, screen } = terminal
   return {
     facts: {
       folder,
-      isTalkTerminal: talk.isTTY,
+      isFeedbackTerminal: feedback.isTTY,
       screen: screen && { ...sizeOf(screen), colourDepth: screen.colourDepth },
     },
     close: screen === undefined ? () => {} : lendScreen(connection, screen),

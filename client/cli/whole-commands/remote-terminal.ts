@@ -12,7 +12,7 @@ type Facts = Readonly<Record<string, unknown>>
 
 /** Takes the keys and sizes of the screen from now on. @param facts as the other process tells them */
 export function remoteTerminal(connection: RpcConnection, facts: Facts): Terminal {
-  const { folder, isTalkTerminal, screen } = facts
+  const { folder, isFeedbackTerminal, screen } = facts
   let last: Promise<unknown> = Promise.resolve()
   return {
     folder: String(folder),
@@ -31,9 +31,9 @@ export function remoteTerminal(connection: RpcConnection, facts: Facts): Termina
         throw new OutputError()
       }
     },
-    talk: {
+    feedback: {
       write: (text) => connection.notify('talk', { text }),
-      isTTY: isTalkTerminal === true,
+      isTTY: isFeedbackTerminal === true,
     },
     async readAll() {
       try {

@@ -3,7 +3,7 @@ import { normalName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import { within } from '../../core/waiting.js'
 import type { FileTransfers, PreparedFile } from '../../messaging/files/file-transfers.js'
-import type { Speaker } from '../messenger/speaker.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import type { FileContent, Groups, Rookery, SendFileOptions, SentMessage } from '../rookery.js'
 import { readGiven } from './given-file.js'
 import type { TextSender } from './text-sender.js'
@@ -18,10 +18,10 @@ type FileCalls = Pick<
   readonly sendGroupFile: Groups['sendFile']
 }
 
-export function fileCallsOf(speaker: Speaker, sender: TextSender): FileCalls {
+export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCalls {
   const transfers = async (): Promise<FileTransfers> => {
-    speaker.expectOpen()
-    return (await speaker.talking()).files
+    activeName.expectOpen()
+    return (await activeName.messaging()).files
   }
 
   async function send(
@@ -63,7 +63,8 @@ export function fileCallsOf(speaker: Speaker, sender: TextSender): FileCalls {
     sent: SentMessage,
     { timeoutMs = timeoutMsDefault, signal }: SendFileOptions,
   ): Promise<SentMessage> {
-    const ended = signal === undefined ? speaker.signal : AbortSignal.any([signal, speaker.signal])
+    const ended =
+      signal === undefined ? activeName.signal : AbortSignal.any([signal, activeName.signal])
     // It goes on, whoever waits for it.
     const isOver = files.settled(sent.key).then((upload) => ({ upload }))
     const settled = await within(isOver, timeoutMs, { clock: systemClock, signal: ended }).catch(
@@ -89,8 +90,8 @@ export function fileCallsOf(speaker: Speaker, sender: TextSender): FileCalls {
         sender.sendGroup(group, options.text ?? '', textOptions(options), prepared.options),
       ),
     async *fileOf(key, { timeoutMs, signal } = {}) {
-      speaker.expectOpen()
-      yield* (await speaker.reading()).files.contentOf(key, { signal, patienceMs: timeoutMs })
+      activeName.expectOpen()
+      yield* (await activeName.reading()).files.contentOf(key, { signal, patienceMs: timeoutMs })
     },
     retryFile: async (key) => (await transfers()).retry(key),
     stopFile: async (key) => (await transfers()).stop(key),

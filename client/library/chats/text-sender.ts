@@ -9,7 +9,7 @@ import { within } from '../../core/waiting.js'
 import { expectSendable } from '../../messaging/content/sendable-text.js'
 import type { Message } from '../../messaging/talk/events.js'
 import type { Messenger, WriteOptions } from '../../messaging/talk/messenger.js'
-import type { Speaker } from '../messenger/speaker.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import type { SendOptions, SentMessage, WaitFor } from '../rookery.js'
 import { followText, reasonOf } from './sending.js'
 
@@ -19,14 +19,14 @@ const catchingUpMsMax = 10_000
 const readMsMax = 86_400_000
 
 export class TextSender {
-  readonly #speaker: Speaker
+  readonly #activeName: ActiveName
   readonly #client: Client | undefined
   readonly #turns = turns()
   #caughtUp: Promise<unknown> | undefined
 
   /** @param client undefined: nobody can be reached, and texts wait here */
-  constructor(speaker: Speaker, client: Client | undefined) {
-    this.#speaker = speaker
+  constructor(activeName: ActiveName, client: Client | undefined) {
+    this.#activeName = activeName
     this.#client = client
   }
 
@@ -92,7 +92,7 @@ export class TextSender {
     name: string | undefined,
     prepare: (messenger: Messenger) => Promise<() => Promise<Message>>,
   ) {
-    const messenger = await this.#speaker.messenger()
+    const messenger = await this.#activeName.messenger()
     const write = await prepare(messenger)
     if (this.#isFollowed(call) && !(await this.#isUpToDate(messenger, name))) {
       await this.#catchUp(messenger)
@@ -102,9 +102,9 @@ export class TextSender {
 
   /** Nothing is written to a name that nobody holds. Where nobody can say so, the text waits here. */
   async #expectHeld(name: string, call: CallOptions): Promise<void> {
-    const { timeoutMs } = this.#speaker
+    const { timeoutMs } = this.#activeName
     try {
-      const { status } = await this.#speaker.expectClient().lookup(name, { timeoutMs, ...call })
+      const { status } = await this.#activeName.expectClient().lookup(name, { timeoutMs, ...call })
       if (status === 'held' || status === 'pending') return
     } catch (error) {
       if (!isOutOfReach(error)) throw error
@@ -125,7 +125,7 @@ export class TextSender {
     const { wait = 'stored' } = call
     const message =
       wait !== 'written' && this.#isFollowed(call)
-        ? await followText(messenger, write, wait, this.#speaker.untilOf(call))
+        ? await followText(messenger, write, wait, this.#activeName.untilOf(call))
         : await write()
     const { state = 'waiting' } = message
     const reason = reasonOf(message) ?? (state === 'waiting' ? this.#reasonToWait(wait) : undefined)
@@ -145,8 +145,8 @@ export class TextSender {
    * know.
    */
   async #isUpToDate(messenger: Messenger, name: string | undefined): Promise<boolean> {
-    if (!this.#speaker.isWriting || name === undefined) return false
-    const { readAtMs } = await this.#speaker.talking()
+    if (!this.#activeName.isWriting || name === undefined) return false
+    const { readAtMs } = await this.#activeName.messaging()
     const times = messenger.homes.map((home) => home.readAtMs ?? 0)
     if (Date.now() - Math.max(readAtMs, ...times) > readMsMax) return false
     try {
@@ -160,7 +160,7 @@ export class TextSender {
 
   /** Who came into a conversation while we were away could not read what is written before we know of it. */
   #catchUp(messenger: Messenger): Promise<unknown> {
-    const ending = { clock: systemClock, signal: this.#speaker.signal }
+    const ending = { clock: systemClock, signal: this.#activeName.signal }
     // Homes of ours that do not answer keep nobody from writing.
     this.#caughtUp ??= within(messenger.fetch(), catchingUpMsMax, ending).catch(() => undefined)
     return this.#caughtUp

@@ -9,7 +9,7 @@ import { canRepeat } from '../../messaging/talk/state/messenger-parts.js'
 import { ownerKeysIn } from '../homes/restoring.js'
 import type { Place } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
-import type { Speaker } from '../messenger/speaker.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import type { ChangeOptions, Device, Devices } from '../rookery.js'
 import { parseDeviceCode } from './device-code.js'
 import { requestDevice, requestedCode, waitingRequests } from './device-requests.js'
@@ -18,17 +18,17 @@ import { dropOtherDevices, takeOwnerKey } from './lost-device.js'
 import { heldNow, ownedNow } from './registrations.js'
 
 export interface DevicesParts {
-  readonly speaker: Speaker
+  readonly activeName: ActiveName
   readonly place: Place
   /** 32 bytes. */
   readonly federationId: Uint8Array
   readonly tell: Listeners['tell']
 }
 
-export function devicesOf({ speaker, place, federationId, tell }: DevicesParts): Devices {
+export function devicesOf({ activeName, place, federationId, tell }: DevicesParts): Devices {
   const { keys, memory } = place
   const requesting = { keys, memory, federationId }
-  const timed = (call: ChangeOptions = {}) => ({ timeoutMs: speaker.timeoutMs, ...call })
+  const timed = (call: ChangeOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
   /** The last one: a second one at the same time finds its key, and makes none. */
   let lastRequest: Promise<unknown> = Promise.resolve()
 
@@ -37,7 +37,7 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
     devices: readonly Uint8Array[],
     { onRegistered, ...call }: ChangeOptions,
   ): Promise<readonly Device[]> {
-    const updated = await speaker.expectClient().update(name, { ...call, devices })
+    const updated = await activeName.expectClient().update(name, { ...call, devices })
     const { registration } = updated.certificate
     onRegistered?.(registration, updated.changed)
     return follow(registration)
@@ -45,14 +45,14 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
 
   async function follow(registration: Registration): Promise<readonly Device[]> {
     // Those of another name follow when it speaks.
-    if (speaker.name === registration.name) await syncConversations()
+    if (activeName.name === registration.name) await syncConversations()
     return devicesIn(registration, await keys.list())
   }
 
   /** The registration is changed, whatever becomes of this. */
   async function syncConversations(): Promise<void> {
     try {
-      const messenger = await speaker.messenger()
+      const messenger = await activeName.messenger()
       // It asks how our name stands.
       if (messenger.conversations().length > 0) await messenger.syncDevices()
     } catch (error) {
@@ -64,7 +64,7 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
 
   /** @throws ClientError `unknown-name`, `aborted`, `closed` */
   async function isListed(name: string, signal: AbortSignal | undefined): Promise<boolean> {
-    const client = speaker.expectClient()
+    const client = activeName.expectClient()
     expectGoingOn(signal)
     try {
       const registration = await heldNow(client, name, timed(signal && { signal }))
@@ -77,11 +77,15 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
 
   return {
     async list(call) {
-      const registration = await heldNow(speaker.expectClient(), speaker.expectName(), timed(call))
+      const registration = await heldNow(
+        activeName.expectClient(),
+        activeName.expectName(),
+        timed(call),
+      )
       return devicesIn(registration, await keys.list())
     },
     async request(text) {
-      speaker.expectOpen()
+      activeName.expectOpen()
       const name = normalName(text)
       const code = lastRequest.then(() => requestDevice(requesting, name))
       lastRequest = code.catch(() => undefined)
@@ -93,17 +97,17 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
       if ((await requestedCode(requesting, name)) === undefined) {
         throw new ClientError('invalid-input', `No device was requested here for '${name}'.`)
       }
-      const ended = signal ? AbortSignal.any([signal, speaker.signal]) : speaker.signal
+      const ended = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
       const startedMs = systemClock.elapsedMs()
       while (!(await isListed(name, signal))) {
         const delayMs = askAgainInMs(systemClock.elapsedMs() - startedMs)
         // What has ended it is told when it asks again.
         await pause(delayMs, { clock: systemClock, signal: ended }).catch(() => undefined)
       }
-      speaker.registered(name)
+      activeName.registered(name)
     },
     async add(text, given) {
-      const client = speaker.expectClient()
+      const client = activeName.expectClient()
       const { name, key } = parseDeviceCode(text, federationId)
       const call = timed(given)
       const registration = await ownedNow(client, keys, name, call)
@@ -113,16 +117,16 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
       return devicesIn(registration, await keys.list())
     },
     async remove(asked, given) {
-      const name = speaker.expectName()
+      const name = activeName.expectName()
       const call = timed(given)
-      const registration = await ownedNow(speaker.expectClient(), keys, name, call)
+      const registration = await ownedNow(activeName.expectClient(), keys, name, call)
       const entries = await keys.list()
       const key = typeof asked === 'function' ? asked(devicesIn(registration, entries)) : asked
       return change(name, devicesWithout(registration, key, entries), call)
     },
     async lost({ backup, passphrase = '', onRegistered, ...given } = {}) {
-      const client = speaker.expectClient()
-      const name = speaker.expectName()
+      const client = activeName.expectClient()
+      const name = activeName.expectName()
       const call = timed(given)
       let held: Registration | undefined
       if (backup !== undefined) {
@@ -131,30 +135,34 @@ export function devicesOf({ speaker, place, federationId, tell }: DevicesParts):
         await takeOwnerKey(place, held, found, 'backup')
       }
       const registration = await dropOtherDevices(place, client, name, call, held)
-      speaker.registered(name)
+      activeName.registered(name)
       onRegistered?.(registration, true)
       return follow(registration)
     },
-    toBring: async () => (await (await speaker.reading()).history()).size(),
+    toBring: async () => (await (await activeName.reading()).history()).size(),
     async bring(device) {
-      const registration = await heldNow(speaker.expectClient(), speaker.expectName(), timed())
+      const registration = await heldNow(
+        activeName.expectClient(),
+        activeName.expectName(),
+        timed(),
+      )
       const listed = devicesIn(registration, await keys.list())
       if (!listed.some(({ key, isHere }) => !isHere && equalBytes(key, device))) {
         throw new ClientError('invalid-input', 'This is not another device of your name.')
       }
-      const { messenger, history } = await speaker.talking()
+      const { messenger, history } = await activeName.messaging()
       // Conversations let it in, if they have not yet.
       await messenger.syncDevices()
       return (await history()).bring(device)
     },
     async bringing() {
-      const { messenger, history } = await speaker.talking()
+      const { messenger, history } = await activeName.messaging()
       if (messenger.transfers.list().length === 0) return []
       const transfers = await history()
       transfers.goOn()
       return transfers.list()
     },
-    stopBringing: async (device) => (await (await speaker.talking()).history()).stop(device),
+    stopBringing: async (device) => (await (await activeName.messaging()).history()).stop(device),
   }
 }
 

@@ -5,8 +5,8 @@ import type { Keys } from '../../core/ports.js'
 import { deadlineIn } from '../../core/waiting.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import { heldNow, ownedNow } from '../devices/registrations.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import { fetchWaiting } from '../messenger/fetching.js'
-import type { Speaker } from '../messenger/speaker.js'
 import type { HomeNodeChoice, HomeNodes, LeavingOptions } from '../rookery.js'
 import {
   type Asking,
@@ -24,8 +24,8 @@ import { memberIndex, shortKey } from './nodes.js'
 type NodeKeys = readonly Uint8Array[]
 type Choose = (asking: Asking, before: NodeKeys) => NodeKeys | Promise<NodeKeys>
 
-export function homeNodesOf(speaker: Speaker, keys: Keys): HomeNodes {
-  const timed = (call: CallOptions = {}) => ({ timeoutMs: speaker.timeoutMs, ...call })
+export function homeNodesOf(activeName: ActiveName, keys: Keys): HomeNodes {
+  const timed = (call: CallOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
   const askingOf = (client: Client, { timeoutMs, signal }: ReturnType<typeof timed>) => ({
     client,
     deadline: () => deadlineIn(contextOf(client).clock, timeoutMs, signal),
@@ -35,8 +35,8 @@ export function homeNodesOf(speaker: Speaker, keys: Keys): HomeNodes {
     { leaveSilent, onRegistered, ...given }: LeavingOptions,
     choose: Choose,
   ): Promise<readonly HomeState[]> {
-    const client = speaker.expectClient()
-    const name = speaker.expectName()
+    const client = activeName.expectClient()
+    const name = activeName.expectName()
     const call = timed(given)
     const { homeNodes: before } = await ownedNow(client, keys, name, call)
     const after = await choose(askingOf(client, call), before)
@@ -48,9 +48,9 @@ export function homeNodesOf(speaker: Speaker, keys: Keys): HomeNodes {
         onRegistered?.(certificate.registration, changed)
         return changed
       },
-      withMessenger: async (work) => work(await speaker.messenger()),
+      withMessenger: async (work) => work(await activeName.messenger()),
       fetchAll(messenger) {
-        const signal = call.signal ?? speaker.signal
+        const signal = call.signal ?? activeName.signal
         return fetchWaiting(messenger, { signal, onProgress: () => {} })
       },
       async expectLeavable(silent, loss) {
@@ -58,27 +58,27 @@ export function homeNodesOf(speaker: Speaker, keys: Keys): HomeNodes {
         throw new ClientError('timeout', `${loss}.`, { silentNode: silent.node })
       },
     })
-    return isChanged ? follow(after, call) : (speaker.openMessenger?.homes ?? [])
+    return isChanged ? follow(after, call) : (activeName.openMessenger?.homes ?? [])
   }
 
   /** The registration is changed, whatever becomes of this. */
   async function follow(nodes: NodeKeys, call: CallOptions): Promise<readonly HomeState[]> {
     try {
-      const messenger = await speaker.messenger()
+      const messenger = await activeName.messenger()
       const isKnown = messenger.homes.every(({ node }) => hasNode(nodes, node))
       if (!isKnown || messenger.homes.length !== nodes.length) await messenger.syncHomes()
-      return await homesSettled(messenger, speaker.untilOf(call))
+      return await homesSettled(messenger, activeName.untilOf(call))
     } catch (error) {
-      if (isPassing(error)) return speaker.openMessenger?.homes ?? []
+      if (isPassing(error)) return activeName.openMessenger?.homes ?? []
       throw error
     }
   }
 
   return {
     async list(given) {
-      const client = speaker.expectClient()
+      const client = activeName.expectClient()
       const call = timed(given)
-      const { homeNodes } = await heldNow(client, speaker.expectName(), call)
+      const { homeNodes } = await heldNow(client, activeName.expectName(), call)
       const asking = askingOf(client, call)
       return Promise.all(
         homeNodes.map(async (node) => {

@@ -33,7 +33,7 @@ export interface OpeningForCommand
   readonly uses: HomeUse
 }
 
-export interface HomeOfSpeaker extends OpenedHome {
+export interface HomeOfActiveName extends OpenedHome {
   /** The name that was chosen speaks by it. */
   readonly rookery: Rookery
 }
@@ -53,7 +53,7 @@ export async function openForCommand({
   signal,
   unlisted,
   ...options
-}: OpeningForCommand): Promise<HomeOfSpeaker> {
+}: OpeningForCommand): Promise<HomeOfActiveName> {
   let speaks: string | undefined
   const chosen = async (opened: Home) => {
     const { name, ...connection } = await choose(opened)
@@ -80,7 +80,7 @@ export async function openForCommand({
   })
   try {
     if (uses === 'home') await chosen(opened.home)
-    return { ...opened, rookery: await opened.speaker(speaks) }
+    return { ...opened, rookery: await opened.activeName(speaks) }
   } catch (error) {
     await opened.close()
     throw error

@@ -5,7 +5,7 @@ import { type Client, type ConnectOptions, connect } from '../../core/connect.js
 import { ClientError } from '../../core/errors.js'
 import { createRookery } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
-import type { SpeakerParts } from '../messenger/speaker.js'
+import type { ActiveNameParts } from '../messenger/active-name.js'
 import { noteProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import { givenInvite } from './given-invite.js'
@@ -22,8 +22,8 @@ export interface OpeningParts {
   readonly settings: Readonly<Record<string, string>>
   /** The place is opened again soon: what need not leave at once waits for that when this is closed. */
   readonly goesOn?: boolean
-  readonly countChecks?: SpeakerParts['countChecks']
-  readonly signatures?: SpeakerParts['signatures']
+  readonly countChecks?: ActiveNameParts['countChecks']
+  readonly signatures?: ActiveNameParts['signatures']
 }
 
 /** The caller closes the place when this throws. */

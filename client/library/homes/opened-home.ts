@@ -7,8 +7,8 @@ import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import { type Home, openHome } from '../../store/home.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import { createListeners } from '../listeners.js'
-import type { CommandNeeds } from '../messenger/speaker.js'
-import type { Speakers } from '../messenger/speakers.js'
+import type { CommandNeeds } from '../messenger/active-name.js'
+import type { ActiveNames } from '../messenger/active-names.js'
 import { nativeChecks } from '../polls/count-natively.js'
 import { keepProblems, loadProblems } from '../report/kept-problems.js'
 import { noteProblem } from '../report/problems.js'
@@ -57,7 +57,7 @@ export interface HomeOpening {
   }
 }
 
-export interface OpenedHome extends Speakers {
+export interface OpenedHome extends ActiveNames {
   readonly home: Home
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
@@ -144,17 +144,17 @@ function openedHome(
   { options, command }: HomeOpening,
   closeHome: () => Promise<void>,
 ): OpenedHome {
-  let speakers: Promise<Speakers> | undefined
+  let activeNames: Promise<ActiveNames> | undefined
   const unlisted = (name: string) => command.unlisted(home, name)
 
   // Loaded by those who need it: most commands write to nobody.
-  async function loadSpeakers(): Promise<Speakers> {
+  async function loadActiveNames(): Promise<ActiveNames> {
     const federationId = client?.federationId ?? federationOf(home)
     if (federationId === undefined) {
       throw new ClientError('invalid-input', 'This home has not joined a federation yet.')
     }
-    const { speakersIn } = await import('../messenger/speakers.js')
-    return speakersIn({
+    const { activeNamesIn } = await import('../messenger/active-names.js')
+    return activeNamesIn({
       place: home,
       client,
       federationId,
@@ -168,13 +168,13 @@ function openedHome(
     home,
     client,
     connectMs: connectMs ?? 0,
-    async speaker(name) {
-      speakers ??= loadSpeakers()
-      return (await speakers).speaker(name)
+    async activeName(name) {
+      activeNames ??= loadActiveNames()
+      return (await activeNames).activeName(name)
     },
     async close() {
       try {
-        await (await speakers)?.close()
+        await (await activeNames)?.close()
         await client?.close()
       } finally {
         await closeHome()

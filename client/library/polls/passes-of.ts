@@ -3,31 +3,31 @@ import { type CallOptions, contextOf } from '../../core/connect.js'
 import { turns } from '../../core/turns.js'
 import { type Deadline, deadlineIn } from '../../core/waiting.js'
 import type { Place } from '../homes/storage-location.js'
-import type { Speaker } from '../messenger/speaker.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import type { Organising } from './organising.js'
 import type { Passes } from './passes.js'
 import { pollRowsIn } from './poll-rows.js'
 import type { OfPolls } from './polls-of.js'
 
 interface PassesParts extends Pick<OfPolls, 'whileOpen'> {
-  readonly speaker: Speaker
+  readonly activeName: ActiveName
   readonly place: Pick<Place, 'keys' | 'messages'>
 }
 
-export function passesOf({ speaker, place, whileOpen }: PassesParts): Passes {
+export function passesOf({ activeName, place, whileOpen }: PassesParts): Passes {
   // Two at once would draw two passes of one day, and members sign one.
   const inTurn = turns()
   async function ask<Answer>(
     call: CallOptions,
     work: (parts: Organising, deadline: Deadline) => Promise<Answer>,
   ): Promise<Answer> {
-    const context = contextOf(speaker.expectClient())
-    const name = speaker.expectName()
-    const { timeoutMs, signals } = speaker.untilOf(call)
+    const context = contextOf(activeName.expectClient())
+    const name = activeName.expectName()
+    const { timeoutMs, signals } = activeName.untilOf(call)
     const signal = AbortSignal.any(signals.filter((one) => one !== undefined))
     const deadline = deadlineIn(context.clock, timeoutMs, signal)
     const asked = inTurn(name, async () => {
-      speaker.expectOpen()
+      activeName.expectOpen()
       const rows = await pollRowsIn(place, name)
       return work({ context, name, rows, keys: place.keys }, deadline)
     })

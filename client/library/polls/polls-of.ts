@@ -5,19 +5,19 @@ import { ClientError } from '../../core/errors.js'
 import { systemClock } from '../../core/ports.js'
 import { type Deadline, deadlineIn } from '../../core/waiting.js'
 import type { Place } from '../homes/storage-location.js'
-import type { Companion, Speaker, SpeakerParts } from '../messenger/speaker.js'
+import type { ActiveName, ActiveNameParts, Companion } from '../messenger/active-name.js'
 import type { PollDesk } from './poll-desk.js'
 import { pollRowsIn } from './poll-rows.js'
 import type { PollEvent, Polls } from './polls.js'
 
 interface PollsParts {
-  readonly speaker: Speaker
+  readonly activeName: ActiveName
   readonly place: Place
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
   readonly federationId: Uint8Array
   readonly tell: (event: PollEvent) => void
-  readonly checks: SpeakerParts['countChecks']
+  readonly checks: ActiveNameParts['countChecks']
 }
 
 interface OpenDesk {
@@ -35,7 +35,7 @@ export interface OfPolls extends Polls {
 }
 
 export function pollsOf(parts: PollsParts): OfPolls {
-  const { speaker, place, client } = parts
+  const { activeName, place, client } = parts
   const context = client && contextOf(client)
   /** They use the place, which is closed after them. */
   const underWay = new Set<Promise<unknown>>()
@@ -48,7 +48,7 @@ export function pollsOf(parts: PollsParts): OfPolls {
       context === undefined ? await place.memory.loadManifests() : []
     const { federationId, tell, checks } = parts
     const { keys } = place
-    const { signal, isStaying } = speaker
+    const { signal, isStaying } = activeName
     const rows = await pollRowsIn(place, name)
     return PollDesk.open({
       name,
@@ -65,8 +65,8 @@ export function pollsOf(parts: PollsParts): OfPolls {
   }
 
   async function desk(): Promise<PollDesk> {
-    speaker.expectOpen()
-    const { name } = speaker
+    activeName.expectOpen()
+    const { name } = activeName
     if (open === undefined || open.name !== name) {
       // A name has come meanwhile.
       const before = open
@@ -94,32 +94,32 @@ export function pollsOf(parts: PollsParts): OfPolls {
     return whileOpen(desk().then(ask))
   }
 
-  function until({ timeoutMs = speaker.timeoutMs, signal }: CallOptions = {}): Deadline {
-    const signals = signal ? AbortSignal.any([signal, speaker.signal]) : speaker.signal
+  function until({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
+    const signals = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
     return deadlineIn(context?.clock ?? systemClock, timeoutMs, signals)
   }
 
   /** Loads nothing when there is nothing to do. */
   async function goOn(): Promise<void> {
     const nowMs = context?.federation.timeMs ?? 0
-    const kept = await (await pollRowsIn(place, speaker.name)).polls()
+    const kept = await (await pollRowsIn(place, activeName.name)).polls()
     if (kept.some(({ endsAtMs }) => endsAtMs > nowMs)) (await desk()).goOn()
   }
 
   return {
     whileOpen,
     async create(question, choices, call = {}) {
-      speaker.expectName()
+      activeName.expectName()
       return asked((one) => one.create(question, choices, call, until(call)))
     },
     open: (link, call) => asked((one) => one.open(link, until(call))),
     list: () => asked((one) => one.list()),
     async vote(link, choice, call = {}) {
-      speaker.expectName()
+      activeName.expectName()
       return asked((one) => one.vote(link, choice, call, until(call)))
     },
     count(link, call = {}) {
-      const timeoutMs = Math.max(countingMsMin, speaker.timeoutMs)
+      const timeoutMs = Math.max(countingMsMin, activeName.timeoutMs)
       return asked((one) => one.count(link, until({ timeoutMs, ...call })))
     },
     companion: {

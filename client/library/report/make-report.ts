@@ -5,8 +5,8 @@ import { deadlineIn } from '../../core/waiting.js'
 import { answerOf } from '../home-nodes/home-changes.js'
 import { memberIndex } from '../home-nodes/nodes.js'
 import type { Place } from '../homes/storage-location.js'
+import type { ActiveName } from '../messenger/active-name.js'
 import { ownNames } from '../messenger/own-names.js'
-import type { Speaker } from '../messenger/speaker.js'
 import { platformOf } from './platform.js'
 import { hourMs, recentProblems } from './problems.js'
 import type { ProblemReport, ReportedHomeNode } from './report.js'
@@ -14,7 +14,7 @@ import { reportText } from './report-text.js'
 import { version } from './version.js'
 
 interface ReportParts {
-  readonly speaker: Speaker
+  readonly activeName: ActiveName
   readonly place: Place
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
@@ -25,13 +25,13 @@ const answerMsMax = 15_000
 
 /** Asks our home nodes whether they answer. @throws ClientError `closed`, `aborted` */
 export async function makeReport(
-  { speaker, place, client }: ReportParts,
+  { activeName, place, client }: ReportParts,
   call: CallOptions = {},
 ): Promise<ProblemReport> {
-  speaker.expectOpen()
+  activeName.expectOpen()
   const names = await ownNames(place)
   // What is not open stays so: that may be what is wrong.
-  const open = speaker.openMessenger && (await speaker.talking())
+  const open = activeName.openMessenger && (await activeName.messaging())
   const storedBytes = await place.storedBytes?.()
   const nowHour = Math.floor(Date.now() / hourMs)
   const facts = {
@@ -39,7 +39,7 @@ export async function makeReport(
     platform: platformOf(globalThis),
     mixnet: mixnetOf(place),
     connection: client?.connection ?? 'offline',
-    homes: await homesOf({ speaker, place, client }, names, call),
+    homes: await homesOf({ activeName, place, client }, names, call),
     names: names.length,
     conversations: open && rough(open.messenger.conversations().length),
     storedBytes: storedBytes && rough(storedBytes),
@@ -69,13 +69,13 @@ function mixnetOf(place: Place): string | undefined {
 }
 
 async function homesOf(
-  { speaker, place, client }: ReportParts,
+  { activeName, place, client }: ReportParts,
   names: readonly string[],
-  { timeoutMs = speaker.timeoutMs, signal }: CallOptions,
+  { timeoutMs = activeName.timeoutMs, signal }: CallOptions,
 ): Promise<readonly ReportedHomeNode[]> {
-  const speaking = speaker.name === undefined ? names : [speaker.name]
+  const speaking = activeName.name === undefined ? names : [activeName.name]
   const known = await Promise.all(speaking.map((name) => place.memory.loadCertificate(name)))
-  const homes = speaker.openMessenger?.homes ?? []
+  const homes = activeName.openMessenger?.homes ?? []
   const nodes: Uint8Array[] = []
   for (const node of known.flatMap((one) => one?.registration.homeNodes ?? [])) {
     if (!nodes.some((one) => equalBytes(one, node))) nodes.push(node)

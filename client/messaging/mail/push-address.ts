@@ -50,7 +50,7 @@ export function leavePushAddress(
       if (ringKey === undefined) continue
       const secret = context.random(ringNumberBytes)
       const left = { node, ringKey, secret, address: await subscribe(ringKey) }
-      await say(federation, left, left.address, deadline)
+      await leaveAddress(federation, left, left.address, deadline)
       return left
     }
     return undefined
@@ -66,7 +66,7 @@ export function renewPushAddress(
   return asNobody(context, deadline, async (federation) => {
     const ringKey = await ringKeyOf(federation, left.node, deadline, 1)
     if (ringKey === undefined || !equalBytes(ringKey, left.ringKey)) return false
-    await say(federation, left, left.address, deadline)
+    await leaveAddress(federation, left, left.address, deadline)
     return true
   })
 }
@@ -77,7 +77,9 @@ export function takePushAddressBack(
   left: LeftPushAddress,
   deadline: Deadline,
 ): Promise<void> {
-  return asNobody(context, deadline, (federation) => say(federation, left, undefined, deadline))
+  return asNobody(context, deadline, (federation) =>
+    leaveAddress(federation, left, undefined, deadline),
+  )
 }
 
 /** By a Nym client that nodes have never met, and will not meet again. @throws ClientError `unreachable` */
@@ -115,7 +117,7 @@ async function ringKeyOf(
   }
 }
 
-async function say(
+async function leaveAddress(
   federation: Federation,
   { node, secret }: LeftPushAddress,
   address: string | undefined,

@@ -87,7 +87,7 @@ export async function createGroup(
   expectLength(groupId, groupIdBytes, 'Group id')
   const extension = { extensionType: factsType, extensionData: encodeGroupFacts(facts) }
   const lifetime = lifetimeFrom(nowMs, keyPackageLifetimeMsMax)
-  const own = await generateOwnPackage(engine, lifetime, false)
+  const own = await generateOwnPackage(engine, lifetime)
   const { suite, config } = engine
   const { publicPackage, privatePackage } = own
   return {

@@ -80,7 +80,9 @@ export async function makeKeyPackage(
     throw new RangeError(`A key package lives from ${dayMs} to ${keyPackageLifetimeMsMax} ms.`)
   }
   const lifetime = lifetimeFrom(nowMs, lifetimeMs)
-  const { publicPackage, privatePackage } = await generateOwnPackage(engine, lifetime, isLastResort)
+  const { publicPackage, privatePackage } = await generateOwnPackage(engine, lifetime, {
+    isLastResort,
+  })
   return {
     package: encodeKeyPackage(publicPackage),
     ref: await makeKeyPackageRef(publicPackage, engine.suite.hash),
@@ -112,7 +114,7 @@ export function lifetimeFrom(nowMs: number, lifetimeMs: number): Lifetime {
 export async function generateOwnPackage(
   engine: Engine,
   lifetime: Lifetime,
-  isLastResort: boolean,
+  { isLastResort = false } = {},
 ): Promise<{ publicPackage: KeyPackage; privatePackage: PrivateKeyPackage }> {
   const extensions = isLastResort
     ? [{ extensionType: lastResortType, extensionData: new Uint8Array() }]

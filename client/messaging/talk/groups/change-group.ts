@@ -4,7 +4,7 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { expectShowable } from '../../content/showable.js'
-import { expectWriting, say } from '../outgoing/outgoing-messages.js'
+import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
 import { expectGroup, namesOf, writingGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -128,7 +128,7 @@ export async function leaveGroup(
   // What we have read is confirmed while we can still say so.
   await answerAll(parts, transaction, key)
   if (group !== undefined) {
-    await say(parts, transaction, group, { kind: 'group-note', note: 'left', text: '' })
+    await queueContent(parts, transaction, group, { kind: 'group-note', note: 'left', text: '' })
   }
   for (const change of transaction.list('wishes')) {
     if (change.group === group?.key) transaction.remove('wishes', change.key)
@@ -151,7 +151,11 @@ export async function rename(parts: MessengerParts, key: string, title: string):
   await parts.transactions.step(async (transaction) => {
     const before = expectGroup(transaction, key)
     const group = expectWriting(transaction, before)
-    await say(parts, transaction, group, { kind: 'group-note', note: 'renamed', text: title })
+    await queueContent(parts, transaction, group, {
+      kind: 'group-note',
+      note: 'renamed',
+      text: title,
+    })
     const after = { ...before, title }
     transaction.put('conversations', after)
     putNote(parts, transaction, {
@@ -209,7 +213,7 @@ export async function recreate(
       await tellLink(parts, transaction, group, group.members)
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
-    await say(parts, transaction, current, { ...note, groupId: hexToBytes(group.key) })
+    await queueContent(parts, transaction, current, { ...note, groupId: hexToBytes(group.key) })
     transaction.put('conversations', { ...before, successor: group.key })
     for (const conversation of [key, group.key]) {
       putNote(parts, transaction, { conversation, note: 'recreated', sender: name, text: reason })

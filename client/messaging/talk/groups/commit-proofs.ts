@@ -8,7 +8,7 @@ import type { Ordered } from '../../mail/mail.js'
 import { decodeGroup, describe } from '../../mls/group.js'
 import { receive } from '../../mls/messages.js'
 import { putLetters } from '../outgoing/letters.js'
-import { sayText } from '../outgoing/outgoing-messages.js'
+import { queueText } from '../outgoing/outgoing-messages.js'
 import { leavesOf, openGroup } from '../records/group-states.js'
 import { putChange } from '../records/pending-changes.js'
 import { commitTriesMax } from '../state/limits.js'
@@ -95,7 +95,7 @@ async function goBack(
   await takeCommit(parts, transaction, group, received)
   if (transaction.find('groups', row.key) === undefined) return
   if (row.isOwn) putChangesAgain(parts, transaction, row, group.members)
-  for (const letter of lost) await sayAgain(parts, transaction, letter)
+  for (const letter of lost) await resend(parts, transaction, letter)
 }
 
 /** The row as it was asked about, and its group. */
@@ -171,7 +171,7 @@ function putChangesAgain(
  * Sends a text again whose letter could not be read, to the same name only: the group may have other members than it
  * seemed when the text was written. A device that has it already knows its id.
  */
-async function sayAgain(
+async function resend(
   parts: MessengerParts,
   transaction: Transaction,
   letter: OutboxRow,
@@ -181,7 +181,7 @@ async function sayAgain(
   const text = key === undefined ? undefined : await transaction.get('history', key)
   if (group === undefined || text === undefined || recipient === parts.name) return
   if (leavesOf(group, recipient).length > 0)
-    await sayText(parts, transaction, group, text, [recipient])
+    await queueText(parts, transaction, group, text, [recipient])
 }
 
 async function putOff(

@@ -2,7 +2,7 @@
 import { type Received, receive } from '../../mls/messages.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
-import { sayToReturned } from '../outgoing/say-again.js'
+import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, keepGroup, namesOf, openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -15,7 +15,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { openOrdered } from './commit-order.js'
 import { fallBehind } from './doubts.js'
 import { settleKnocks } from './knocks.js'
-import { sayToNewDevices } from './new-devices.js'
+import { resendToNewDevices } from './new-devices.js'
 import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
 
@@ -53,9 +53,9 @@ export async function takeCommit(
   }
   noteMembers(parts, transaction, received.committer.name, before, after)
   replaceInvitations(transaction, before.key, received.added)
-  await sayToNewDevices(parts, transaction, before, after, received.added)
+  await resendToNewDevices(parts, transaction, before, after, received.added)
   await tellNewOwnDevices(parts, transaction, after.key, received.added)
-  await sayToReturned(parts, transaction, before, received.added)
+  await resendToReturned(parts, transaction, before, received.added)
   noteReturns(parts, transaction, before, received.added)
   forgetAdditions(transaction, before, after)
   for (const { name } of unlisted) {

@@ -1,5 +1,5 @@
 /** Invitations to groups that are not followed: the group is told, and another member takes us out again. */
-import { say } from '../outgoing/outgoing-messages.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import { drawnBelow } from '../state/timings.js'
 import type { Transaction } from '../storage/transactions.js'
@@ -18,5 +18,5 @@ export async function decline(
   // Not at once: nodes would see one mailbox answer another.
   const delayMs = drawnBelow(Math.min(timings.receiptDelayMs, timings.repeatMaxMs), random)
   const content = { kind: 'group-note', note: 'left', text: '' } as const
-  await say(parts, transaction, group, content, { delayMs })
+  await queueContent(parts, transaction, group, content, { delayMs })
 }

@@ -14,8 +14,8 @@ import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Group, Member } from '../../mls/group.js'
 import { knowsTextStates } from '../../mls/versions.js'
 import { putLetters } from '../outgoing/letters.js'
-import { sayRow, sayText } from '../outgoing/outgoing-messages.js'
-import { beginAnew } from '../outgoing/say-again.js'
+import { queueRow, queueText } from '../outgoing/outgoing-messages.js'
+import { beginAnew } from '../outgoing/repeats.js'
 import { amendmentsShelf } from '../records/amendments.js'
 import { openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -133,7 +133,7 @@ export async function comeBack(
       .filter((name) => group.members.some((leaf) => leaf.name === name))
     const current = transaction.find('groups', key)
     if (current !== undefined && names.length > 0)
-      await sayText(parts, transaction, current, row, names)
+      await queueText(parts, transaction, current, row, names)
   }
 }
 
@@ -249,7 +249,7 @@ async function ask(
   const others = row.members.filter(({ leafIndex }) => leafIndex !== row.ownLeaf)
   const able = others.filter(({ leafIndex }) => knowsTextStates(group, leafIndex))
   if (able.length > 0) return request(parts, transaction, row, group, doubt, able)
-  if (!doubt.isForgotten) return sayAgain(parts, transaction, row)
+  if (!doubt.isForgotten) return resend(parts, transaction, row)
   if (doubt.attempts > 1) return
   transaction.tell({
     kind: 'warning',
@@ -306,7 +306,7 @@ function inTurn(names: readonly string[], attempts: number): string[] {
  * Programs that know no requests answer a text that they have with another receipt, if they can still read it. Only
  * those get it who have it.
  */
-async function sayAgain(
+async function resend(
   parts: MessengerParts,
   transaction: Transaction,
   row: GroupRow,
@@ -321,7 +321,7 @@ async function sayAgain(
     .map(([name]) => name)
     .filter((name) => row.members.some((leaf) => leaf.name === name))
   if (names.length === 0) return
-  await sayRow(parts, transaction, row, said, {
+  await queueRow(parts, transaction, row, said, {
     names: names.slice(0, askedAtOnceMax),
     isExpendable: true,
   })

@@ -5,7 +5,7 @@ import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { formerNamesMax, type GroupEntry, type GroupLinkContent } from '../../content/group-door.js'
 import type { Member } from '../../mls/group.js'
-import { expectWriting, say } from '../outgoing/outgoing-messages.js'
+import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectGroup, hasKey, namesOf } from '../records/group-states.js'
 import { reactingNames } from '../records/reacting-devices.js'
 import { conversationOf } from '../records/views.js'
@@ -49,7 +49,7 @@ export async function changeLink(
     }
     putDoor(parts, transaction, row, content)
     const names = await reactingNames(parts, transaction, group, namesOf(group))
-    await say(parts, transaction, group, content, { names })
+    await queueContent(parts, transaction, group, content, { names })
   })
 }
 
@@ -158,7 +158,7 @@ export async function tellLink(
   const knowing = await reactingNames(parts, transaction, group, names)
   if (knowing.length === 0) return
   const devices = added.map(({ deviceKey }) => deviceKey)
-  await say(
+  await queueContent(
     parts,
     transaction,
     group,

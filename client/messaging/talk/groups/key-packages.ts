@@ -17,7 +17,7 @@ const graceMs = 28 * 86_400_000
 
 export function keySupply(parts: MessengerParts): KeyPackageSupply {
   const { engine, timings, transactions, timeMs } = parts
-  const makeOne = (isLastResort: boolean) => {
+  const makeOne = ({ isLastResort = false } = {}) => {
     const lifetimeMs = isLastResort ? timings.lastResortLifetimeMs : timings.keyPackageLifetimeMs
     return makeKeyPackage(engine, { nowMs: timeMs(), lifetimeMs, isLastResort })
   }
@@ -25,13 +25,14 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
     lifetimeSeconds: Math.floor(timings.keyPackageLifetimeMs / 1_000),
     async make(count, { withLastResort = false } = {}) {
       const packages: OwnKeyPackage[] = []
-      for (let i = 0; i < count; i++) packages.push(await makeOne(false))
+      for (let i = 0; i < count; i++) packages.push(await makeOne())
       const known = withLastResort ? presentLastResort(parts, transactions) : undefined
-      const made = withLastResort && known === undefined ? await makeOne(true) : undefined
+      const made =
+        withLastResort && known === undefined ? await makeOne({ isLastResort: true }) : undefined
       await transactions.step(async (transaction) => {
         dropOld(parts, transaction)
-        for (const one of packages) put(transaction, one, false)
-        if (made !== undefined) put(transaction, made, true)
+        for (const one of packages) put(transaction, one)
+        if (made !== undefined) put(transaction, made, { isLastResort: true })
       })
       const lastResort = (known ?? made)?.package
       return {
@@ -63,7 +64,7 @@ function usedUntilMs(keyPackage: Uint8Array, isLastResort: boolean): number {
   return endOfKeyPackageMs(keyPackage) + graceMs + (isLastResort ? lastResortToleranceMs : 0)
 }
 
-function put(transaction: Transaction, one: OwnKeyPackage, isLastResort: boolean): void {
+function put(transaction: Transaction, one: OwnKeyPackage, { isLastResort = false } = {}): void {
   const { package: bytes, ref, secrets } = one
   const untilMs = usedUntilMs(bytes, isLastResort)
   const row = { key: bytesToHex(ref), place: transaction.nextNumber(), package: bytes, secrets }

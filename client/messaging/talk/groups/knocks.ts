@@ -13,7 +13,7 @@ import {
   type RefusalReason,
 } from '../../content/knock.js'
 import { putLetters } from '../outgoing/letters.js'
-import { expectWriting, say } from '../outgoing/outgoing-messages.js'
+import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted, isChanged } from '../records/contacts.js'
 import { expectGroup, hasKey, namesOf, writingGroup } from '../records/group-states.js'
 import { putChange } from '../records/pending-changes.js'
@@ -248,7 +248,7 @@ async function tellOthers(
 ): Promise<void> {
   const names = await reactingNames(parts, transaction, group, namesOf(group))
   const content: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs }
-  await say(parts, transaction, group, content, { names })
+  await queueContent(parts, transaction, group, content, { names })
 }
 
 /** Another member was asked, and has looked the name up. */

@@ -4,7 +4,7 @@
  * again that has missed the group's changes, and when a pair is made anew: perhaps for such a device.
  */
 import type { Member } from '../../mls/group.js'
-import { sayRow } from '../outgoing/outgoing-messages.js'
+import { queueRow } from '../outgoing/outgoing-messages.js'
 import { amendmentsShelf } from '../records/amendments.js'
 import { hasKey, leavesOf, namesOf } from '../records/group-states.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -15,7 +15,7 @@ import type { Transaction } from '../storage/transactions.js'
 const textsMax = 20
 
 /** @param before the group before a change, `after` with it; `added` devices came in by it */
-export async function sayToNewDevices(
+export async function resendToNewDevices(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
@@ -33,12 +33,12 @@ export async function sayToNewDevices(
     const sinceMs = isBack
       ? parts.timeMs() - parts.timings.waitingMs
       : (contact.devicesSinceMs ?? 0)
-    await sayLast(parts, transaction, after, name, sinceMs)
+    await resendLast(parts, transaction, after, name, sinceMs)
   }
 }
 
 /** @param before the pair that the new one takes the place of */
-export async function sayInNewPair(
+export async function resendInNewPair(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
@@ -52,7 +52,7 @@ export async function sayInNewPair(
   const contact = transaction.find('contacts', peer)
   const isNew = has.some((key) => !hasKey(had, key))
   const sinceMs = parts.timeMs() - parts.timings.waitingMs
-  await sayLast(
+  await resendLast(
     parts,
     transaction,
     pair,
@@ -62,7 +62,7 @@ export async function sayInNewPair(
 }
 
 /** Our last texts and what we said about others, but for those that are to be said again by themselves. */
-async function sayLast(
+async function resendLast(
   parts: MessengerParts,
   transaction: Transaction,
   { key, conversation }: GroupRow,
@@ -81,6 +81,6 @@ async function sayLast(
   for (const text of missed.reverse()) {
     const group = transaction.find('groups', key)
     if (group === undefined) return
-    await sayRow(parts, transaction, group, text, { names: [name], isExpendable: true })
+    await queueRow(parts, transaction, group, text, { names: [name], isExpendable: true })
   }
 }

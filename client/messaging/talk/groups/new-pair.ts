@@ -1,6 +1,6 @@
 /** Pairs: a first text makes one, and waits until it is made or cannot be. */
 
-import { draftsOf, isCrowded, runGroupDrafts, sayDrafts } from '../outgoing/drafts.js'
+import { draftsOf, isCrowded, queueDrafts, runGroupDrafts } from '../outgoing/drafts.js'
 import { askLater, dueAtOf, isForLater } from '../outgoing/unreachable-names.js'
 import { expectTrusted } from '../records/contacts.js'
 import { dropGroup, groupsOf, writingGroup } from '../records/group-states.js'
@@ -19,7 +19,7 @@ import { stepAsking } from '../state/step-asking.js'
 import { soonest, type WorkQueue } from '../state/work-queues.js'
 import type { ConversationRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
-import { sayInNewPair } from './new-devices.js'
+import { resendInNewPair } from './new-devices.js'
 import { foundGroup, gatherPackages } from './new-group.js'
 
 export function dueDrafts(parts: MessengerParts): WorkQueue[] {
@@ -41,15 +41,15 @@ export async function runDrafts(parts: MessengerParts, key: string): Promise<voi
   const peer = key.slice(1)
   try {
     const isThere = await parts.transactions.step((transaction) =>
-      sayDrafts(parts, transaction, key),
+      queueDrafts(parts, transaction, key),
     )
     if (isThere) return
     const members = await gatherPackages(parts, [peer], callDeadline(parts))
     await stepAsking(parts, async (transaction) => {
       expectTrusted(transaction, [peer])
-      if (await sayDrafts(parts, transaction, key)) return
+      if (await queueDrafts(parts, transaction, key)) return
       await foundPair(parts, transaction, peer, members)
-      await sayDrafts(parts, transaction, key)
+      await queueDrafts(parts, transaction, key)
     })
   } catch (error) {
     if (parts.signal.aborted) return
@@ -75,7 +75,7 @@ export async function foundPair(
   const kept = others.slice(-pairGroupsMax)
   transaction.put('conversations', { ...before, standing: 'open', groups: [...kept, row.key] })
   const former = transaction.find('groups', others.at(-1) ?? '')
-  if (former !== undefined) await sayInNewPair(parts, transaction, former, row)
+  if (former !== undefined) await resendInNewPair(parts, transaction, former, row)
   for (const one of others.slice(0, -pairGroupsMax)) dropGroup(transaction, one)
 }
 

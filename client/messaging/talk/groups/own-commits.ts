@@ -13,7 +13,7 @@ import { decodeGroup, encodeGroup, forget } from '../../mls/group.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
 import { putLetters, putSpare } from '../outgoing/letters.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
-import { sayToReturned } from '../outgoing/say-again.js'
+import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { hasKey, keepGroup, openGroup } from '../records/group-states.js'
 import { forgetAdditions, giveUpChange } from '../records/pending-changes.js'
@@ -37,7 +37,7 @@ import { noteMembers, takeConflict } from './commits-of-others.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { askForPlace, goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
-import { sayToNewDevices } from './new-devices.js'
+import { resendToNewDevices } from './new-devices.js'
 import { type Addable, byName, packagesOfName } from './new-group.js'
 import { noteReturns } from './rejoin-requests.js'
 
@@ -259,11 +259,11 @@ async function takeOwnCommit(
   }
   await distribute(parts, transaction, before, pending)
   noteMembers(parts, transaction, parts.name, before, after)
-  await sayToNewDevices(parts, transaction, before, after, pending.added)
+  await resendToNewDevices(parts, transaction, before, after, pending.added)
   await tellNewOwnDevices(parts, transaction, after.key, pending.added)
   await tellLifetime(parts, transaction, after.key, pending.added)
   await tellLink(parts, transaction, after, pending.added)
-  await sayToReturned(parts, transaction, before, pending.added)
+  await resendToReturned(parts, transaction, before, pending.added)
   noteReturns(parts, transaction, before, pending.added)
   forgetAdditions(transaction, before, after)
 }

@@ -17,7 +17,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { owe } from '../texts/receipts.js'
 import { returnKey } from './doubts.js'
 import { tellLink } from './group-link.js'
-import { sayRemoved } from './removals.js'
+import { queueRemovalNotice } from './removals.js'
 
 /** As long as a letter can be on its way: at its sender, and then in a mailbox. */
 const ageMsMax = 28 * 86_400_000
@@ -55,7 +55,7 @@ async function answer(
   if (isOut) {
     if (transaction.find('doubts', key) !== undefined) return
     transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
-    return sayRemoved(parts, transaction, row, request)
+    return queueRemovalNotice(parts, transaction, row, request)
   }
   const group = await openGroup(parts, transaction, key)
   const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)

@@ -50,7 +50,7 @@ export async function beRemoved(
 }
 
 /** Answers a device that asks whether it still follows a group, in which its name is no longer. */
-export function sayRemoved(
+export function queueRemovalNotice(
   parts: MessengerParts,
   transaction: Transaction,
   { key, conversation }: GroupRow,

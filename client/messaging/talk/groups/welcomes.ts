@@ -4,8 +4,8 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { describe, type GroupDescription, type Member } from '../../mls/group.js'
 import { type Joined, join } from '../../mls/joining.js'
+import { beginAnew } from '../outgoing/repeats.js'
 import { retryDraftsNow } from '../outgoing/retry-now.js'
-import { beginAnew } from '../outgoing/say-again.js'
 import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, groupsOf, hasKey, keepGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -25,7 +25,7 @@ import { wake } from './commits-of-others.js'
 import { decline } from './declining.js'
 import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
-import { sayInNewPair } from './new-devices.js'
+import { resendInNewPair } from './new-devices.js'
 
 /**
  * Joins a group. The secrets of the key package go in the same step, unless it is the last resort.
@@ -118,7 +118,7 @@ async function follow(
   }
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
-    if (former !== undefined) await sayInNewPair(parts, transaction, former, group)
+    if (former !== undefined) await resendInNewPair(parts, transaction, former, group)
   }
   wake(transaction, key)
   retryDraftsNow(parts, transaction, conversation.key)

@@ -10,7 +10,7 @@ import { dueWithin, type MessengerParts, pairKey } from '../state/messenger-part
 import type { WorkQueue } from '../state/work-queues.js'
 import type { ConversationRow, OutboxRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
-import { say } from './outgoing-messages.js'
+import { queueContent } from './outgoing-messages.js'
 
 /** Undefined: post it. Direct is for two people with one device each, since a mailbox copies for all devices. */
 export function directAddressOf(parts: MessengerParts, row: OutboxRow): string | undefined {
@@ -54,6 +54,6 @@ export async function runAddresses(parts: MessengerParts, key: string): Promise<
     const expiresAtMs = clock.nowMs() + timings.directLifetimeMs
     const content = { kind: 'direct-address', address: mail.address, expiresAtMs } as const
     transaction.put('contacts', { ...contact, toldUntilMs: expiresAtMs })
-    await say(parts, transaction, group, content, { names: [name] })
+    await queueContent(parts, transaction, group, content, { names: [name] })
   })
 }

@@ -11,7 +11,7 @@ import { draftsAtOnceMax, lettersOfGroupMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { DraftRow, GroupRow, HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
-import { sayText } from './outgoing-messages.js'
+import { queueText } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /** @param timesAgain how often the text was said before, and not confirmed */
@@ -68,7 +68,7 @@ export function countUnsent(reading: Reading): number {
  * Encrypts the first drafts of a conversation, as many as one step should and the outbox has room for.
  * @returns false: there is no group to say them in
  */
-export async function sayDrafts(
+export async function queueDrafts(
   parts: MessengerParts,
   transaction: Transaction,
   conversation: string,
@@ -81,7 +81,7 @@ export async function sayDrafts(
     const row = await transaction.get('history', draft.key)
     const current = transaction.find('groups', group.key)
     if (row === undefined || current === undefined) continue
-    await sayText(parts, transaction, current, row, recipientsOf(row, current), draft.timesAgain)
+    await queueText(parts, transaction, current, row, recipientsOf(row, current), draft.timesAgain)
     await tellProfile(parts, transaction, conversation)
   }
   return true
@@ -104,7 +104,7 @@ export function recipientsOf(
 export async function runGroupDrafts(parts: MessengerParts, conversation: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const isOpen = transaction.find('conversations', conversation)?.standing === 'open'
-    if (isOpen && (await sayDrafts(parts, transaction, conversation))) return
+    if (isOpen && (await queueDrafts(parts, transaction, conversation))) return
     const reason = undeliveredReasons['own-leave']()
     for (const draft of draftsOf(transaction, conversation)) {
       transaction.remove('drafts', draft.key)

@@ -11,7 +11,7 @@ import type { HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { putDraft } from './drafts.js'
 import { letterKey } from './letters.js'
-import { sayRow } from './outgoing-messages.js'
+import { queueRow } from './outgoing-messages.js'
 
 /** Its program says that it does not show a text. @returns false: the text has not left yet, or anew, so that it cannot be meant */
 export async function takeNotShown(
@@ -46,14 +46,14 @@ function isLeaving(reading: Reading, text: string, name: string): boolean {
  * A name asks for the texts that it held.
  * @param ids of texts that the device which asks does not have, although another one may have confirmed them
  */
-export async function sayWanted(
+export async function resendWanted(
   parts: MessengerParts,
   transaction: Transaction,
   conversation: string,
   name: string,
   ids: readonly Uint8Array[],
 ): Promise<void> {
-  await sayHeld(parts, transaction, conversation, name)
+  await resendHeld(parts, transaction, conversation, name)
   for (const id of ids) {
     const text = await transaction.get('history', textKey(conversation, parts.name, id))
     // Nobody gets what was said before he came.
@@ -61,7 +61,7 @@ export async function sayWanted(
     const group = answeringGroup(transaction, conversation)
     if (text === undefined || before === undefined || group === undefined) continue
     if (before.state === 'held' || isLeaving(transaction, text.key, name)) continue
-    await sayRow(parts, transaction, group, text, { names: [name], isExpendable: true })
+    await queueRow(parts, transaction, group, text, { names: [name], isExpendable: true })
   }
 }
 
@@ -69,7 +69,7 @@ export async function sayWanted(
  * A name has confirmed texts. Whoever holds one holds the later ones as well: so those before them are no longer held, and the
  * request for them has not reached us, or its device is gone.
  */
-export async function sayHeldBefore(
+export async function resendHeldBefore(
   parts: MessengerParts,
   transaction: Transaction,
   conversation: string,
@@ -80,11 +80,11 @@ export async function sayHeldBefore(
   let last = 0
   for (const key of confirmed)
     last = Math.max(last, (await transaction.get('history', key))?.place ?? 0)
-  await sayHeld(parts, transaction, conversation, name, last)
+  await resendHeld(parts, transaction, conversation, name, last)
 }
 
 /** @param before only texts with a lower place */
-async function sayHeld(
+async function resendHeld(
   parts: MessengerParts,
   transaction: Transaction,
   conversation: string,

@@ -12,7 +12,7 @@ import { historyPageMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow, OutboxRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
-import { settleUnread } from './say-again.js'
+import { settleUnread } from './repeats.js'
 
 /** Nobody has fetched an invitation in time. It stays in the outbox until another one has taken its place. */
 export async function repeatInvitation(

@@ -1,7 +1,7 @@
 /**
  * Letters on their way. Each queue (a conversation and a name) sends its first letter until a node has it, then the
  * next. Texts are watched until their recipient's own program says what became of them, or a node says that nobody
- * fetched them; `say-again.ts` has what happens when neither comes.
+ * fetched them; `repeats.ts` has what happens when neither comes.
  */
 import type { DeliveryState as MailState } from '../../../../proto/requests/messages.js'
 import type { Posted } from '../../mail/mail.js'
@@ -33,14 +33,14 @@ import {
   beginAnew,
   isExpiring,
   isFetchedInVain,
-  isToSayAgain,
+  isToResend,
   putEnd,
   putUnconfirmed,
-  sayAgain,
+  resend,
   settleUnconfirmed,
   settleUnread,
   wasFetched,
-} from './say-again.js'
+} from './repeats.js'
 import { askLater, dueAtOf, expectMailbox, isForLater, isUnreachable } from './unreachable-names.js'
 
 /** Rows that a node has are watched in queues of their own, apart from their conversation's. */
@@ -89,7 +89,7 @@ export async function runLetters(parts: MessengerParts, queue: string): Promise<
   if (row === undefined) return
   try {
     if (row.stage === 'taken') await askAfter(parts, row)
-    else if (row.stage === 'fetched') await sayUnconfirmed(parts, row)
+    else if (row.stage === 'fetched') await resendUnconfirmed(parts, row)
     else if (row.stage === 'unfetched') {
       await withRow(parts, row, (transaction, current) =>
         repeatInvitation(parts, transaction, current),
@@ -102,11 +102,11 @@ export async function runLetters(parts: MessengerParts, queue: string): Promise<
 }
 
 /** Nobody has confirmed it. Perhaps the name has other devices now, for which it has to be sealed. */
-async function sayUnconfirmed(parts: MessengerParts, row: OutboxRow): Promise<void> {
+async function resendUnconfirmed(parts: MessengerParts, row: OutboxRow): Promise<void> {
   await askIfHeld(parts, row.recipient, callDeadline(parts), { isFresh: true })
   await withRow(parts, row, async (transaction, current) => {
     await inviteUnheard(parts, transaction, current)
-    await sayAgainOrStop(parts)(transaction, current)
+    await resendOrStop(parts)(transaction, current)
   })
 }
 
@@ -204,7 +204,7 @@ async function giveUp(
   parts: MessengerParts,
   transaction: Transaction,
   row: OutboxRow,
-  isForGood = false,
+  { isForGood = false } = {},
 ): Promise<void> {
   transaction.remove('outbox', row.key)
   const group = transaction.find('groups', row.group)
@@ -236,7 +236,7 @@ export async function checkDeliveries(parts: MessengerParts, conversation: strin
     .filter(({ stage, text }) => stage === 'taken' && text !== undefined)
     .filter(({ group }) => transactions.find('groups', group)?.conversation === conversation)
   const asked = rows.map((row) =>
-    askAfter(parts, row, true).catch((error: unknown) => {
+    askAfter(parts, row, { isExtra: true }).catch((error: unknown) => {
       // It is asked again when its time comes.
       if (!signal.aborted) canRepeat(error)
     }),
@@ -245,7 +245,11 @@ export async function checkDeliveries(parts: MessengerParts, conversation: strin
 }
 
 /** Asks nodes about a letter without a receipt. @param isExtra does not change when they are asked next */
-async function askAfter(parts: MessengerParts, row: OutboxRow, isExtra = false): Promise<void> {
+async function askAfter(
+  parts: MessengerParts,
+  row: OutboxRow,
+  { isExtra = false } = {},
+): Promise<void> {
   const { recipient, messageId, receiptKey, takenBy } = row
   const deadline = callDeadline(parts)
   const state = await parts.mail.stateOf({ recipient, messageId }, receiptKey, takenBy, deadline)
@@ -283,7 +287,7 @@ async function takeState(
  */
 function isLastHope(parts: MessengerParts, row: OutboxRow): boolean {
   const isStored = row.text !== undefined && row.envelope.length === 0
-  return isStored && !isToSayAgain(row) && !isOverdue(parts, row) && !isPast(parts, row.madeAtMs)
+  return isStored && !isToResend(row) && !isOverdue(parts, row) && !isPast(parts, row.madeAtMs)
 }
 
 async function takeExpired(
@@ -292,7 +296,7 @@ async function takeExpired(
   row: OutboxRow,
 ): Promise<void> {
   // Before its time: the devices that it waited for are no longer those of the name.
-  if (!isExpiring(parts, row) && isToSayAgain(row)) return sayAgain(parts, transaction, row)
+  if (!isExpiring(parts, row) && isToResend(row)) return resend(parts, transaction, row)
   const reason = undeliveredReasons.away(row.recipient)
   await putEnd(parts, transaction, row, { state: 'expired', reason })
   await giveUp(parts, transaction, row)
@@ -350,7 +354,7 @@ async function takeForgotten(
     // The node that was to hand it on has lost it.
     return postAgain(parts, transaction, row)
   }
-  if (row.text !== undefined) return sayAgainOrStop(parts)(transaction, row)
+  if (row.text !== undefined) return resendOrStop(parts)(transaction, row)
   // An invitation to a pair that nobody has answered is repeated. Members of a group show by speaking that they are in it.
   if (isOfPair(transaction, row)) return giveUp(parts, transaction, row)
   if (row.invited !== undefined) await inviteUnheard(parts, transaction, row)
@@ -362,9 +366,9 @@ function postAgain({ clock }: MessengerParts, transaction: Transaction, row: Out
   transaction.put('outbox', { ...row, stage: 'waiting', attempts: 0, dueAtMs: clock.nowMs() })
 }
 
-function sayAgainOrStop(parts: MessengerParts) {
+function resendOrStop(parts: MessengerParts) {
   return async (transaction: Transaction, row: OutboxRow): Promise<void> => {
-    if (isToSayAgain(row)) return sayAgain(parts, transaction, row)
+    if (isToResend(row)) return resend(parts, transaction, row)
     return settleUnconfirmed(parts, transaction, row)
   }
 }
@@ -410,7 +414,7 @@ async function putOff(parts: MessengerParts, row: OutboxRow, error: unknown): Pr
       transaction.put('outbox', { ...current, attempts, dueAtMs: checkAtMs(parts, attempts) })
     } else if (!isLater && !isRepeatable) {
       await putEnd(parts, transaction, current, { state: 'failed', reason })
-      await giveUp(parts, transaction, current, true)
+      await giveUp(parts, transaction, current, { isForGood: true })
     } else if (isPast(parts, current.madeAtMs)) {
       await putEnd(parts, transaction, current, { state: 'expired', reason })
       await giveUp(parts, transaction, current)

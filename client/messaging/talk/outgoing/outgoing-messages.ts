@@ -38,7 +38,7 @@ export interface Addressing {
 }
 
 /** Encrypts for the group and puts the letters. */
-export async function say(
+export async function queueContent(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
@@ -124,7 +124,7 @@ function plainTextOf(row: HistoryRow, content: Content): TextContent | undefined
  * Says a row of the history, each time under its own id. Names with a program that does not know such a content get what it
  * can show, if there is anything.
  */
-export async function sayRow(
+export async function queueRow(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
@@ -134,19 +134,19 @@ export async function sayRow(
   if (row.isDeleted) return
   const content = contentOf(row)
   if (content.kind === 'text' && content.file === undefined && content.lifetime === undefined) {
-    return say(parts, transaction, group, content, addressing)
+    return queueContent(parts, transaction, group, content, addressing)
   }
   const { names } = addressing
   const knowing = await reactingNames(parts, transaction, group, names)
   const others = names.filter((name) => !knowing.includes(name))
   if (knowing.length > 0) {
-    await say(parts, transaction, group, content, { ...addressing, names: knowing })
+    await queueContent(parts, transaction, group, content, { ...addressing, names: knowing })
   }
   if (others.length === 0) return
   const text = plainTextOf(row, content)
   if (text === undefined) return dropDeliveries(transaction, row.key, others)
   const current = transaction.find('groups', group.key) ?? group
-  await say(parts, transaction, current, text, { ...addressing, names: others })
+  await queueContent(parts, transaction, current, text, { ...addressing, names: others })
 }
 
 /**
@@ -154,7 +154,7 @@ export async function sayRow(
  * @param names whom it has not reached
  * @param timesAgain how often it was said before; our own other devices have it since the first time
  */
-export async function sayText(
+export async function queueText(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
@@ -163,7 +163,7 @@ export async function sayText(
   timesAgain = 0,
 ): Promise<void> {
   const all = timesAgain === 0 ? [...names, parts.name] : names
-  await sayRow(parts, transaction, group, row, { names: all, text: row.key, timesAgain })
+  await queueRow(parts, transaction, group, row, { names: all, text: row.key, timesAgain })
 }
 
 /** The group in which a conversation is written, once that is possible. */

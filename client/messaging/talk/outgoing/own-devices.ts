@@ -8,7 +8,7 @@ import { answeringGroup, hasKey, openGroup } from '../records/group-states.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
-import { say } from './outgoing-messages.js'
+import { queueContent } from './outgoing-messages.js'
 
 /**
  * A device of ours that one of ours brings in takes a conversation for accepted, and none knows whom the user has blocked.
@@ -40,7 +40,10 @@ export async function tellNewOwnDevices(
   if (knowing.length === 0) return
   for (const content of decisions) {
     const current = transaction.find('groups', key) ?? group
-    await say(parts, transaction, current, content, { names: [parts.name], devices: knowing })
+    await queueContent(parts, transaction, current, content, {
+      names: [parts.name],
+      devices: knowing,
+    })
   }
 }
 
@@ -71,7 +74,11 @@ export async function tellOwnDevices(
   for (const group of [...(itself ? [itself] : []), ...elsewhere.slice(-groupsAskedMax)]) {
     const devices = await knowingOf(parts, transaction, group, others)
     if (devices.length === 0) continue
-    await say(parts, transaction, group, content, { names: [name], devices, isCopy: !isUrgent })
+    await queueContent(parts, transaction, group, content, {
+      names: [name],
+      devices,
+      isCopy: !isUrgent,
+    })
     others = others.filter((key) => !hasKey(devices, key))
   }
 }
@@ -96,7 +103,7 @@ export async function tellProgram(
   transaction.put('contacts', { ...own, toldDevices })
   const content = { kind: 'receipt', ids: [text], knowsReactions: true } as const
   const addressing = { names: [name], devices: [deviceKey], isCopy: true, isExpendable: true }
-  await say(parts, transaction, group, content, addressing)
+  await queueContent(parts, transaction, group, content, addressing)
 }
 
 /** absent: it is in no conversation with this one yet; earlier: its program does not know such a content. */
@@ -117,7 +124,7 @@ export async function tellDevice(
   if (typeof groups === 'string') return groups
   const group = groups[attempt % groups.length]
   if (group === undefined) return 'absent'
-  await say(parts, transaction, group, content, { names: [parts.name], devices: [device] })
+  await queueContent(parts, transaction, group, content, { names: [parts.name], devices: [device] })
   return 'told'
 }
 

@@ -11,8 +11,8 @@ import type { ConversationRow, Delivery, GroupRow, HistoryRow } from '../storage
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { putDraft } from './drafts.js'
 import { letterKey } from './letters.js'
-import { sayText } from './outgoing-messages.js'
-import { beginAnew, saidAgeMsMax } from './say-again.js'
+import { queueText } from './outgoing-messages.js'
+import { beginAnew, saidAgeMsMax } from './repeats.js'
 
 /** Of a conversation, the last ones: somebody in it may have been away for weeks, and finds most of them in her mailbox. */
 const textsMax = 200
@@ -43,7 +43,7 @@ export async function takeOverTexts(parts: MessengerParts, addressee: Addressee)
       const group = writingGroup(transaction, conversation)
       if (group && isUnheardOf(group, gone)) await beginAnew(parts, transaction, group)
       for (const row of await unconfirmedCopies(parts, transaction, conversation)) {
-        await say(parts, transaction, conversation, row)
+        await requeue(parts, transaction, conversation, row)
       }
     }
   })
@@ -99,7 +99,7 @@ function isOpen({ state, reason }: Delivery, isBrought: boolean): boolean {
   )
 }
 
-async function say(
+async function requeue(
   parts: MessengerParts,
   transaction: Transaction,
   conversation: ConversationRow,
@@ -111,5 +111,5 @@ async function say(
     group?.members.some((member) => member.name === name),
   )
   if (group !== undefined && names.length > 0)
-    await sayText(parts, transaction, group, row, names, 1)
+    await queueText(parts, transaction, group, row, names, 1)
 }

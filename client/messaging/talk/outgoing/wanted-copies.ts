@@ -4,14 +4,17 @@ import { hasKey, openGroup, writingGroup } from '../records/group-states.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
-import { say } from './outgoing-messages.js'
+import { queueContent } from './outgoing-messages.js'
 
 /** Has our other devices send at once what they have kept back. Earlier versions keep nothing. */
 export async function askForCopies(parts: MessengerParts, transaction: Transaction): Promise<void> {
   const group = await sharedGroup(parts, transaction)
   if (group === undefined) return
   const content = { kind: 'text-state', state: 'wanted', ids: [] } as const
-  await say(parts, transaction, group, content, { names: [parts.name], isExpendable: true })
+  await queueContent(parts, transaction, group, content, {
+    names: [parts.name],
+    isExpendable: true,
+  })
 }
 
 /** Groups that are looked at to learn what the program of another device can do. */

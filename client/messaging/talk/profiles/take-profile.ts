@@ -2,7 +2,7 @@
 import type { ProfileContent } from '../../content/content.js'
 import { isLaterProfile } from '../../content/profile.js'
 import type { Member } from '../../mls/group.js'
-import { say } from '../outgoing/outgoing-messages.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import { isChanged } from '../records/contacts.js'
 import { dropProfile } from '../records/profiles.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
@@ -76,7 +76,7 @@ async function takeFromOwnDevice(
   keepProfile(parts, transaction, parts.name, content)
   noteTold(parts, transaction, sender, [content.id])
   const receipt = { kind: 'receipt', ids: [content.id], knowsReactions: true } as const
-  await say(parts, transaction, group, receipt, {
+  await queueContent(parts, transaction, group, receipt, {
     names: [parts.name],
     devices: [sender.deviceKey],
     isCopy: true,

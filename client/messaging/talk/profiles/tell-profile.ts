@@ -5,7 +5,7 @@
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { announcesReactions } from '../../mls/versions.js'
-import { say } from '../outgoing/outgoing-messages.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import { isChanged } from '../records/contacts.js'
 import { hasKey, openGroup, writingGroup } from '../records/group-states.js'
 import { type MessengerParts, pairKey, textKey } from '../state/messenger-parts.js'
@@ -88,7 +88,7 @@ async function tellName(
   const kept = Object.entries(told).filter(([device]) => isListed(transaction, name, device))
   transaction.put('profiles', { ...row, told: Object.fromEntries([...kept, ...news]) })
   const content = await contentOf(parts, transaction, own)
-  await say(parts, transaction, group, content, {
+  await queueContent(parts, transaction, group, content, {
     names: [name],
     devices: lacking.map(({ deviceKey }) => deviceKey),
     isExpendable: true,

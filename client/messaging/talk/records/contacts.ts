@@ -139,13 +139,14 @@ export function contactOf(row: ContactRow): Contact {
 
 /** Everybody but those of whom only deleted conversations know. */
 export function contactsIn(reading: Reading): Contact[] {
-  const namesIn = (isThere: boolean) =>
+  const namesIn = (wanted: 'kept' | 'deleted') =>
     reading.list('groups').flatMap(({ conversation, members }) => {
-      const isMeant = (reading.find('conversations', conversation) !== undefined) === isThere
+      const isMeant =
+        (reading.find('conversations', conversation) !== undefined) === (wanted === 'kept')
       return isMeant ? members.map(({ name }) => name) : []
     })
-  const shown = new Set(namesIn(true))
-  const deleted = new Set(namesIn(false).filter((name) => !shown.has(name)))
+  const shown = new Set(namesIn('kept'))
+  const deleted = new Set(namesIn('deleted').filter((name) => !shown.has(name)))
   const isShown = ({ key, isBlocked = false }: ContactRow) =>
     isBlocked || !deleted.has(key) || reading.find('conversations', pairKey(key)) !== undefined
   return reading.list('contacts').filter(isShown).map(contactOf)

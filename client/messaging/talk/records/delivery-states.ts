@@ -2,7 +2,7 @@
 import type { Delivery, DeliveryState } from '../storage/message-store.js'
 
 /** recipient: the recipient's own program, encrypted, or by its silence; user: the writer sends it again. */
-export type Speaker = 'node' | 'recipient' | 'user'
+export type Reporter = 'node' | 'recipient' | 'user'
 
 /** How far each is. The others are ends, from which only a retry or the recipient's own word leads on. */
 const steps: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 'held', 'delivered']
@@ -15,17 +15,17 @@ const steps: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 
 export function nextDelivery(
   before: Delivery,
   told: Delivery,
-  speaker: Speaker,
+  reporter: Reporter,
 ): Delivery | undefined {
-  const next = speaker === 'user' ? told : counted(before, told, speaker)
+  const next = reporter === 'user' ? told : counted(before, told, reporter)
   const isSame = next.state === before.state && next.reason === before.reason
   return isSame ? undefined : next
 }
 
-function counted(before: Delivery, told: Delivery, speaker: Speaker): Delivery {
+function counted(before: Delivery, told: Delivery, reporter: Reporter): Delivery {
   const isProven = before.state === 'delivered' && before.reason === undefined
   if (isProven) return before
-  if (speaker === 'recipient' || told.state === 'delivered') return told
+  if (reporter === 'recipient' || told.state === 'delivered') return told
   if (before.state === 'delivered') return before
   const [from, to] = [steps.indexOf(before.state), steps.indexOf(told.state)]
   if (from === -1) return before

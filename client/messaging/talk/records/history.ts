@@ -16,7 +16,7 @@ import type {
 } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { bringBack, isLeftForGood } from './conversations-put-away.js'
-import { nextDelivery, type Speaker, stateOf } from './delivery-states.js'
+import { nextDelivery, type Reporter, stateOf } from './delivery-states.js'
 import { earlyAmendments } from './early-amendments.js'
 import { copyEndMs, putEnding, unreadEndMs } from './endings.js'
 import { shownReactions } from './reactions.js'
@@ -226,11 +226,11 @@ export async function putDelivery(
   key: string,
   name: string,
   told: Delivery,
-  speaker: Speaker = 'node',
+  reporter: Reporter = 'node',
 ): Promise<void> {
   const row = await transaction.get('history', key)
   const before = row?.deliveries?.[name]
-  const next = before && nextDelivery(before, told, speaker)
+  const next = before && nextDelivery(before, told, reporter)
   if (row === undefined || next === undefined) return
   const changed: HistoryRow = { ...row, deliveries: { ...row.deliveries, [name]: next } }
   transaction.put('history', changed)

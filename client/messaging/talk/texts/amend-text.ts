@@ -1,7 +1,7 @@
 /** What the user does with a text that was said: he reacts to it, edits it, or deletes it for all. */
 import { ClientError } from '../../../core/errors.js'
+import { owe, queueAmendment } from '../outgoing/outgoing-amendments.js'
 import { retryNow } from '../outgoing/retry-now.js'
-import { owe, sayAmendment } from '../outgoing/say-amendment.js'
 import { dropText, putAmendment } from '../records/amendments.js'
 import { expectTrusted } from '../records/contacts.js'
 import { namesOf, writingGroup } from '../records/group-states.js'
@@ -96,7 +96,7 @@ export function edit(parts: MessengerParts, key: string, text: string): Promise<
     const { deliveries: editDeliveries = {} } = said
     const after = { ...(withVersion(row, { id: said.id, text, atMs }) ?? row), editDeliveries }
     putAmended(transaction, after)
-    await sayAmendment(parts, transaction, said)
+    await queueAmendment(parts, transaction, said)
     retryNow(parts, transaction, conversation)
     return after
   })
@@ -114,7 +114,7 @@ export function deleteForAll(parts: MessengerParts, key: string): Promise<Histor
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after
     const amends = { what: 'deletion', writer, id, sentAtMs } as const
     const amendment = { conversation, names, amends, text: '', atMs: parts.timeMs() }
-    await sayAmendment(parts, transaction, putAmendment(parts, transaction, amendment))
+    await queueAmendment(parts, transaction, putAmendment(parts, transaction, amendment))
     retryNow(parts, transaction, conversation)
     return after
   })

@@ -16,7 +16,7 @@ import type { ConversationRow, HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { dismiss, takeUp } from './strangers.js'
 
-/** Older texts do not come again (`../outgoing/say-again.ts`), nor do any stand further up than this before they came. */
+/** Older texts do not come again (`../outgoing/repeats.ts`), nor do any stand further up than this before they came. */
 const againMsMax = 30 * 86_400_000
 /** Two devices date the same text by clocks that may differ by so much. */
 const sameTextMs = 2_000

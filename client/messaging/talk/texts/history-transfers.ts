@@ -1,7 +1,7 @@
 /** What our devices say to each other while one brings old messages along to another. `client/library/history` does the work. */
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { HistoryContent } from '../../content/content.js'
-import { say } from '../outgoing/outgoing-messages.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import { type Reached, reachDevice, tellDevice } from '../outgoing/own-devices.js'
 import { endedTransfer, putTransfer, transferKey } from '../records/transfers.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -95,7 +95,7 @@ export async function takeHistoryStep(
   const known = rowOf('in')
   // Another conversation may be broken: so it is told by several, one after the other.
   const answer = (step: HistoryContent) =>
-    say(parts, transaction, group, step, { names: [parts.name], devices: [device] })
+    queueContent(parts, transaction, group, step, { names: [parts.name], devices: [device] })
   const { kind, step: _, transfer: __, ...part } = content
   if (known && part.number <= known.number) {
     // The other device has not heard of it.

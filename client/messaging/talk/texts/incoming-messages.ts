@@ -24,7 +24,7 @@ import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
 import { newPair } from '../groups/new-pair.js'
 import { isOfItsName } from '../groups/unknown-members.js'
-import { sayHeldBefore, sayWanted, takeNotShown } from '../outgoing/held-texts.js'
+import { resendHeldBefore, resendWanted, takeNotShown } from '../outgoing/held-texts.js'
 import { settleInvitations } from '../outgoing/invitations.js'
 import { letterKey } from '../outgoing/letters.js'
 import { hurryCopies } from '../outgoing/own-copies.js'
@@ -239,7 +239,7 @@ async function takeReceipt(
     const letter = letterKey(key, sender.name)
     if (transaction.find('outbox', letter) !== undefined) transaction.remove('outbox', letter)
   }
-  await sayHeldBefore(parts, transaction, conversation.key, sender.name, keys)
+  await resendHeldBefore(parts, transaction, conversation.key, sender.name, keys)
 }
 
 /** Whether a text of ours is not here, and another device of ours may have written it. */
@@ -269,7 +269,7 @@ async function takeTextState(
     return hurryCopies(parts, transaction, 0)
   }
   if (state === 'wanted') {
-    await sayWanted(parts, transaction, conversation.key, name, ids)
+    await resendWanted(parts, transaction, conversation.key, name, ids)
     return tellAgain(parts, transaction, group, sender, ids)
   }
   for (const id of ids) {

@@ -7,8 +7,8 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../../proto/limits.js'
 import type { Content } from '../../content/content.js'
 import { knowsTextStates } from '../../mls/versions.js'
-import { say } from '../outgoing/outgoing-messages.js'
-import { sayReactions } from '../outgoing/say-amendment.js'
+import { queueReactions } from '../outgoing/outgoing-amendments.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import { tellProfile } from '../profiles/tell-profile.js'
 import { answeringGroup, openGroup } from '../records/group-states.js'
 import { heldIdsMax, wantedTriesMax } from '../state/limits.js'
@@ -192,14 +192,14 @@ async function answer(parts: MessengerParts, transaction: Transaction, key: stri
   const owed = transaction.find('owed', key)
   if (owed === undefined || isUndecided(owed)) return
   if (owed.about === 'wanted') return askForHeld(parts, transaction, owed)
-  if (owed.about === 'reactions') return sayReactions(parts, transaction, owed)
+  if (owed.about === 'reactions') return queueReactions(parts, transaction, owed)
   transaction.remove('owed', key)
   const group = answeringGroup(transaction, owed.conversation)
   if (group === undefined || !(await isUnderstood(parts, transaction, group, owed))) return
   const rest = owed.ids.slice(receiptIdsMax)
   if (rest.length > 0) transaction.put('owed', { ...owed, ids: rest })
   const addressing = { names: [owed.name], isExpendable: true }
-  await say(parts, transaction, group, answerOf(owed), addressing)
+  await queueContent(parts, transaction, group, answerOf(owed), addressing)
   const conversation = transaction.find('conversations', owed.conversation)
   const isAccepted = conversation?.standing === 'open' && !conversation.isAssumed
   if (isAccepted && owed.about === undefined) {
@@ -227,7 +227,7 @@ async function askForHeld(
     if (group === undefined || !(await isUnderstood(parts, transaction, group, owed))) return
     const some = ids.slice(asked, asked + receiptIdsMax)
     const content = { kind: 'text-state', state: 'wanted', ids: some } as const
-    await say(parts, transaction, group, content, { names: [name], isExpendable: true })
+    await queueContent(parts, transaction, group, content, { names: [name], isExpendable: true })
   }
 }
 

@@ -4,7 +4,7 @@ import { ClientError } from '../../../core/errors.js'
 import type { AttachedFile } from '../../content/attached-file.js'
 import { newPair } from '../groups/new-pair.js'
 import { countUnsent, isBehindDrafts, putDraft } from '../outgoing/drafts.js'
-import { expectWriting, sayText } from '../outgoing/outgoing-messages.js'
+import { expectWriting, queueText } from '../outgoing/outgoing-messages.js'
 import { retryNow } from '../outgoing/retry-now.js'
 import { tellProfile } from '../profiles/tell-profile.js'
 import { expectTrusted } from '../records/contacts.js'
@@ -82,7 +82,7 @@ export function writePair(
     // What was written first leaves first.
     const isFree = group !== undefined && !isBehindDrafts(transaction, group)
     if (isFree) {
-      await sayText(parts, transaction, group, row, [peer])
+      await queueText(parts, transaction, group, row, [peer])
       await tellProfile(parts, transaction, key)
     } else putDraft(parts, transaction, row)
     retryNow(parts, transaction, key)
@@ -106,7 +106,7 @@ export function writeGroup(
     const row = await putOwnText(parts, transaction, key, names, written)
     if (isBehindDrafts(transaction, group)) putDraft(parts, transaction, row)
     else {
-      await sayText(parts, transaction, group, row, names)
+      await queueText(parts, transaction, group, row, names)
       await tellProfile(parts, transaction, key)
     }
     retryNow(parts, transaction, key)
@@ -142,7 +142,7 @@ export async function retryText(parts: MessengerParts, key: string): Promise<voi
     if (names.length === 0)
       throw new ClientError('refused', 'The people who did not get it have left.')
     expectTrusted(transaction, names)
-    await sayText(parts, transaction, group, row, names)
+    await queueText(parts, transaction, group, row, names)
   })
 }
 

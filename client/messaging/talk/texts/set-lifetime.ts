@@ -10,9 +10,9 @@ import {
 } from '../../content/text-lifetime.js'
 import type { Member } from '../../mls/group.js'
 import { announcesReactions } from '../../mls/versions.js'
-import { say } from '../outgoing/outgoing-messages.js'
+import { queueAmendment } from '../outgoing/outgoing-amendments.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import { retryNow } from '../outgoing/retry-now.js'
-import { sayAmendment } from '../outgoing/say-amendment.js'
 import { putAmendment } from '../records/amendments.js'
 import { isChanged } from '../records/contacts.js'
 import { endThoseSince } from '../records/endings.js'
@@ -68,7 +68,7 @@ export async function setLifetime(
       sentAtMs: setAtMs,
     } as const
     const said = { conversation: key, names, amends, text: `${seconds}`, atMs: setAtMs }
-    await sayAmendment(parts, transaction, putAmendment(parts, transaction, said))
+    await queueAmendment(parts, transaction, putAmendment(parts, transaction, said))
     retryNow(parts, transaction, key)
   })
 }
@@ -160,7 +160,7 @@ export async function tellLifetime(
   if (knowing.length === 0) return
   const id = parts.random(messageIdBytes)
   const content = { kind: 'lifetime', id, lifetime, isKnown: true } as const
-  await say(parts, transaction, group, content, {
+  await queueContent(parts, transaction, group, content, {
     names: [...new Set(knowing.map(({ name }) => name))],
     devices: knowing.map(({ deviceKey }) => deviceKey),
     isExpendable: true,

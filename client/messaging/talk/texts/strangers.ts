@@ -129,7 +129,7 @@ async function forget(parts: MessengerParts, transaction: Transaction, key: stri
 export function block(parts: MessengerParts, name: string): Promise<Contact> {
   return parts.transactions.step(async (transaction) => {
     const atMs = parts.timeMs()
-    const contact = setBlocked(transaction, name, true, atMs)
+    const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
     await tell(parts, transaction, pairKey(name), 'blocked', name, atMs)
     wantLater(transaction, pairKey(name))
     const requests = transaction.list('conversations').filter(({ key, inviter }) => {
@@ -144,7 +144,7 @@ export function block(parts: MessengerParts, name: string): Promise<Contact> {
 export function unblock(parts: MessengerParts, name: string): Promise<Contact> {
   return parts.transactions.step(async (transaction) => {
     const atMs = parts.timeMs()
-    const contact = setBlocked(transaction, name, false, atMs)
+    const contact = setBlocked(transaction, name, { isBlocked: false, blockedAtMs: atMs })
     await tell(parts, transaction, pairKey(name), 'unblocked', name, atMs)
     wantHeld(parts, transaction, pairKey(name))
     return contact
@@ -170,7 +170,7 @@ export async function takeDecision(
   // The last word counts, in whichever order they come.
   if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return
   const isBlocked = decision === 'blocked'
-  setBlocked(transaction, name, isBlocked, atMs)
+  setBlocked(transaction, name, { isBlocked, blockedAtMs: atMs })
   if (!isBlocked) return wantHeld(parts, transaction, key)
   wantLater(transaction, key)
   await forget(parts, transaction, key)
@@ -223,8 +223,7 @@ async function forgetUntil(
 function setBlocked(
   transaction: Transaction,
   name: string,
-  isBlocked: boolean,
-  blockedAtMs: number,
+  { isBlocked, blockedAtMs }: { readonly isBlocked: boolean; readonly blockedAtMs: number },
 ): Contact {
   const contact = transaction.find('contacts', name)
   if (contact === undefined)

@@ -33,7 +33,7 @@ export function ChatMenu(props: ChatMenuProps) {
     dialog.current?.close()
     toggleMark(marked, conversation)
   }
-  const archive = (isWanted: boolean) => {
+  const archive = ({ isWanted }: { readonly isWanted: boolean }) => {
     dialog.current?.close()
     // Where it cannot be saved, the chat stays where it is.
     chats.archive(conversation, isWanted).catch(() => {})
@@ -51,12 +51,12 @@ export function ChatMenu(props: ChatMenuProps) {
             onClick={() => {
               toggle(muted)
               // A muted one stays where it is, whatever comes.
-              if (isArchived) archive(true)
+              if (isArchived) archive({ isWanted: true })
             }}
           >
             <Icon name={isMuted ? 'bell' : 'muted'} /> {isMuted ? said.unmute : said.mute}
           </button>
-          <button type="button" class="item" onClick={() => archive(!isArchived)}>
+          <button type="button" class="item" onClick={() => archive({ isWanted: !isArchived })}>
             <Icon name="archive" /> {isArchived ? said.unarchive : said.archive}
           </button>
         </>

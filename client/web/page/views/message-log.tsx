@@ -89,7 +89,7 @@ export function MessageLog(props: MessageLogProps) {
     const message = messages.find(({ key }) => row?.id === `message-${key}`)
     // A link has a menu of the browser.
     if (row === null || message === undefined || pressed.closest('.text a')) return undefined
-    return () => actions.current.show(message, row, false)
+    return () => actions.current.show(message, row, 'all')
   })
   const shown = messages.find(({ key, kind }) => key === menu.value?.key && kind === 'text')
   // Somebody who only looks further up needs the room.

@@ -28,7 +28,9 @@ export function MessageTools(props: MessageToolsProps) {
           tabIndex={-1}
           title={talk.react}
           aria-label={talk.react}
-          onClick={({ currentTarget }) => actions.current?.show(message, currentTarget, true)}
+          onClick={({ currentTarget }) =>
+            actions.current?.show(message, currentTarget, 'reactions')
+          }
         >
           <Icon name="smile" />
         </button>
@@ -49,7 +51,7 @@ export function MessageTools(props: MessageToolsProps) {
         type="button"
         title={talk.moreTools}
         aria-label={talk.moreTools}
-        onClick={({ currentTarget }) => actions.current?.show(message, currentTarget, false)}
+        onClick={({ currentTarget }) => actions.current?.show(message, currentTarget, 'all')}
       >
         <Icon name="more" />
       </button>

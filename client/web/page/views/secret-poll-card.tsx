@@ -127,7 +127,7 @@ function Confirmation({
   const said = pollWords.value
   const question = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => question.current?.scrollIntoView({ block: 'nearest' }), [choice])
-  const answer = (isSure: boolean) => {
+  const answer = ({ isSure }: { readonly isSure: boolean }) => {
     // These buttons go, and the keyboard was there.
     const card = question.current?.closest('.poll')
     card?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus({ preventScroll: true })
@@ -137,10 +137,10 @@ function Confirmation({
     <div class="confirm" ref={question}>
       <p role="alert">{said.sure(choice)}</p>
       <p class="buttons">
-        <button type="button" onClick={() => answer(false)}>
+        <button type="button" onClick={() => answer({ isSure: false })}>
           {words.value.talk.cancel}
         </button>
-        <button type="button" class="primary" onClick={() => answer(true)}>
+        <button type="button" class="primary" onClick={() => answer({ isSure: true })}>
           {said.vote}
         </button>
       </p>

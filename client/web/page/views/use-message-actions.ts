@@ -17,8 +17,8 @@ import type { Writing } from './writing.js'
 export interface MessageActions {
   readonly account: Account
   readonly files: MessageFiles
-  /** Opens the menu of a message beside what was pressed. @param isShort with reactions alone */
-  readonly show: (message: Message, pressed: Element, isShort: boolean) => void
+  /** Opens the menu of a message beside what was pressed. */
+  readonly show: (message: Message, pressed: Element, what: 'all' | 'reactions') => void
   readonly reply: (message: Message) => void
   /** @param emoji empty: takes back the one that was there */
   readonly react: (message: Message, emoji: string) => void
@@ -66,8 +66,8 @@ export function useMessageActions(
   const current: MessageActions = {
     account,
     files,
-    show: ({ key }, pressed, isShort) => {
-      menu.value = { key, spot: pressed.getBoundingClientRect(), isShort }
+    show: ({ key }, pressed, what) => {
+      menu.value = { key, spot: pressed.getBoundingClientRect(), isShort: what === 'reactions' }
     },
     reply: (message) => {
       writing.leaveEdit()

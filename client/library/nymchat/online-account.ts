@@ -3,6 +3,8 @@ import { p256Signer, portableSignatures } from '../../../proto/signatures/portab
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
 import { showable } from '../../messaging/content/showable.js'
+import type { Frame } from '../../mixnet/carrier.js'
+import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import { createNymchatClient, freshSecrets, type NymchatClient } from '../../nymchat/client.js'
 import type { NymchatMessage, NymchatProblem } from '../../nymchat/ports.js'
 import type { Home } from '../../store/home.js'
@@ -12,8 +14,9 @@ import type {
   NymchatMemory,
   NymchatText,
 } from '../../store/nymchat-memory.js'
+import { waysInto } from '../homes/mixnet.js'
 
-export interface Nymchatting {
+export interface OnlineAccount {
   readonly account: NymchatAccount
   readonly memory: NymchatMemory
   readonly client: NymchatClient
@@ -43,13 +46,47 @@ interface Server {
   readonly timeoutMs: number
 }
 
+interface Connecting {
+  readonly mixnet: CarrierConfiguration
+  /** Ends what the account waits for. */
+  readonly signal: AbortSignal
+  readonly warn: (sentence: string) => void
+}
+
+/** Connects for some work, and afterwards lets leave what is on its way. */
+export async function withOnlineAccount<T>(
+  server: Server,
+  found: AccountAtHome,
+  { mixnet, signal, warn }: Connecting,
+  work: (account: OnlineAccount) => Promise<T>,
+): Promise<T> {
+  let hear = (_frame: Frame) => {}
+  const { openCarrier } = waysInto(mixnet, found.home, server.timeoutMs)
+  const carrier = await openCarrier({ onFrame: (frame) => hear(frame) })
+  try {
+    const account = await openAccount(server, found, carrier, warn)
+    hear = (frame) => account.client.hear(frame)
+    const stop = () => account.client.close()
+    signal.addEventListener('abort', stop)
+    try {
+      return await work(account)
+    } finally {
+      signal.removeEventListener('abort', stop)
+      await account.client.settled()
+      stop()
+    }
+  } finally {
+    await carrier.close()
+  }
+}
+
 /** @param asker closed by whoever opened it */
 export async function openAccount(
   server: Server,
   { home, accounts, account: opened, memory }: AccountAtHome,
   asker: Parameters<typeof createNymchatClient>[0]['asker'],
   warn: (sentence: string) => void,
-): Promise<Nymchatting> {
+): Promise<OnlineAccount> {
   let account = opened
   const { name, publicKey } = account
   const serverKeys = server.isForgotten ? undefined : account.serverKeys

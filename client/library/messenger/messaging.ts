@@ -28,7 +28,7 @@ import { offlineMail, offlineMailbox } from './offline.js'
 import { type PendingWork, watchPendingWork } from './pending-work.js'
 import { type ShownMarks, shownMarks } from './read-marks.js'
 
-export interface TalkingParts {
+export interface MessagingParts {
   readonly place: Place
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
@@ -50,7 +50,7 @@ export interface TalkingParts {
   readonly signal: AbortSignal
 }
 
-export interface Talking {
+export interface Messaging {
   readonly messenger: Messenger
   /** Key that it logs in with. */
   readonly device: Uint8Array
@@ -65,7 +65,7 @@ export interface Talking {
 }
 
 /** The caller closes the messenger. @throws ClientError `not-owner`, and what `openMessenger` throws */
-export async function openTalking(parts: TalkingParts): Promise<Talking> {
+export async function openMessaging(parts: MessagingParts): Promise<Messaging> {
   const { place, name, device, federationId, timeoutMs, timings, isDirect, onEvent } = parts
   const [signer, opener] = [await place.keys.signer(device), await place.keys.opener(device)]
   if (signer === undefined || opener === undefined) {
@@ -100,7 +100,7 @@ type HomesOf = FileTransfersParts['homesOf']
 
 /** Home nodes of a name; of those that are remembered, when nobody can be asked. */
 function homesAsked(
-  { place, timeoutMs }: TalkingParts,
+  { place, timeoutMs }: MessagingParts,
   addressees: Addressees | undefined,
 ): HomesOf {
   const remembered = async (owner: string) =>
@@ -121,11 +121,11 @@ function homesAsked(
 }
 
 function historyOf(
-  { client, name, onEvent }: TalkingParts,
+  { client, name, onEvent }: MessagingParts,
   messenger: Messenger,
   memory: MessageMemory,
   homesOf: HomesOf,
-): Talking['history'] {
+): Messaging['history'] {
   let opening: Promise<HistoryTransfers> | undefined
   const open = async () => {
     const { HistoryTransfers } = await import('../history/history-transfers.js')
@@ -172,7 +172,7 @@ async function noteShown(messenger: Messenger, keys: readonly string[]): Promise
 }
 
 async function openFiles(
-  { client, name, fetchesPictures = false }: TalkingParts,
+  { client, name, fetchesPictures = false }: MessagingParts,
   messenger: Messenger,
   memory: MessageMemory,
   homesOf: HomesOf,
@@ -193,7 +193,7 @@ async function openFiles(
 }
 
 function waysOf(
-  { client, timeoutMs, signal, isWriting }: TalkingParts,
+  { client, timeoutMs, signal, isWriting }: MessagingParts,
   addressees: Addressees | undefined,
 ): Pick<
   MessengerOptions,

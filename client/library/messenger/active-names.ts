@@ -3,33 +3,33 @@ import { normalName } from '../../core/names/lookup.js'
 import { rookeryOf } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
 import type { Rookery } from '../rookery.js'
+import type { ActiveNameParts } from './active-name.js'
 import { ownNames } from './own-names.js'
-import type { SpeakerParts } from './speaker.js'
 
-export interface Speakers {
+export interface ActiveNames {
   /**
    * Gives all who ask for a name the same Rookery: two would encrypt with the same keys. Its `close` leaves place and client open.
    * @param name undefined: the only one that is here. Where there is none, or several, what is given speaks for the first name that
    *   it registers
    */
-  speaker(name?: string): Promise<Rookery>
+  activeName(name?: string): Promise<Rookery>
   /** Closes all that were given. Place and client stay open. */
   close(): Promise<void>
 }
 
-interface OpenSpeaker {
+interface OpenActiveName {
   readonly rookery: Rookery
   /** That were here when it was opened. */
   readonly names: string
 }
 
-export function speakersIn(parts: Omit<SpeakerParts, 'listeners' | 'others'>): Speakers {
+export function activeNamesIn(parts: Omit<ActiveNameParts, 'listeners' | 'others'>): ActiveNames {
   const { place, options } = parts
-  const opened = new Set<OpenSpeaker>()
+  const opened = new Set<OpenActiveName>()
   const isFree = (name: string) => [...opened].every(({ rookery }) => rookery.name !== name)
 
-  function openSpeaker(name: string | undefined, names: readonly string[]): OpenSpeaker {
-    const one: OpenSpeaker = {
+  function openActiveName(name: string | undefined, names: readonly string[]): OpenActiveName {
+    const one: OpenActiveName = {
       names: names.join(),
       rookery: rookeryOf(
         {
@@ -46,7 +46,7 @@ export function speakersIn(parts: Omit<SpeakerParts, 'listeners' | 'others'>): S
   }
 
   return {
-    async speaker(asked) {
+    async activeName(asked) {
       const names = await ownNames(place)
       const only = names.length === 1 ? names[0] : undefined
       const name = asked === undefined ? only : normalName(asked)
@@ -54,7 +54,7 @@ export function speakersIn(parts: Omit<SpeakerParts, 'listeners' | 'others'>): S
       const known = [...opened].find(
         (one) => one.rookery.name === name && (name !== undefined || one.names === names.join()),
       )
-      return (known ?? openSpeaker(name, names)).rookery
+      return (known ?? openActiveName(name, names)).rookery
     },
     async close() {
       await Promise.all([...opened].map(({ rookery }) => rookery.close()))

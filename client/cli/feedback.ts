@@ -18,9 +18,9 @@ export interface Told {
   readonly isMinor?: boolean
 }
 
-export interface Talk {
+export interface Feedback {
   /** A line that stays. */
-  say(line: string): void
+  show(line: string): void
   /** What is being done now: a spinner on a terminal, a line after two seconds anywhere else. */
   doing(text: string): void
   /** How far that is. */
@@ -33,7 +33,7 @@ export interface Talk {
   divert(take: (line: string) => void): () => void
 }
 
-export interface TalkOptions {
+export interface FeedbackOptions {
   readonly stream: { write(text: string): unknown; readonly isTTY?: boolean }
   readonly verbose: boolean
 }
@@ -51,7 +51,7 @@ const stageTexts: Readonly<Record<Stage, string>> = {
   'waiting-for-decision': 'Waiting for the members to confirm',
 }
 
-export function createTalk({ stream, verbose }: TalkOptions): Talk {
+export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
   const isTerminal = stream.isTTY === true
   let current: { text: string; readonly sinceMs: number } | undefined
   let detail = ''
@@ -63,7 +63,7 @@ export function createTalk({ stream, verbose }: TalkOptions): Talk {
     if (isTerminal && current !== undefined) stream.write('\r\u001b[2K')
   }
 
-  function say(line: string): void {
+  function show(line: string): void {
     if (diverted !== undefined) {
       diverted(line)
       return
@@ -100,7 +100,7 @@ export function createTalk({ stream, verbose }: TalkOptions): Talk {
     detail = ''
     if (diverted !== undefined) return
     current = { text, sinceMs: performance.now() }
-    if (verbose) say(text)
+    if (verbose) show(text)
     timer = isTerminal ? setInterval(draw, spinnerMs) : setTimeout(remind, silentMs)
   }
 
@@ -111,7 +111,7 @@ export function createTalk({ stream, verbose }: TalkOptions): Talk {
   function tell(told: Told): void {
     if (told.doing !== undefined) doing(told.doing)
     if (told.progress !== undefined) progress(told.progress)
-    if (told.line !== undefined && (verbose || !told.isMinor)) say(told.line)
+    if (told.line !== undefined && (verbose || !told.isMinor)) show(told.line)
   }
 
   function divert(take: (line: string) => void): () => void {
@@ -122,7 +122,7 @@ export function createTalk({ stream, verbose }: TalkOptions): Talk {
     }
   }
 
-  return { say, doing, progress, tell, onEvent: (event) => tell(toldOf(event)), done, divert }
+  return { show, doing, progress, tell, onEvent: (event) => tell(toldOf(event)), done, divert }
 }
 
 /** What a person is told of an event. */

@@ -11,8 +11,8 @@ import type { Place } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
 import { Incoming } from './incoming.js'
+import { type Messaging, openMessaging } from './messaging.js'
 import { deviceOf } from './own-names.js'
-import { openTalking, type Talking } from './talking.js'
 import type { Until } from './waiting-for.js'
 
 /** What a command is, other than a program. */
@@ -29,7 +29,7 @@ export interface CommandNeeds {
   readonly onLeaving?: () => void
 }
 
-/** What works beside the messenger of a speaker, on its own: ballots. */
+/** What works beside the messenger of an active name, on its own: ballots. */
 export interface Companion {
   /** Takes up what a program before has left. */
   goOn(): void
@@ -39,15 +39,15 @@ export interface Companion {
   close(): Promise<void>
 }
 
-/** What a speaker needs to know of others in the same place. They use the same client. */
-export interface OtherSpeakers {
+/** What an active name needs to know of others in the same place. They use the same client. */
+export interface OtherActiveNames {
   /** Whether none of them speaks for this name. */
   readonly isFree: (name: string) => boolean
   /** Told when this one has closed what is its own. */
   readonly onClosed: () => void
 }
 
-export interface SpeakerParts {
+export interface ActiveNameParts {
   readonly place: Place
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
@@ -60,7 +60,7 @@ export interface SpeakerParts {
   /** Checked by plain JavaScript when undefined. */
   readonly signatures?: Signatures | undefined
   /** Undefined: it speaks alone, and closes client and place. */
-  readonly others?: OtherSpeakers
+  readonly others?: OtherActiveNames
   /** As in `OpeningParts`. */
   readonly goesOn?: boolean | undefined
   /** Undefined: it is a program. */
@@ -70,27 +70,27 @@ export interface SpeakerParts {
 /** What is still on its way may take so long to leave. */
 const leavingMsMax = 20_000
 
-export interface OpenTalking extends Talking {
+export interface OpenMessaging extends Messaging {
   readonly incoming: Incoming
 }
 
-export class Speaker {
+export class ActiveName {
   readonly timeoutMs: number
-  readonly #parts: SpeakerParts
+  readonly #parts: ActiveNameParts
   /** Ours when it was opened. */
   readonly #names: readonly string[]
   readonly #closing = new AbortController()
   #name: string | undefined
-  #opening: Promise<OpenTalking> | undefined
+  #opening: Promise<OpenMessaging> | undefined
   /** False: it was asked, and nothing has been changed here since. */
   #mayBeListed = true
-  #open: OpenTalking | undefined
+  #open: OpenMessaging | undefined
   #closed: Promise<void> | undefined
   /** What is here, for a name that does not list this device. */
-  #reader: Promise<Talking> | undefined
+  #reader: Promise<Messaging> | undefined
   #companion: Companion | undefined
 
-  constructor(parts: SpeakerParts, names: readonly string[]) {
+  constructor(parts: ActiveNameParts, names: readonly string[]) {
     const { name, timeoutMs } = parts.options
     this.timeoutMs = timeoutMs ?? timeoutMsDefault
     this.#parts = parts
@@ -156,18 +156,18 @@ export class Speaker {
   /** @throws ClientError `closed`, `no-name`, `not-owner`, and those of opening a messenger */
   async messenger(): Promise<Messenger> {
     this.expectOpen()
-    return (await this.talking()).messenger
+    return (await this.messaging()).messenger
   }
 
   /**
    * For what is only read: a home that was restored has its history before its name lists this device.
    * @throws ClientError as `messenger`, but for `not-owner`
    */
-  async reading(): Promise<Talking> {
+  async reading(): Promise<Messaging> {
     this.expectOpen()
     if (!this.#mayBeListed && this.#opening === undefined) return this.#readAlone()
     try {
-      return await this.talking()
+      return await this.messaging()
     } catch (error) {
       if (this.#mayBeListed || !(error instanceof ClientError)) throw error
       const sentence = `${error.message} Until then, you can read the messages on this device.`
@@ -177,13 +177,13 @@ export class Speaker {
   }
 
   /** @throws ClientError `not-owner`: no key of the name is here */
-  #readAlone(): Promise<Talking> {
+  #readAlone(): Promise<Messaging> {
     const open = async () => {
       const { place } = this.#parts
       const name = this.expectName()
       const device = deviceKeysOf(await place.keys.list(), name).at(-1)?.publicKey
       if (device === undefined) throw await this.#unlisted(name)
-      return openTalking({ ...this.#common(name, device), client: undefined, onEvent: () => {} })
+      return openMessaging({ ...this.#common(name, device), client: undefined, onEvent: () => {} })
     }
     this.#reader ??= open().catch((error: unknown) => {
       this.#reader = undefined
@@ -199,7 +199,7 @@ export class Speaker {
   }
 
   /** @throws ClientError as `messenger` */
-  talking(): Promise<OpenTalking> {
+  messaging(): Promise<OpenMessaging> {
     this.#opening ??= this.#openNow().catch((error: unknown) => {
       this.#opening = undefined
       // What was closed meanwhile says so.
@@ -211,11 +211,11 @@ export class Speaker {
     return this.#opening
   }
 
-  async #openNow(): Promise<OpenTalking> {
+  async #openNow(): Promise<OpenMessaging> {
     const name = this.expectName()
-    const talking = await this.#openTalking(name)
+    const messaging = await this.#openMessaging(name)
     this.#name = name
-    this.#open = { ...talking, incoming: new Incoming(talking.messenger, talking.marks) }
+    this.#open = { ...messaging, incoming: new Incoming(messaging.messenger, messaging.marks) }
     return this.#open
   }
 
@@ -229,7 +229,7 @@ export class Speaker {
     throw new ClientError('no-name', sentence)
   }
 
-  async #openTalking(name: string): Promise<Talking> {
+  async #openMessaging(name: string): Promise<Messaging> {
     const { place, client, listeners } = this.#parts
     if (!(await place.keys.list()).some((key) => key.name === name)) {
       throw new ClientError(
@@ -242,17 +242,17 @@ export class Speaker {
     if (device === undefined) throw await this.#unlisted(name)
     // One at a time works with what is here.
     await this.#closeReader()
-    const talking = await openTalking({
+    const messaging = await openMessaging({
       ...this.#common(name, device),
       client,
       onEvent: listeners.tell,
     })
-    this.#goOn(talking)
-    return talking
+    this.#goOn(messaging)
+    return messaging
   }
 
   /** Whoever logs in sends what a program before has not finished, and who stays goes on with old messages. */
-  #goOn({ files, messenger, history }: Talking): void {
+  #goOn({ files, messenger, history }: Messaging): void {
     const { listeners } = this.#parts
     files.onProgress(listeners.tell)
     if (!this.isWriting) files.goOn()
@@ -329,7 +329,7 @@ export class Speaker {
     await this.#companion?.settle(patienceMs, command?.signal ?? this.signal)
   }
 
-  async #letLeave({ messenger, pending }: Talking): Promise<void> {
+  async #letLeave({ messenger, pending }: Messaging): Promise<void> {
     const { client, goesOn = false, command } = this.#parts
     const { signal = this.signal } = command ?? {}
     if (client === undefined || goesOn || signal.aborted) return

@@ -6,10 +6,10 @@ import { randomDelayMs } from '../state/timings.js'
 import type { AmendedText, HistoryRow, OwedRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { isBehindDrafts, putDraft, recipientsOf } from './drafts.js'
-import { sayText } from './outgoing-messages.js'
+import { queueText } from './outgoing-messages.js'
 
 /** Says it now, or as soon as there is a group to say it in. */
-export async function sayAmendment(
+export async function queueAmendment(
   parts: MessengerParts,
   transaction: Transaction,
   row: HistoryRow,
@@ -20,7 +20,7 @@ export async function sayAmendment(
   if (group === undefined || isBehindDrafts(transaction, group)) {
     return putDraft(parts, transaction, row)
   }
-  await sayText(parts, transaction, group, row, recipientsOf(row, group))
+  await queueText(parts, transaction, group, row, recipientsOf(row, group))
 }
 
 /** Those that wait already take it along. One that it takes the place of does not leave any more. */
@@ -48,7 +48,7 @@ function isSameText(one: AmendedText, other: AmendedText | undefined): boolean {
   return other !== undefined && one.writer === other.writer && equalBytes(one.id, other.id)
 }
 
-export async function sayReactions(
+export async function queueReactions(
   parts: MessengerParts,
   transaction: Transaction,
   { key, conversation, ids }: OwedRow,
@@ -56,7 +56,7 @@ export async function sayReactions(
   transaction.remove('owed', key)
   for (const id of ids) {
     const row = await transaction.get('history', textKey(conversation, parts.name, id))
-    if (row !== undefined) await sayAmendment(parts, transaction, row)
+    if (row !== undefined) await queueAmendment(parts, transaction, row)
   }
 }
 
@@ -66,6 +66,6 @@ export async function hurryReactions(
   transaction: Transaction,
 ): Promise<void> {
   for (const owed of transaction.list('owed')) {
-    if (owed.about === 'reactions') await sayReactions(parts, transaction, owed)
+    if (owed.about === 'reactions') await queueReactions(parts, transaction, owed)
   }
 }

@@ -1,7 +1,7 @@
 /** Several names that speak in one place: each by one messenger, whoever asks for it. */
 import t from 'tap'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
-import { speakersIn } from '../../client/library/messenger/speakers.js'
+import { activeNamesIn } from '../../client/library/messenger/active-names.js'
 import { fourMembers } from '../client/four-members.js'
 import { hasty } from '../client/rig.js'
 
@@ -21,15 +21,15 @@ t.test('they share place and client, and close only what is their own', async (t
   })
   const { federationId } = client
   const options = { receiptDelayMs: 0 }
-  const { speaker, close } = speakersIn({ place, client, federationId, options })
+  const { activeName, close } = activeNamesIn({ place, client, federationId, options })
 
-  const ann = await speaker()
+  const ann = await activeName()
   t.equal(ann.name, undefined)
   t.match(await ann.register('ann'), { homes: [{ state: 'live' }, {}, {}] })
-  t.equal(await speaker('Ann'), ann)
-  t.equal(await speaker(), ann, 'the only one')
+  t.equal(await activeName('Ann'), ann)
+  t.equal(await activeName(), ann, 'the only one')
 
-  const [ben, again] = await Promise.all([speaker('ben'), speaker('ben')])
+  const [ben, again] = await Promise.all([activeName('ben'), activeName('ben')])
   t.equal(ben, again)
   t.match(await ann.register('ben'), { changed: true, homes: [] })
   t.match(await ben.send('ann', 'hello'), { state: 'stored' })
@@ -38,9 +38,9 @@ t.test('they share place and client, and close only what is their own', async (t
     break
   }
 
-  const nobody = await speaker()
+  const nobody = await activeName()
   t.equal(nobody.name, undefined, 'there are several')
-  const cid = await speaker('cid')
+  const cid = await activeName('cid')
   await nobody.register('cid')
   t.equal(nobody.name, undefined, 'that name speaks already')
   t.match(await cid.login(), [{ state: 'live' }, {}, {}])
@@ -48,7 +48,7 @@ t.test('they share place and client, and close only what is their own', async (t
   await ben.close()
   await t.rejects(ben.login(), { code: 'closed' })
   t.match(await ann.lookup('ben'), { status: 'held' })
-  const next = await speaker('ben')
+  const next = await activeName('ben')
   t.match((await next.history('@ann')).at(-1), { text: 'hello', direction: 'out' })
   await close()
   await t.rejects(ann.login(), { code: 'closed' })

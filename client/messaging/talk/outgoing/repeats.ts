@@ -7,7 +7,7 @@
 import { undeliveredReasons } from '../../mail/undelivered-reasons.js'
 import type { Member } from '../../mls/group.js'
 import { knowsTextStates } from '../../mls/versions.js'
-import type { Speaker } from '../records/delivery-states.js'
+import type { Reporter } from '../records/delivery-states.js'
 import { hasKey, leavesOf, openGroup, writingGroup } from '../records/group-states.js'
 import { putDelivery } from '../records/history.js'
 import { timesAgainMax } from '../state/limits.js'
@@ -15,16 +15,16 @@ import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
 import type { Delivery, GroupRow, OutboxRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { putDraft } from './drafts.js'
-import { sayRow, sayText } from './outgoing-messages.js'
+import { queueRow, queueText } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /** Whether the letter's text can be said again, after so many times. */
-export function isToSayAgain({ text, timesAgain = 0 }: OutboxRow): boolean {
+export function isToResend({ text, timesAgain = 0 }: OutboxRow): boolean {
   return text !== undefined && timesAgain < timesAgainMax
 }
 
 /** Says the text of a letter again that nobody has confirmed. */
-export async function sayAgain(
+export async function resend(
   parts: MessengerParts,
   transaction: Transaction,
   row: OutboxRow,
@@ -39,8 +39,8 @@ export async function sayAgain(
     const reason = undeliveredReasons['own-leave-unconfirmed'](row.recipient)
     const unsure = { state: 'stored', reason } as const
     // Its home node has said that it was fetched. Whoever had not come into the group by then could not read it.
-    const speaker = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
-    return putDelivery(transaction, text.key, row.recipient, unsure, speaker)
+    const reporter = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
+    return putDelivery(transaction, text.key, row.recipient, unsure, reporter)
   }
   const timesAgain = (row.timesAgain ?? 0) + 1
   if (conversation.kind === 'pair') {
@@ -51,7 +51,7 @@ export async function sayAgain(
   }
   const isMember = group?.members.some(({ name }) => name === row.recipient)
   if (group === undefined) return
-  if (isMember) return sayText(parts, transaction, group, text, [row.recipient], timesAgain)
+  if (isMember) return queueText(parts, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return settleUnread(transaction, row)
   const reason = undeliveredReasons.left(row.recipient)
   await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
@@ -67,7 +67,7 @@ export async function isFetchedInVain(
   row: OutboxRow,
 ): Promise<boolean> {
   if (!row.timesAgain) return false
-  const isAgain = !isToSayAgain(row) || (await wasFetched(transaction, row))
+  const isAgain = !isToResend(row) || (await wasFetched(transaction, row))
   return isAgain && isAnswering(parts, transaction, row)
 }
 
@@ -112,8 +112,8 @@ export async function settleUnconfirmed(
   transaction.remove('outbox', row.key)
   const { text, recipient, stage } = row
   if (text === undefined) return
-  const tell = (delivery: Delivery, speaker?: Speaker) =>
-    putDelivery(transaction, text, recipient, delivery, speaker)
+  const tell = (delivery: Delivery, reporter?: Reporter) =>
+    putDelivery(transaction, text, recipient, delivery, reporter)
   if (stage !== 'fetched') {
     const reason = undeliveredReasons.unconfirmed(recipient)
     return putEnd(parts, transaction, row, { state: 'expired', reason })
@@ -163,7 +163,7 @@ export const saidAgeMsMax = 28 * 86_400_000
  * Only what nobody has confirmed, so that a text for somebody who stays away is not repeated for ever.
  * @param before the group before they were added
  */
-export async function sayToReturned(
+export async function resendToReturned(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
@@ -192,7 +192,7 @@ export async function sayToReturned(
       await putEnd(parts, transaction, row, { state: 'expired', reason })
     } else if (!isOld) {
       const { recipient, timesAgain } = row
-      await sayRow(parts, transaction, group, text, {
+      await queueRow(parts, transaction, group, text, {
         names: [recipient],
         text: text.key,
         timesAgain,
@@ -231,7 +231,7 @@ export async function beginAnew(
     if (isKnownToPeer && isLeaving(row)) continue
     const isText = isPeer(row) && row.text !== undefined
     // What was said as often as any is followed to its end.
-    if (isText && row.stage !== 'waiting' && !isToSayAgain(row)) continue
+    if (isText && row.stage !== 'waiting' && !isToResend(row)) continue
     transaction.remove('outbox', row.key)
     if (!isText) continue
     const text = await transaction.get('history', row.text ?? '')
