@@ -15,7 +15,14 @@ import { groupCommand } from './messaging/groups-program.js'
 import { homeCommand } from './messaging/home-program.js'
 import { profileCommand } from './messaging/profile-program.js'
 import { pollCommands } from './polls/polls-program.js'
-import { fileOption, groupOption, keepDetailsOption, textRule, waitOption } from './send-options.js'
+import {
+  fileOption,
+  groupOption,
+  keepDetailsOption,
+  originalOption,
+  textRule,
+  waitOption,
+} from './send-options.js'
 
 export function messagingCommands(y: GlobalArgv, context: CommandsContext): GlobalArgv {
   const withFeedback = serveCommand(
@@ -52,6 +59,7 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
             describe: 'NAME TEXT…, or TEXT… with --group; - reads the text from stdin',
           })
           .option('file', fileOption)
+          .option('original', originalOption)
           .option('keep-details', keepDetailsOption)
           .option('wait', waitOption(env))
           .example('$0 send bob hello there', 'send a message')

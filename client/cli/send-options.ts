@@ -47,8 +47,10 @@ export const fileOption = {
   describe: 'file or picture to send, up to 10 MB; can be repeated',
 } as const
 
+export const originalOption = flag('with --file: send pictures in full size')
+
 export const keepDetailsOption = flag(
-  'with --file: keep place, time and camera details in pictures',
+  'with --file: send pictures as they are, with place, time and camera details',
 )
 
 /** At a nymCHAT server. */
@@ -65,6 +67,7 @@ export function spoken(words: readonly string[]): TypedLine {
     group: groupOption,
     wait: waitOption({}),
     file: fileOption,
+    original: originalOption,
     'keep-details': keepDetailsOption,
     direct: directOption,
     help: { type: 'boolean' },

@@ -52,6 +52,7 @@ const calls: CallsOf<Rookery> = {
   conversations: {},
   archive: { conversation: text, options: optionsOf('archiving') },
   unarchive: { conversation: text },
+  mark: { conversation: text, marks: optionsOf('marking') },
   setLifetime: { conversation: text, lifetimeMs: count },
   deleteConversation: { conversation: text },
   history: { conversation: text, options: optionsOf('reading') },

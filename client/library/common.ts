@@ -29,6 +29,7 @@ export type { HomeState } from '../messaging/mail/mail.js'
 export type {
   Contact,
   Conversation,
+  ConversationMarks,
   EditedText,
   HiddenDisplayName,
   HistoryProgress,

@@ -116,9 +116,18 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     polls,
     passes: passesOf({ activeName, place, whileOpen }),
     conversations: async () => (await reading()).conversations(),
-    archive: async (typed, { stays = false } = {}) =>
-      archived(await reading(), conversationKey(typed), stays ? 'always' : 'until-text'),
+    async archive(typed, { stays = false } = {}) {
+      const one = await reading()
+      const key = conversationKey(typed)
+      return archived(one, key, stays || one.conversation(key)?.isMuted ? 'always' : 'until-text')
+    },
     unarchive: async (typed) => archived(await reading(), conversationKey(typed), undefined),
+    async mark(typed, marks = {}) {
+      const one = await reading()
+      const key = conversationKey(typed)
+      await one.mark(key, marks)
+      return conversationIn(one, key)
+    },
     async setLifetime(typed, lifetimeMs) {
       const one = await messenger()
       const key = conversationKey(typed)

@@ -54,6 +54,7 @@ const ofCalls = {
   lookingUp: { ...timed, assurance: oneOf(assurances) },
   hearing: { signal, notes: yesOrNo },
   archiving: { stays: yesOrNo },
+  marking: { isMuted: yesOrNo, isPinned: yesOrNo },
   reading: { before: count, limit: count },
   readingNew: { after: count, limit: count },
   waiting: { signal },

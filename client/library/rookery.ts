@@ -10,6 +10,7 @@ import type { HomeState } from '../messaging/mail/mail.js'
 import type {
   Contact,
   Conversation,
+  ConversationMarks,
   HistoryProgress,
   Joining,
   Message,
@@ -537,6 +538,11 @@ export interface Rookery {
   archive(conversation: string, options?: ArchivingOptions): Promise<Conversation>
   /** Puts it back among the others. @throws ClientError as `archive` */
   unarchive(conversation: string): Promise<Conversation>
+  /**
+   * Mutes or pins a conversation, or takes that back, on this device alone: `isMuted` and `isPinned` tell whoever shows it. A muted
+   * one stays archived whatever comes. @throws ClientError as `archive`
+   */
+  mark(conversation: string, marks: ConversationMarks): Promise<Conversation>
   /**
    * Lets texts disappear that anybody writes in a conversation from now on, for all who are in it: those of ours so long after they have
    * left, those of others so long after they were read on a device (`markRead`, `messages()`), or two weeks and so long after they came.

@@ -1,6 +1,7 @@
-/** What people do in `rookery chat` beside writing, between two of them: files, reactions, edits, deletions. */
+/** What people do in `rookery chat` beside writing, between two of them: files, reactions, edits, deletions, and what goes for a whole chat. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import type { ChatItem } from '../../client/cli/chat/view.js'
 import {
@@ -9,7 +10,7 @@ import {
 } from '../../client/cli/messaging/conversation-view.js'
 import { messageTools } from '../../client/cli/messaging/message-tools.js'
 import { callsOf } from './calls-of.js'
-import { twoPeople } from './two-people.js'
+import { placeForPeople } from './two-people.js'
 
 t.setTimeout(120_000)
 
@@ -39,7 +40,8 @@ t.test('files, reactions, edits and deletions', async (t) => {
     'way.txt': 'Over the bridge',
     ben: {},
   })
-  const [ann, ben] = await twoPeople(t)
+  const { open } = await placeForPeople(t)
+  const [ann, ben] = [await open('ann'), await open('ben')]
   const chat = async (rookery: typeof ann, conversation: string, at: string) => {
     const calls = callsOf(rookery)
     const view = await openConversationView(calls, conversation, (user) =>
@@ -100,6 +102,8 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await bens.submit('/edit hi ann')
     t.match(await shows(annsChat, ({ text }) => text === 'hi ann'), { state: /^edited/ })
     await t.rejects(bens.submit('/edit x', { chosen: morning.key }), { code: 'refused' })
+    await anns.submit('/versions')
+    t.match(anns.view().items.at(-1), { kind: 'notice', text: 'Earlier versions:\n1. hi' })
   })
 
   await t.test('a text goes for everybody once it is marked', async (t) => {
@@ -113,5 +117,61 @@ t.test('files, reactions, edits and deletions', async (t) => {
       await shows(view, ({ text }) => text === 'ann deleted this message.')
       t.notOk(view.port.view().items.some(({ text }) => text === 'never mind'))
     }
+  })
+
+  await t.test('a display name stands beside the registered one', async (t) => {
+    await ben.profiles.set({ displayName: 'Benedikt' })
+    await bens.submit('call me so')
+    while (anns.view().title === 'ben') await pause(10)
+    t.equal(anns.view().title, 'ben (Benedikt)')
+  })
+
+  await t.test('somebody asks to join a group, and is let in from its chat', async (t) => {
+    const { key } = await ann.groups.create('Walks', ['ben'])
+    const link = (await ann.groups.changeLink(key, { entry: 'by-hand' })) ?? ''
+    const groupChat = await chat(ann, key, folder)
+    const eve = await open('eve')
+    await eve.groups.join(link)
+    await shows(groupChat, ({ text }) => /^eve wants to join .* \/let-in eve/.test(text))
+    await t.rejects(groupChat.port.submit('/let-in'), { message: /Add a name/ })
+    await t.rejects(anns.submit('/let-in eve'), { message: /works in groups/ })
+    await groupChat.port.submit('/let-in eve')
+    await shows(groupChat, ({ text }) => text === 'ann added eve.')
+
+    await anns.submit('/mute')
+    await bens.submit('psst')
+    await shows(annsChat, ({ text }) => text === 'psst')
+    const isOfBen = ({ text }: ChatItem) => text.startsWith('ben sent you')
+    t.notOk(groupChat.port.view().items.some(isOfBen), 'a muted chat disturbs no other')
+    await anns.submit('/unmute')
+    await bens.submit('hello?')
+    await shows(groupChat, isOfBen)
+  })
+
+  await t.test('a secret vote is shown, and voted in', async (t) => {
+    const last = () => bens.view().items.findLast(({ kind }) => kind === 'notice')?.text
+    await t.rejects(bens.submit('/vote'), { message: /no secret vote/ })
+    const { link } = await ann.polls.create('Tea or coffee?', ['Tea', 'Coffee'], { ageDays: 0 })
+    await anns.submit(`Please vote: ${link}`)
+    await shows(bensChat, ({ state = '' }) => state.includes('/vote'))
+    await bens.submit('/vote 2')
+    t.match(last(), /^Tea or coffee\?\n {2}1 {2}Tea\n.*know who takes part.*To vote, type/s)
+    await t.rejects(bens.submit('/vote 3'), { message: /not one of the choices/ })
+    await bens.submit('/vote 2')
+    t.match(last(), /^Your vote for 'Coffee' will be sent/)
+  })
+
+  await t.test('block, archive and delete', async (t) => {
+    const withBen = async () => (await ann.conversations()).find(({ key }) => key === '@ben')
+    await anns.submit('/block')
+    await t.rejects(anns.submit('hello'), { message: /You have blocked 'ben'/ })
+    await anns.submit('/unblock')
+    await anns.submit('/pin')
+    t.equal(await anns.submit('/archive'), 'quit')
+    t.match(await withBen(), { isPinned: true, isArchived: true })
+    t.equal(await anns.submit('/delete-chat'), 'stay')
+    t.ok(await withBen(), 'not before it is confirmed')
+    t.equal(await anns.submit('/delete-chat yes'), 'quit')
+    t.equal(await withBen(), undefined)
   })
 })

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { PNG } from 'pngjs'
 import t from 'tap'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
 import { repositoryFile } from '../support/vectors.js'
@@ -51,6 +52,20 @@ t.test('files to a name and a group', async (t) => {
     writeFileSync(at('broken.webp'), photo.subarray(0, -1))
     const broken = await ann.run('send', 'ben', '--file', at('broken.webp'))
     t.match(broken, { exitCode: 2, stderr: /cannot remove its location.*--keep-details/ })
+  })
+
+  await t.test('a large picture leaves small, unless somebody wants the original', async (t) => {
+    const png = new PNG({ width: 2_000, height: 100 })
+    png.data = randomBytes(png.data.length)
+    const large = PNG.sync.write(png)
+    writeFileSync(at('noise.png'), large)
+    const sent = async (...options: string[]) =>
+      jsonOf(await ann.run('send', 'ben', '--file', at('noise.png'), '--json', ...options)).file
+    const small = await sent()
+    t.match(small, { name: 'noise.jpg', type: 'image/jpeg', width: 1_600, height: 80 })
+    t.ok(small.size <= 300_000 && small.preview.length > 0)
+    const whole = { name: 'noise.png', size: large.length, width: 2_000, preview: small.preview }
+    t.match(await sent('--original'), whole)
   })
 
   await t.test('several at once, and the newest one', async (t) => {

@@ -192,6 +192,12 @@ t.test('conversations are archived and deleted, and their texts disappear', asyn
   })
   t.match((await run('--json')).json(), { conversations: [{ key: '@bob', isArchived: true }] })
   t.match(await run('unarchive', '@Bob'), { stdout: /no longer archived/ })
+  await rookeryHere(['send', 'carol', 'hello'], env)
+  t.match(await run('mute', 'bob'), { stdout: /'bob' is muted/ })
+  t.match(await run('pin', 'carol'), { stdout: /'carol' is pinned/ })
+  t.match(await run(), { stdout: /^carol +pinned\nbob +muted\n$/ })
+  t.match(await run('unmute', 'bob'), { stdout: /'bob' is no longer muted/ })
+  t.match(await run('delete', 'carol', '--yes'), { exitCode: 0 })
   const lifetime = await run('lifetime', '1w', 'bob')
   t.match(lifetime, {
     stdout: /deletes new messages 1 week after they were read/,

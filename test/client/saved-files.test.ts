@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { factsAt, fileAt, saveFileOf } from '../../client/cli/serving/files.js'
+import { fileAt, fileToSend, saveFileOf } from '../../client/cli/serving/files.js'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
 import type { Message } from '../../client/messaging/talk/events.js'
 
@@ -46,7 +46,7 @@ t.test('a backup may be larger than what can be sent', async (t) => {
   let size = 0
   for await (const part of fileAt(path)) size += part.length
   t.equal(size, fileSizeMax + 1)
-  t.throws(() => factsAt(path), { code: 'invalid-input' })
+  await t.rejects(fileToSend({ path }), { code: 'invalid-input' })
 })
 
 const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt']).status === 0
@@ -59,12 +59,15 @@ const onVolume = (place: string) => `
   const place = ${JSON.stringify(place)}
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'none', place])
   ${sentFile}
-  await saveFileOf(sentFile('tea.txt', 500_000), { key: 'x', path: place }).catch((error) => {
-    console.log(error.code, error.message, readdirSync(place).length)
-  })`
+  const tell = (error) => console.log(error.code, error.message, readdirSync(place).length)
+  const { message, fileOf } = sentFile('tea.txt', 500_000)
+  const neverAsked = () => console.log('It was fetched.')
+  await saveFileOf({ message, fileOf: neverAsked }, { key: 'x', path: place }).catch(tell)
+  // The disk fills up while it comes.
+  await saveFileOf({ ...sentFile('tea.txt', 9), fileOf }, { key: 'x', path: place }).catch(tell)`
 
 t.test(
-  'a full disk is named, and keeps nothing of it',
+  'a full disk is named before anything is fetched, and keeps nothing of it',
   { skip: !mounts && 'no mounts here' },
   (t) => {
     const place = join(realpathSync(t.testdir({ volume: {} })), 'volume')
@@ -73,7 +76,7 @@ t.test(
     t.equal(stderr, '')
     t.equal(
       stdout,
-      `ENOSPC The disk that ${place} is on is full. Make room there, and try again. 0\n`,
+      `ENOSPC The disk that ${place} is on is full. Make room there, and try again. 0\n`.repeat(2),
     )
     t.end()
   },

@@ -15,6 +15,7 @@ import { openHome } from '../../client/store/home.js'
 import { restore } from '../../client/store/restoring.js'
 import { formatPollLink } from '../../proto/invites/poll-link.js'
 import { blind } from '../../proto/polls/blind-signatures.js'
+import type { ResponseBody } from '../../proto/requests/responses.js'
 import { pollVersion } from '../../proto/requests/versions.js'
 import { labelBytes } from '../support/federation.js'
 import { dayMs, ownIs, pollOf, type Twist, type Voter, votersWorld } from './voters.js'
@@ -176,6 +177,27 @@ t.test('a member that signs something else is left out, and the voter hears of i
   t.match(await ann.rookery.polls.vote(link, 0, { isNow: true }), {
     own: { state: 'cast', holders: 4 },
   })
+})
+
+t.test('members that show a reader another poll than the link names get no ticket', async (t) => {
+  let other: ResponseBody | undefined
+  let isLying = false
+  const swap: Twist = (truth) => {
+    if (truth.kind !== 'read-poll') return truth
+    other ??= truth
+    return isLying ? other : truth
+  }
+  const { enter } = await votersWorld(t, { twists: { 0: swap, 1: swap, 2: swap, 3: swap } })
+  const [ann, bob] = [await enter('ann'), await enter('bob')]
+  const first = await ann.rookery.polls.create(question, choices, forAll)
+  const second = await ann.rookery.polls.create(question, choices, forAll)
+  await bob.rookery.polls.open(first.link)
+  isLying = true
+  await t.rejects(bob.rookery.polls.open(second.link), { code: 'misbehaviour' })
+  t.same(
+    (await bob.rookery.polls.list()).map(({ link }) => link),
+    [first.link],
+  )
 })
 
 t.test('a member that refuses whom others do not, and one that does not know polls', async (t) => {

@@ -2,7 +2,7 @@
 import jpeg from 'jpeg-js'
 import { PNG } from 'pngjs'
 import t from 'tap'
-import { smallPicture } from '../../client/library/index.js'
+import { pictureToSend, smallPicture } from '../../client/library/index.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { profilePictureBytesMax } from '../../proto/limits.js'
 
@@ -48,6 +48,14 @@ t.test('the middle of a photo, upright, whatever its camera has noted', async (t
   t.same(await cornersOf(photo(6)), ['red', 'blue', 'red'], 'turned to the right')
   t.same(await cornersOf(photo(8)), ['blue', 'red', 'blue'], 'turned to the left')
   t.notMatch(Buffer.from(await smallPicture(photo(6))).toString('latin1'), 'Exif')
+})
+
+t.test('a small photo is sent as it is, with an upright preview', async (t) => {
+  const { content, options } = await pictureToSend(photo(6))
+  t.same(content, photo(6))
+  t.match(options, { width: height, height: width })
+  t.ok(options.preview.length <= 1_200)
+  t.match(jpeg.decode(options.preview), { width: 24, height: 48 })
 })
 
 t.test('a PNG, and what one can see through is white', async (t) => {

@@ -102,7 +102,7 @@ t.test('one that is cut off says so, wherever it ends', async (t) => {
 
 t.test('text that goes on and on is not looked at for long', async (t) => {
   for (const text of ['rookery:'.repeat(50_000), `rookery:${'a '.repeat(500_000)}`]) {
-    t.throws(() => parseInvite(text), { code: 'malformed' })
+    t.throws(() => parseInvite(text), { code: 'malformed', message: /^.{1,300}$/s })
   }
   t.throws(() => parseInvite(`rookery:${' '.repeat(1_000_000)}`), { code: 'malformed' })
 })

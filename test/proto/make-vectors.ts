@@ -1,9 +1,12 @@
-/** Writes test/vectors/proto.json. Run it only when the protocol is meant to change. */
+/** Writes test/vectors/proto.json and polls.json. Run it only when the protocol is meant to change. */
 import { writeFileSync } from 'node:fs'
 import { repositoryFile } from '../support/vectors.js'
+import { makePollVectors } from './poll-vectors.js'
 import { makeVectors } from './vectors.js'
 
-writeFileSync(
-  repositoryFile('test/vectors/proto.json'),
-  `${JSON.stringify(makeVectors(), undefined, 1)}\n`,
-)
+for (const [name, vectors] of Object.entries({ proto: makeVectors(), polls: makePollVectors() })) {
+  writeFileSync(
+    repositoryFile(`test/vectors/${name}.json`),
+    `${JSON.stringify(vectors, undefined, 1)}\n`,
+  )
+}

@@ -1,12 +1,11 @@
 /** Links of polls, and result files: what is damaged in them is found. */
 import t from 'tap'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
-import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatPollLink, parsePollLink } from '../../proto/invites/poll-link.js'
-import { type Ballot, ballotId, heldSigningBytes } from '../../proto/polls/ballot.js'
+import type { Ballot } from '../../proto/polls/ballot.js'
 import { readPollResult, writePollResult } from '../../proto/polls/result-file.js'
 import { labelBytes, testFederation } from '../support/federation.js'
-import { testBallot, testPoll } from '../support/polls.js'
+import { testBallot, testPoll, testResult } from '../support/polls.js'
 
 const federationId = labelBytes('federation')
 const fileHash = labelBytes('poll')
@@ -49,24 +48,8 @@ const [ann, bob, cat] = [
   testBallot(poll, 'cat', 1),
 ]
 
-/** @param held by member */
-function resultOf(ballots: readonly Ballot[], held: readonly (readonly Ballot[])[]): string {
-  const idOf = (one: Ballot) => bytesToHex(ballotId(one))
-  const rising = (those: readonly Ballot[]) =>
-    those.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))
-  const lists = held.map((those, member) => {
-    const ids = rising(those).map(ballotId)
-    const signed = heldSigningBytes(poll.file, ids)
-    const signature = four.members[member]?.node.sign(signed) ?? new Uint8Array()
-    return { member, ids, signature }
-  })
-  return writePollResult({
-    manifests: four.chain,
-    file: poll.file,
-    ballots: rising(ballots),
-    lists,
-  })
-}
+const resultOf = (ballots: readonly Ballot[], held: readonly (readonly Ballot[])[]) =>
+  testResult(four, poll, ballots, held)
 
 const all = [ann, bob, cat]
 const whole = resultOf(all, [all, all, [ann, bob]])

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import type { ChatUser } from '../web/chat-user.js'
+import { drawnPicture } from '../web/sample-picture.js'
 
 export interface Talkers {
   readonly earlier: { readonly page: ChatUser; readonly program: Rookery }
@@ -27,6 +28,32 @@ export async function talkAcross(t: Test, { earlier, today }: Talkers): Promise<
     t.same(await paul.texts(), ['hello petra', 'hello paul'])
     t.same(await petra.texts(), ['hello petra', 'hello paul'])
   })
+
+  await t.test(
+    'an earlier page gets words for a picture and an edit, and nothing for a reaction',
+    async (t) => {
+      const { page } = petra
+      const buffer = await drawnPicture(page, 400, 300)
+      await page
+        .locator('input[type=file]')
+        .setInputFiles({ name: 'sea.jpg', mimeType: 'image/jpeg', buffer })
+      await page.getByRole('img', { name: 'Picture' }).waitFor()
+      await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click()
+      await paul.hears('Photo: update to see it')
+      const rowOf = (text: string) => page.locator('.message').filter({ hasText: text })
+      await rowOf('hello petra').hover()
+      await rowOf('hello petra').getByRole('button', { name: 'React', exact: true }).click()
+      await page.getByRole('dialog').getByRole('button', { name: '👍' }).click()
+      await rowOf('hello paul').hover()
+      await rowOf('hello paul').getByRole('button', { name: 'More', exact: true }).click()
+      await petra.button('Edit')
+      await petra.hasTyped('hello paul')
+      await petra.type('!')
+      await paul.hears('Edited: hello paul!')
+      const heard = ['hello petra', 'hello paul', 'Photo: update to see it', 'Edited: hello paul!']
+      t.same(await paul.texts(), heard)
+    },
+  )
 
   await t.test('first texts between a program and a page', async (t) => {
     const send = async (from: Rookery, to: string) =>

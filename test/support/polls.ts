@@ -1,6 +1,14 @@
 /** A poll of a test federation, with tickets and ballots for it, all made of labels. */
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { type Ballot, makeBallot, type Ticket, ticketMessage } from '../../proto/polls/ballot.js'
+import {
+  type Ballot,
+  ballotId,
+  heldSigningBytes,
+  makeBallot,
+  type Ticket,
+  ticketMessage,
+} from '../../proto/polls/ballot.js'
 import {
   type BlindSigner,
   blind,
@@ -19,6 +27,7 @@ import {
   pollKeySigningBytes,
   pollSigningBytes,
 } from '../../proto/polls/poll-file.js'
+import { writePollResult } from '../../proto/polls/result-file.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import { labelBytes, type TestFederation, testOwner } from './federation.js'
 
@@ -102,4 +111,28 @@ export function testBallot(
   by?: readonly number[],
 ): Ballot {
   return makeBallot(poll.file, testTicket(poll, label, by), choice, ticketSigner(label))
+}
+
+/** @param held by member */
+export function testResult(
+  { members, chain }: TestFederation,
+  poll: TestPoll,
+  ballots: readonly Ballot[],
+  held: readonly (readonly Ballot[])[],
+): string {
+  const idOf = (one: Ballot) => bytesToHex(ballotId(one))
+  const rising = (those: readonly Ballot[]) =>
+    those.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))
+  const lists = held.map((those, member) => {
+    const ids = rising(those).map(ballotId)
+    const signed = heldSigningBytes(poll.file, ids)
+    const signature = members[member]?.node.sign(signed) ?? new Uint8Array()
+    return { member, ids, signature }
+  })
+  return writePollResult({
+    manifests: chain,
+    file: poll.file,
+    ballots: rising(ballots),
+    lists,
+  })
 }

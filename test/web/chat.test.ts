@@ -58,6 +58,16 @@ t.test('the chat page in Chromium', { skip }, async (t) => {
     t.equal(await alice.safetyNumberWith('bob'), await bob.safetyNumberWith('alice'))
   })
 
+  await t.test(
+    'a warning stands before the first text to a name that looks like a contact',
+    async () => {
+      await alice.page.goto(`${url}#/b0b`)
+      await alice.see('b0b is not your contact bob. The names look alike.')
+      await alice.button('Message bob')
+      await alice.hears('hello alice')
+    },
+  )
+
   await t.test('a group with somebody at a command line', async (t) => {
     await alice.button('New chat')
     await isUsable(alice, 'a new chat')

@@ -4,10 +4,12 @@ import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
 import { openVault } from '../../client/store/vault.js'
 import type { Account } from '../../client/web/page/account/account.js'
-import { ChatMarks, toggleMark } from '../../client/web/page/account/chat-marks.js'
 import { Chats } from '../../client/web/page/account/chats.js'
 import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { openTogether } from '../../tools/testing/index.js'
 import { emptyStorage } from './page-end.js'
+
+const vault = openVault(new Uint8Array(32).fill(7))
 
 function rookeryWith(texts: readonly string[], standing = 'open'): Rookery {
   const messages = texts.map((text, place) => ({ kind: 'text', text, place }))
@@ -28,7 +30,7 @@ t.test('the first text of a new group is not taken for that of a stranger', asyn
     onEvent: () => () => {},
     rookery: async () => rookery,
   } as unknown as Account
-  const chats = new Chats(account, signal(new Set()))
+  const chats = new Chats(account, new SealedNotes(vault, emptyStorage()))
   while (!chats.isRead.value) await new Promise(setImmediate)
   rookery = rookeryWith(['lake', 'hill'])
   t.same(await Promise.all(['#lake', '#hill'].map((key) => chats.standingOf(key))), [
@@ -45,26 +47,34 @@ t.test('the first text of a new group is not taken for that of a stranger', asyn
   chats.close()
 })
 
-t.test('what is new in a muted chat is counted there alone', async (t) => {
-  const account = {
-    name: signal('alice'),
-    turn: signal(0),
-    onEvent: () => () => {},
-    rookery: async () => rookeryWith(['lake', 'hill']),
-  } as unknown as Account
-  const storage = emptyStorage()
-  const vault = openVault(new Uint8Array(32).fill(7))
-  const { muted } = new ChatMarks(new SealedNotes(vault, storage))
-  const chats = new Chats(account, muted)
-  while (!chats.isRead.value) await new Promise(setImmediate)
-  t.equal(chats.unread.value, 2)
-  toggleMark(muted, '#lake')
-  t.equal(chats.unread.value, 1)
-  t.equal(chats.byKey.value.get('#lake')?.unread, 1)
-  chats.close()
-  t.notMatch(JSON.stringify(storage), /lake/)
-  const next = new ChatMarks(new SealedNotes(vault, storage))
-  t.same([...next.muted.value], ['#lake'], 'the next page knows it')
-  toggleMark(next.muted, '#lake')
-  t.same([...next.muted.value], [])
-})
+t.test(
+  'what is new in a muted chat is counted there alone, also as an earlier page noted it',
+  async (t) => {
+    const users = await openTogether(['alice', 'bob', 'carol'])
+    t.teardown(() => users[Symbol.asyncDispose]())
+    const { alice, bob, carol } = users
+    for (const friend of [bob, carol]) {
+      await alice.send(friend.name ?? '', 'Hello')
+      await friend.send('alice', 'Hello yourself')
+      while ((await alice.unread(`@${friend.name}`)) === 0) await new Promise(setImmediate)
+    }
+    const account = {
+      name: signal('alice'),
+      turn: signal(0),
+      onEvent: () => () => {},
+      rookery: async () => alice,
+    } as unknown as Account
+    const notes = new SealedNotes(vault, emptyStorage())
+    notes.write('muted chats', '["@bob", "@gone"]')
+    notes.write('pinned chats', '["@carol"]')
+    const chats = new Chats(account, notes)
+    while (!chats.isRead.value) await new Promise(setImmediate)
+    t.equal(chats.unread.value, 1)
+    t.match(chats.byKey.value.get('@bob'), { unread: 1, conversation: { isMuted: true } })
+    t.match(chats.byKey.value.get('@carol'), { conversation: { isPinned: true } })
+    t.same([notes.read('muted chats'), notes.read('pinned chats')], [undefined, undefined])
+    await chats.mark('@bob', { isMuted: false })
+    t.equal(chats.unread.value, 2)
+    chats.close()
+  },
+)

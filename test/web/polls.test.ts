@@ -104,6 +104,7 @@ t.test('people vote on the page', { skip }, async (t) => {
     await alice.button('Cancel')
 
     await bob.see('Tap a choice to vote. No one will learn which.')
+    await bob.see(/^Every name has one vote. The nodes know who takes part/)
     await choiceOf(bob, 'No').tap()
     await bob.button('Vote')
     await bob.see(/^Your vote will be sent at a random time/)

@@ -102,6 +102,12 @@ t.test('texts that are sent and not saved yet', { skip }, async (t) => {
       await again.hears('Are you there?')
       await again.type('no room')
       await again.see(/First save a backup/)
+      // A phone shows the open chat alone.
+      await again.page.setViewportSize({ width: 390, height: 844 })
+      await again.page
+        .getByRole('main')
+        .getByText(/First save a backup/)
+        .waitFor()
       await again.page.getByRole('button', { name: 'Save a backup' }).click()
       const backup = again.page.getByRole('region', { name: 'Backup' })
       await backup.getByLabel('Passphrase', { exact: true }).fill('battery staple orbit')
@@ -110,6 +116,7 @@ t.test('texts that are sent and not saved yet', { skip }, async (t) => {
       await backup.getByRole('button', { name: 'Save a backup' }).click()
       t.match((await saved).suggestedFilename(), /^alice-.*rookery-backup$/)
       await again.button('Close')
+      await again.page.setViewportSize({ width: 1280, height: 720 })
       await freeDisk(again.page)
       t.same(await bobHears(1), ['no room'])
     },

@@ -37,6 +37,8 @@ export function readDisk(files: readonly string[], names: ReadonlySet<string>): 
 
 const ofWaiting = 'says what waits for somebody now, and goes with it'
 const isPublic = 'registrations are public'
+const ofMonth = 'a name may invite three friends a month'
+const ofPoll = 'polls are public, and name their organiser'
 const ofRow = 'numbers the rows of all names together'
 
 /** Numbers that may stand beside a name, and why. */
@@ -54,6 +56,11 @@ const allowed: Readonly<Record<string, string>> = {
   'queues.queue': ofRow,
   'queues.waiting': ofWaiting,
   'ring_numbers.is_due': ofWaiting,
+  'inviters.month': ofMonth,
+  'inviters.codes': ofMonth,
+  'polls.month': ofPoll,
+  'polls.last_day': ofPoll,
+  'polls.days_over': ofPoll,
   'outbox.place': ofRow,
   'outbox.bytes': ofWaiting,
   'outbox.sent_at_ms': ofWaiting,

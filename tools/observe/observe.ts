@@ -1,9 +1,8 @@
 /**
  * Lets people talk over four nodes that write down everything, and asks what each of the nodes can conclude alone.
  */
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { dataPaths } from '../../node/keys/data-directory.js'
 import type { Cluster } from '../cluster/cluster.js'
 import type { NodeOverview } from '../cluster/node-facts.js'
 import { type SoakPlan, userNames } from '../soak/plan.js'
@@ -63,8 +62,8 @@ interface Heard {
 }
 
 function databasesIn(data: string): readonly string[] {
-  const { store, mailboxes, shelf, rings } = dataPaths(data)
-  return [store, mailboxes, shelf, rings]
+  const files = readdirSync(data).filter((name) => name.endsWith('.sqlite'))
+  return files.map((name) => join(data, name))
 }
 
 async function hear(

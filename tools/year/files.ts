@@ -124,6 +124,8 @@ export class SentFiles {
       else this.#tell('changed', file, `came to ${device.id} as something else`)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
+      // Its text has disappeared meanwhile.
+      if ((await messageWith(device, conversation, file.head)) === undefined) return
       await this.#judge(device, file, error)
     }
   }

@@ -116,6 +116,8 @@ export function faultOf(
     return isWanted ? 'is held, although its writer was accepted long ago' : undefined
   }
   if (!isTime || isLeftOpen(told)) return undefined
+  // It was sent again just now, and the receipt for that is on its way.
+  if (isUnconfirmed(told) && nowMs - (told?.atMs ?? 0) < patienceMs) return undefined
   // Its receipt did not wait for him, and he reads that it is not confirmed.
   if (state === 'expired' && writtenAtMs < writerBackAtMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
@@ -123,6 +125,10 @@ export function faultOf(
   if (wantedMs <= patienceMs) return undefined
   const missing = devices.filter((device) => !shown.has(device) && !cutOff.includes(device))
   return missing.length > 0 ? `is missing on ${missing.join(' and ')}` : undefined
+}
+
+function isUnconfirmed(told: Told | undefined): boolean {
+  return told?.state === 'stored' && /has not confirmed that it can read it/.test(told.reason ?? '')
 }
 
 /** Whoever has left a group reads that nobody can say whether this was shown there. */
@@ -252,7 +258,8 @@ export class Ledger {
         fate.cutOff = [...new Set([...(fate.cutOff ?? []), ...(circumstances.cutOff ?? [])])]
         const fault = faultOf(fate, circumstances, one.atMs)
         if (fault !== undefined) this.#tell(fault.replace(/[:;].*| on .*/, ''), one, name, fault)
-        const isComplete = circumstances.togetherMs > patienceMs && fate.shown.size > 0
+        const isTime = circumstances.togetherMs > patienceMs
+        const isComplete = isTime && fate.shown.size > 0 && !isUnconfirmed(fate.told)
         fate.isSettled = fault !== undefined || isComplete || this.#isGivenUp(fate, circumstances)
         if (fault !== undefined || !isComplete) continue
         fate.isAwaited = true

@@ -63,8 +63,8 @@ export interface CountedFault extends Fault {
 
 const firstNames = 'alice bob carol dave erin frank grace heidi ivan judy mallory niaj olivia'
 const peopleMax = 12
-/** So long after a node has gone for good, people have other home nodes. */
-const movingMs = 5 * dayMs
+/** So long after its creator has left a node that is gone for good, everybody follows a group again. */
+const movingMs = 3 * dayMs
 
 /** What tells a text from all others: its first line. */
 const headOf = (text: string) => text.split('\n', 1)[0] ?? ''
@@ -90,6 +90,8 @@ export class Life {
   lostAtMs = 0
   readonly #startMs: number
   readonly #appointments: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
+  /** By the keys of groups. */
+  readonly #creators = new Map<string, string>()
   #names = firstNames.split(' ')
 
   constructor(town: Town, options: LifeOptions) {
@@ -181,6 +183,7 @@ export class Life {
     const isGroup = /^[0-9a-f]{32,}$/.test(to)
     const group = isGroup ? (await groupsOf(device)).find(({ key }) => key === to) : undefined
     if (isGroup && group === undefined) return undefined
+    if (group !== undefined) this.#creators.set(to, group.creator)
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
@@ -351,7 +354,8 @@ export class Life {
     const reader = this.people.find((one) => one.name === name)
     const { atMs } = written
     const isKept = nowMs - atMs < keptMsMin && atMs > this.lostAtMs
-    if (reader === undefined || !isKept) return { expected: [], back: [] }
+    const isOut = this.ledger.isGone(written.conversation, name)
+    if (reader === undefined || !isKept || isOut) return { expected: [], back: [] }
     const calmMs = Math.min(nowMs - this.calmSinceMs, this.decisions.wantedMs(written, name))
     const isCalm = calmMs > patienceMs && this.town.nodes.every((one) => one.isOn || one.isGone)
     const back = isCalm ? reader.devicesFor(atMs, nowMs) : []
@@ -363,6 +367,7 @@ export class Life {
     const writer = this.people.find((one) => one.name === from)
     const writing = writer?.owned.find((one) => one.device.id === device)
     const reader = this.people.find((one) => one.name === name)
+    const isOut = this.ledger.isGone(written.conversation, name)
     const hasLeft = this.ledger.isGone(written.conversation, from)
     const sinceMs = Math.max(
       atMs,
@@ -374,7 +379,7 @@ export class Life {
       nowMs,
       togetherMs: Math.max(0, nowMs - sinceMs),
       wantedMs: this.decisions.wantedMs(written, name),
-      devices: reader?.devicesFor(atMs, nowMs) ?? [],
+      devices: isOut ? [] : (reader?.devicesFor(atMs, nowMs) ?? []),
       writerBackAtMs: hasLeft ? Number.POSITIVE_INFINITY : writing?.returnedAtMs,
       cutOff: this.#cutOff(written, writing, reader, nowMs),
     }
@@ -389,7 +394,8 @@ export class Life {
   ): string[] {
     const off = this.town.nodes.find(({ isOn }) => !isOn)
     if (off === undefined || conversation.startsWith('@')) return []
-    if (off.isGone && nowMs - off.stoppedAtMs > movingMs) return []
+    const creator = this.people.find(({ name }) => name === this.#creators.get(conversation))
+    if (off.isGone && nowMs - (creator?.movedAtMs ?? 0) > movingMs) return []
     const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
     // Whoever has left it stays a member for so long.
     const isEach = hasCome(writing) || this.ledger.isGone(conversation, reader?.name ?? '')

@@ -35,6 +35,23 @@ async function nodeAway(life: Life, days: number): Promise<string | undefined> {
   return `node ${node.number} for ${days} days`
 }
 
+/** Two days later, or after coming back from a holiday. */
+function leaveGone(life: Life, person: Resident, node: string): void {
+  const { name, first } = person
+  person.movedAtMs = Number.POSITIVE_INFINITY
+  life.later(2, async () => {
+    if (!first.isOpen) return leaveGone(life, person, node)
+    await life.attempt(`${name} leaves the node that is gone`, () =>
+      first.do(async (rookery) => {
+        const homes = await rookery.homeNodes.list()
+        const gone = homes.find((one) => Buffer.from(one.node).toString('hex') === node)
+        if (gone !== undefined) await rookery.homeNodes.move(gone.node, { leaveSilent: () => true })
+      }),
+    )
+    person.movedAtMs = life.town.time.elapsedMs
+  })
+}
+
 async function addDevice(life: Life, person: Resident): Promise<Device> {
   const device = life.newDevice(person.name)
   await device.open()
@@ -112,19 +129,7 @@ export const occasions: readonly Occasion[] = [
       node.isGone = true
       await node.stop()
       life.lostAtMs = life.town.time.elapsedMs
-      life.later(2, async () => {
-        for (const { name, first, isStranger } of life.here) {
-          if (!first.isOpen || isStranger) continue
-          await life.attempt(`${name} leaves the node that is gone`, () =>
-            first.do(async (rookery) => {
-              const homes = await rookery.homeNodes.list()
-              const gone = homes.find((one) => Buffer.from(one.node).toString('hex') === node.key)
-              if (gone === undefined) return
-              await rookery.homeNodes.move(gone.node, { leaveSilent: () => true })
-            }),
-          )
-        }
-      })
+      for (const person of life.people) if (!person.isStranger) leaveGone(life, person, node.key)
       return `node ${node.number}`
     },
   },

@@ -27,6 +27,8 @@ export class Resident {
   awayUntilDay = 0
   /** Nobody accepts what strangers write. */
   isStranger = false
+  /** Since when the name has no home node that is gone for good. */
+  movedAtMs = 0
 
   constructor(readonly name: string) {}
 

@@ -3,15 +3,22 @@ import { counted } from '../../../proto/basics/count-with-noun.js'
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { shownAtMs, titleOf } from '../../library/chats/titles.js'
-import { readTyped, type Typed } from '../chat/typed.js'
+import { readTyped } from '../chat/typed.js'
 import type { About, ChatItem, ChatPort, Wish } from '../chat/view.js'
 import { UsageError } from '../exit-codes.js'
 import { type HomeCalls, untilDone } from '../home-calls.js'
 import type { HomeEvent } from '../serving/home-events.js'
 import type { AnswerOf } from '../serving/methods.js'
 import { halvesOf } from './contacts.js'
-import { actionsOf, type MessageTools, type ToolUser, toolsHelp } from './message-tools.js'
-import { reactionWords, saidWords } from './message-words.js'
+import { conversationHelp, runConversationCommand } from './conversation-tools.js'
+import {
+  actionsOf,
+  type Command,
+  type MessageTools,
+  type ToolUser,
+  toolsHelp,
+} from './message-tools.js'
+import { pollWords, reactionWords, saidWords } from './message-words.js'
 import { noteText, remarkText } from './show-messages.js'
 import { lifetimeText, typedLifetimeMs } from './typed-lifetime.js'
 
@@ -28,6 +35,7 @@ const pageRows = 100
 
 const help = `Enter sends; Ctrl-J or Alt-Enter starts a new line. Scroll with PageUp, PageDown and the arrows; Esc jumps to the newest message.
 ${toolsHelp}
+${conversationHelp}
 /safety  show the safety number, /accept  a changed key or a message request, /dismiss  a message request
 /lifetime 1d  messages disappear a day after they were read, for everybody; also off, 1h, 1w, 4w
 /members  list members, /contacts  list contacts, /retry  send failed messages again, /quit  or Ctrl-C: close the chat
@@ -61,6 +69,10 @@ class OpenView implements ConversationView {
   readonly #items = new WeakMap<Message, ChatItem>()
   #notices: readonly ChatItem[] = []
   #noticed = 0
+  /** Who asks to join, and was told of. */
+  #knocking: readonly string[] = []
+  /** What the other one of two calls himself. */
+  #displayName: string | undefined
   /** What came in other conversations: one notice for each, however much it is. */
   readonly #elsewhere = new Map<string, { readonly notice: ChatItem; readonly texts: number }>()
   readonly #tools: MessageTools | undefined
@@ -104,6 +116,25 @@ class OpenView implements ConversationView {
   async begin(): Promise<void> {
     await this.#current()
     await this.older()
+    await this.#readDisplayName()
+    this.#tellKnocks()
+  }
+
+  async #readDisplayName(): Promise<void> {
+    const { contacts } = await this.#calls.ask('contacts.list', {})
+    this.#displayName = contacts.find(({ name }) => `@${name}` === this.#conversation)?.displayName
+    this.#changed()
+  }
+
+  #tellKnocks(): void {
+    const { knocks = [] } = this.#conversations.get(this.#conversation) ?? {}
+    const names = knocks.filter(({ isComing }) => !isComing).map(({ name }) => name)
+    for (const name of names.filter((one) => !this.#knocking.includes(one))) {
+      this.notice(
+        `${name} wants to join with the group link. Type /let-in ${name} or /turn-away ${name}`,
+      )
+    }
+    this.#knocking = names
   }
 
   /** As it stands now; undefined: nothing was said in it yet. */
@@ -173,6 +204,9 @@ class OpenView implements ConversationView {
   hear({ kind, data }: HomeEvent): void {
     if (kind === 'home-state') this.#homes = data.homes
     if (kind === 'group-changed') this.#conversations.set(data.key, data)
+    if (kind === 'group-changed') this.#tellKnocks()
+    // Otherwise the title stays as it is.
+    if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
     if (kind === 'file-progress') this.#tools?.hear(data)
     if (kind === 'message-removed') {
       this.#messages.delete(data.key)
@@ -205,6 +239,7 @@ class OpenView implements ConversationView {
   #tellOf({ kind, direction, conversation, sender }: Message): void {
     if (kind !== 'text' || direction !== 'in') return
     const group = this.#conversations.get(conversation)
+    if (group?.isMuted) return
     const before = this.#elsewhere.get(conversation)
     this.#notices = this.#notices.filter((one) => one !== before?.notice)
     const texts = (before?.texts ?? 0) + 1
@@ -258,15 +293,16 @@ class OpenView implements ConversationView {
 
   #title(): string {
     const conversation = this.#conversations.get(this.#conversation)
-    if (conversation === undefined) return this.#conversation.slice(1)
+    const called = this.#displayName === undefined ? '' : ` (${this.#displayName})`
+    if (conversation === undefined) return this.#conversation.slice(1) + called
     const { kind, members, standing, isAwaited, lifetimeMs } = conversation
     const standings = {
       open: '',
-      request: ' (message request: /accept or /dismiss)',
+      request: ' (message request: /accept, /dismiss or /block)',
       left: ' (you left)',
       removed: isAwaited ? ' (this device is not in it yet)' : ' (you were removed)',
     }
-    const who = kind === 'pair' ? '' : ` (${members.join(', ')})`
+    const who = kind === 'pair' ? called : ` (${members.join(', ')})`
     const ends = lifetimeMs > 0 ? ` (messages disappear after ${lifetimeText(lifetimeMs)})` : ''
     return titleOf(conversation) + who + standings[standing] + ends
   }
@@ -295,10 +331,14 @@ class OpenView implements ConversationView {
     return 'stay'
   }
 
-  async #command({
-    word,
-    argument,
-  }: Extract<Typed, { kind: 'command' }>): Promise<'stay' | 'quit'> {
+  async #command(command: Command): Promise<Wish> {
+    const done = await runConversationCommand(this.#calls, this.#conversation, command)
+    if (typeof done === 'object') return done.wish
+    if (done !== undefined) {
+      this.notice(done)
+      return 'stay'
+    }
+    const { word, argument } = command
     switch (word) {
       case '/help':
         this.notice(help)
@@ -424,6 +464,7 @@ function itemOf(message: Message, progress?: string): ChatItem {
     moving,
     remarkText(moving === undefined ? message : { ...message, upload: undefined }),
     reactionWords(reactions),
+    pollWords(message),
   ]
   const shownState = remarks.filter(Boolean).join('  ')
   const hasFailed = state === 'failed' || state === 'expired' || upload?.state === 'failed'

@@ -1,6 +1,7 @@
 /** `conversations …`: with whom you talk, and what becomes of that. */
 import { normalName } from '../../core/names/lookup.js'
 import { titleOf } from '../../library/chats/titles.js'
+import type { ConversationMarks } from '../../messaging/talk/events.js'
 import { canAsk, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes, UsageError } from '../exit-codes.js'
 import { type HomeCalls, withCalls } from '../home-calls.js'
@@ -24,13 +25,18 @@ type Conversation = AnswerOf<'conversations'>['conversations'][number]
 export function listConversations(running: Running, as: string | undefined): Promise<ExitCode> {
   return withCalls(running, { as, isOfflineToo: true }, async ({ name, ask }) => {
     const { conversations } = await ask('conversations', {})
-    // Archived ones come last.
-    const sorted = conversations.toSorted((a, b) => Number(a.isArchived) - Number(b.isArchived))
+    const rankOf = ({ isArchived, isPinned }: Conversation) => (isArchived ? 2 : isPinned ? 0 : 1)
+    const sorted = conversations.toSorted((a, b) => rankOf(a) - rankOf(b))
     const none = forHome(
       'No conversations yet. Write to somebody: rookery send NAME TEXT',
       running.options.typedHome,
     )
-    const rows = sorted.map((one) => [nameOf(one), factsOf(one)] as const)
+    const rows: (readonly [string, string])[] = []
+    for (const one of sorted) {
+      // A process of an earlier version that has the home open knows no drafts.
+      const draft = await ask('draft', { conversation: one.key }).catch(() => undefined)
+      rows.push([nameOf(one), factsOf(one, draft?.text ?? '')])
+    }
     running.print(
       { ok: true, name, conversations: sorted },
       rows.length === 0 ? [none] : table(rows),
@@ -58,6 +64,19 @@ export function unarchiveConversation(
 ): Promise<ExitCode> {
   return changed(running, options, async ({ ask }, { key: conversation }) => {
     return [await ask('unarchive', { conversation }), 'is no longer archived.']
+  })
+}
+
+/** @param marks one of both */
+export function markConversation(
+  running: Running,
+  options: MeantConversation,
+  marks: ConversationMarks,
+): Promise<ExitCode> {
+  return changed(running, options, async ({ ask }, { key: conversation }) => {
+    const what = marks.isMuted === undefined ? 'pinned' : 'muted'
+    const sentence = marks.isMuted || marks.isPinned ? `is ${what}.` : `is no longer ${what}.`
+    return [await ask('mark', { conversation, ...marks }), sentence]
   })
 }
 
@@ -128,7 +147,8 @@ function nameOf(conversation: Conversation): string {
   return kind === 'pair' ? key.slice(1) : `${titleOf(conversation)} (${shortKeyOf(key)})`
 }
 
-function factsOf({ standing, isAwaited, unread, isArchived, lifetimeMs }: Conversation): string {
+function factsOf(conversation: Conversation, draft: string): string {
+  const { standing, isAwaited, unread, isArchived, isMuted, isPinned, lifetimeMs } = conversation
   const standings = {
     open: '',
     request: 'message request',
@@ -138,6 +158,9 @@ function factsOf({ standing, isAwaited, unread, isArchived, lifetimeMs }: Conver
   const facts = [
     standings[standing],
     unread > 0 ? `${unread} new` : '',
+    draft === '' ? '' : 'draft',
+    isPinned ? 'pinned' : '',
+    isMuted ? 'muted' : '',
     isArchived ? 'archived' : '',
     lifetimeMs > 0 ? `messages disappear after ${lifetimeText(lifetimeMs)}` : '',
   ]

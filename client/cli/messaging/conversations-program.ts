@@ -14,7 +14,7 @@ export function conversationsCommand(
     c
       .positional('name', { type: 'string', describe: 'person you talk with' })
       .option('group', groupOption)
-  return y.command('conversations', 'list, archive and delete conversations', (c) =>
+  return y.command('conversations', 'list, archive, mute, pin and delete conversations', (c) =>
     ours(c, env)
       .command(
         ['list', '$0'],
@@ -33,6 +33,30 @@ export function conversationsCommand(
         'unarchive a conversation',
         (d) => meant(d),
         (o) => run(load().then((m) => m.unarchiveConversation(running(o), o))),
+      )
+      .command(
+        'mute [name]',
+        'stop notices about a conversation',
+        (d) => meant(d),
+        (o) => run(load().then((m) => m.markConversation(running(o), o, { isMuted: true }))),
+      )
+      .command(
+        'unmute [name]',
+        'unmute a conversation',
+        (d) => meant(d),
+        (o) => run(load().then((m) => m.markConversation(running(o), o, { isMuted: false }))),
+      )
+      .command(
+        'pin [name]',
+        'list a conversation first',
+        (d) => meant(d),
+        (o) => run(load().then((m) => m.markConversation(running(o), o, { isPinned: true }))),
+      )
+      .command(
+        'unpin [name]',
+        'unpin a conversation',
+        (d) => meant(d),
+        (o) => run(load().then((m) => m.markConversation(running(o), o, { isPinned: false }))),
       )
       .command(
         'lifetime <time> [name]',

@@ -8,16 +8,17 @@ import type { Typed } from '../chat/typed.js'
 import type { About, Wish } from '../chat/view.js'
 import { failureOf, UsageError } from '../exit-codes.js'
 import type { HomeCalls } from '../home-calls.js'
+import { chatVoting } from '../polls/chat-vote.js'
 import type { AnswerOf } from '../serving/methods.js'
 import { typedEmoji } from './emoji-words.js'
 import { progressWords } from './file-progress.js'
 import { fileMeant, type Newest } from './files-meant.js'
-import { fileWords } from './message-words.js'
+import { fileWords, pollWords } from './message-words.js'
 import { typedPath } from './typed-path.js'
 
 export const toolsHelp = `/file PATH  send a file, with an optional caption
-/save  save the newest file, /show  show the newest picture
-/react 👍 or +1, /edit, /delete  for the newest message
+/save  save the newest file, /show  show the newest picture, /vote  the newest secret vote
+/react 👍 or +1, /edit, /delete  for the newest message; /versions  what it was before an edit
 Alt-Up and Alt-Down  select another message, Esc cancels`
 
 type Message = AnswerOf<'message'>
@@ -147,12 +148,16 @@ export function messageTools(
   }
 
   /** The chosen text, or the newest that fits. */
-  function textMeant({ chosen }: About, fits: (message: Message) => boolean): Message {
+  function textMeant(
+    { chosen }: About,
+    fits: (message: Message) => boolean,
+    none = 'There is no message yet.',
+  ): Message {
     const texts = user.messages().filter(({ kind }) => kind === 'text')
     const meant =
       chosen === undefined ? texts.findLast(fits) : texts.find(({ key }) => key === chosen)
     if (meant !== undefined) return meant
-    throw new UsageError('There is no message yet.')
+    throw new UsageError(none)
   }
   const isOwn = ({ direction }: Message) => direction === 'out'
 
@@ -169,6 +174,27 @@ export function messageTools(
     const { key, text } = textMeant(about, isOwn)
     if (typed === '') return { edit: key, text }
     await ask('edit', { key, text: typed })
+    return 'stay'
+  }
+
+  async function versions(about: About): Promise<Wish> {
+    const { edited } = textMeant(
+      about,
+      (one) => one.edited !== undefined,
+      'No message here was edited.',
+    )
+    if (edited === undefined) throw new UsageError('This message was not edited.')
+    const texts = edited.earlier.map(({ text }, i) => `${i + 1}. ${text}`)
+    const none = 'Earlier versions are not on this device.'
+    user.notice(texts.length === 0 ? none : ['Earlier versions:', ...texts].join('\n'))
+    return 'stay'
+  }
+
+  const voting = chatVoting(ask)
+  async function vote(typed: string, about: About): Promise<Wish> {
+    const isVote = (message: Message) => pollWords(message) !== undefined
+    const { text } = textMeant(about, isVote, 'There is no secret vote in this chat.')
+    user.notice(await voting(text, typed))
     return 'stay'
   }
 
@@ -206,6 +232,10 @@ export function messageTools(
           return react(rest, about)
         case '/edit':
           return edit(rest, about)
+        case '/vote':
+          return vote(rest, about)
+        case '/versions':
+          return versions(about)
         case '/delete':
           return remove(about)
         default:

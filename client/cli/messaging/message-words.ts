@@ -70,3 +70,8 @@ export function uploadWords(upload: Upload | undefined): string | undefined {
   if (upload.state === 'waiting') return 'sending file'
   return `file not sent${upload.reason === undefined ? '' : `: ${upload.reason}`}`
 }
+
+/** What one can do with the link of a secret vote. @returns undefined: the text has none */
+export function pollWords({ text }: Pick<Message, 'text'>): string | undefined {
+  return text.includes('rookery-poll:') ? 'secret vote: type /vote' : undefined
+}

@@ -39,7 +39,7 @@ export function expectWordsBesideFile(text: string): void {
   throw new ClientError('invalid-input', sentence)
 }
 
-interface FilesToSend extends Pick<ParametersOf<'sendFile'>, 'wait' | 'keepDetails'> {
+interface FilesToSend extends Pick<ParametersOf<'sendFile'>, 'wait' | 'keepDetails' | 'original'> {
   readonly paths: readonly string[]
   readonly text: string
   /** A name, or the key of a group. */
@@ -50,12 +50,18 @@ interface FilesToSend extends Pick<ParametersOf<'sendFile'>, 'wait' | 'keepDetai
 export async function sendFiles(
   running: Running,
   calls: HomeCalls,
-  { paths, text, to, wait, keepDetails }: FilesToSend,
+  { paths, text, to, wait, keepDetails, original }: FilesToSend,
 ): Promise<readonly SentFile[]> {
   const sent: SentFile[] = []
   for (const path of paths) {
     const words = sent.length === 0 && text !== '' ? { text } : {}
-    const said = { path, ...words, ...(wait && { wait }), ...(keepDetails && { keepDetails }) }
+    const said = {
+      path,
+      ...words,
+      ...(wait && { wait }),
+      ...(keepDetails && { keepDetails }),
+      ...(original && { original }),
+    }
     running.feedback.doing(`Sending ${basename(path)}`)
     try {
       const message = await withFileProgress(running, calls, 'up', () =>

@@ -25,10 +25,11 @@ export interface SendOptions {
   readonly file?: readonly string[] | undefined
   /** Of pictures: where they were taken, and the like. */
   readonly keepDetails?: boolean
+  readonly original?: boolean
 }
 
 export async function send(running: Running, options: SendOptions): Promise<ExitCode> {
-  const { group: asked, words, wait, as, keepDetails = false } = options
+  const { group: asked, words, wait, as, keepDetails = false, original = false } = options
   const name = asked === undefined ? words[0] : undefined
   const rest = asked === undefined ? words.slice(1) : words
   if (asked === undefined && name === undefined) {
@@ -45,7 +46,7 @@ export async function send(running: Running, options: SendOptions): Promise<Exit
       await heedLookAlikes(running, calls, to)
       running.feedback.doing('Sending')
       if (paths.length === 0) return report(running, [await ask('send', { to, text, wait })], wait)
-      const files = { paths, text, wait, keepDetails, to: { name: to } }
+      const files = { paths, text, wait, keepDetails, original, to: { name: to } }
       return report(running, await sendFiles(running, calls, files), wait)
     }
     const { key: group } = groupMeant((await ask('groups.list', {})).groups, asked ?? '')
@@ -53,7 +54,7 @@ export async function send(running: Running, options: SendOptions): Promise<Exit
     if (paths.length === 0) {
       return report(running, [await ask('groups.send', { group, text, wait })], wait)
     }
-    const files = { paths, text, wait, keepDetails, to: { group } }
+    const files = { paths, text, wait, keepDetails, original, to: { group } }
     return report(running, await sendFiles(running, calls, files), wait)
   })
 }

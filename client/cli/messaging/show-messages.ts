@@ -82,6 +82,8 @@ export function conversationData(conversation: Conversation) {
     successor,
     changesWaiting,
     isArchived,
+    isMuted: conversation.isMuted,
+    isPinned: conversation.isPinned,
     lifetimeMs,
     entry,
     knocks,

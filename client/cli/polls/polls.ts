@@ -104,7 +104,7 @@ export function vote(
     running.feedback.doing('Voting')
     const poll = await calls.ask('polls.vote', { link, choice, isNow })
     running.feedback.done()
-    running.print({ ok: true, ...poll }, ownLines(running, poll))
+    running.print({ ok: true, ...poll }, ownLines(running.options.typedHome, poll))
     return exitCodes.ok
   })
 }
@@ -129,7 +129,7 @@ async function opened(running: Running, { ask }: HomeCalls, link: string): Promi
 }
 
 /** @returns its place, from 0 @throws UsageError */
-function choiceMeant({ choices }: Poll, typed: string): number {
+export function choiceMeant({ choices }: Poll, typed: string): number {
   const isSame = (one: string) => one.trim().toLowerCase() === typed.trim().toLowerCase()
   // A choice may itself be a number, as of a year.
   const byWords = choices.findIndex(isSame)
@@ -149,7 +149,17 @@ function minuteOf(time: string): string {
   return `${time.slice(0, 16).replace('T', ' ')} (UTC)`
 }
 
+const whatIsKnown = [
+  'Members of the federation know who takes part, but not what anybody votes for.',
+  'A name has one vote. One person can have several names, unless names are by invitation.',
+]
+
 function pollLines(running: Running, poll: Poll): string[] {
+  return [...cardLines(poll), ...ownLines(running.options.typedHome, poll)]
+}
+
+/** What is asked, and what somebody should know before voting. */
+export function cardLines(poll: Poll): string[] {
   const { link, question, choices, organiser, isOver, ageDays } = poll
   return [
     question,
@@ -163,12 +173,12 @@ function pollLines(running: Running, poll: Poll): string[] {
       ],
       ['link', link],
     ]),
-    ...ownLines(running, poll),
+    ...(isOver || 'choice' in poll.own ? [] : whatIsKnown),
   ]
 }
 
 /** What has become of our vote, and what to type next. */
-function ownLines({ options: { typedHome } }: Running, { own, choices, isOver }: Poll): string[] {
+export function ownLines(typedHome: string | undefined, { own, choices, isOver }: Poll): string[] {
   const chosen = 'choice' in own ? `'${choices[own.choice]}'` : ''
   const said = (): string[] => {
     switch (own.state) {

@@ -16,8 +16,9 @@ import { expandedPath } from '../../files/folders.js'
 import { pictureSize } from '../../files/picture-size.js'
 import { reasonOf } from '../../files/reading.js'
 import { saveFile } from '../../library/chats/save-file.js'
+import { type PictureToSend, pictureToSend } from '../../library/chats/small-picture.js'
 import type { CallOptions } from '../../library/index.js'
-import type { Rookery, SendFileOptions } from '../../library/rookery.js'
+import type { FileContent, Rookery, SendFileOptions } from '../../library/rookery.js'
 import { expectSize } from '../../messaging/files/file-transfers.js'
 
 /**
@@ -51,7 +52,7 @@ function sizeOf(path: string): number | undefined {
 const headBytes = 262_144
 
 /** What is told of a file beside its content, unless somebody says something else. @throws as `expectSendableFile` */
-export function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'height'> {
+function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'height'> {
   const path = expandedPath(typed)
   expectSendableFile(path)
   const head = new Uint8Array(headBytes)
@@ -61,6 +62,40 @@ export function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' |
     return { name: basename(path), ...size }
   } finally {
     closeSync(file)
+  }
+}
+
+interface Attaching extends SendFileOptions {
+  readonly path: string
+  /** A picture goes with all its pixels. */
+  readonly original?: boolean
+}
+
+/** What `sendFile` of the library takes. A picture is made smaller, unless its sender has said how it is to go. */
+export async function fileToSend({
+  path,
+  original = false,
+  ...given
+}: Attaching): Promise<[FileContent, SendFileOptions]> {
+  const options = { ...factsAt(path), ...given }
+  const isAsItIs = options.width === undefined || given.preview !== undefined
+  const picture = isAsItIs ? undefined : await smallerAt(path)
+  if (picture === undefined) return [fileAt(path), options]
+  const isRedrawn = picture.content.length !== statSync(expandedPath(path)).size
+  if (original || given.keepDetails || !isRedrawn) {
+    return [fileAt(path), { ...options, preview: picture.options.preview }]
+  }
+  const name = given.name ?? options.name?.replace(/\.png$/i, '.jpg') ?? ''
+  return [picture.content, { ...options, ...picture.options, name }]
+}
+
+/** @returns undefined: it is a picture that cannot be drawn here, as a WebP or a GIF */
+async function smallerAt(path: string): Promise<PictureToSend | undefined> {
+  try {
+    return await pictureToSend(fileAt(path))
+  } catch (error) {
+    if (error instanceof ClientError && error.code === 'invalid-input') return undefined
+    throw error
   }
 }
 

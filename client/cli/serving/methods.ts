@@ -21,7 +21,7 @@ import { conversationData, joiningData, messageData } from '../messaging/show-me
 import { ownStates } from '../own-states.js'
 import { certificateData } from '../show.js'
 import { chatRequests } from './chat-requests.js'
-import { factsAt, fileAt, saveFileOf } from './files.js'
+import { fileAt, fileToSend, saveFileOf } from './files.js'
 import { groupLinkRequests } from './group-requests.js'
 import { nameRequests } from './name-requests.js'
 import {
@@ -61,6 +61,7 @@ const attaching = {
   height: pixels,
   durationMs: optional(wholeNumber(0, 2 ** 32 - 1)),
   keepDetails: optional(yesOrNo),
+  original: optional(yesOrNo),
   replyTo: optional(text),
   wait: optional(oneOf(waitWords)),
   timeoutMs,
@@ -173,8 +174,8 @@ export const requests = {
   send: request({ to: text, ...writing }, async ({ to, text, ...options }, { rookery }) =>
     sentData(await rookery.send(to, text, options)),
   ),
-  sendFile: request({ to: text, ...attaching }, async ({ to, path, ...options }, { rookery }) =>
-    sentData(await rookery.sendFile(to, fileAt(path), { ...factsAt(path), ...options })),
+  sendFile: request({ to: text, ...attaching }, async ({ to, ...file }, { rookery }) =>
+    sentData(await rookery.sendFile(to, ...(await fileToSend(file)))),
   ),
   saveFile: request({ key: text, path: text, timeoutMs }, async (said, { rookery }) =>
     saveFileOf(rookery, said),
@@ -218,6 +219,11 @@ export const requests = {
   ),
   unarchive: request({ conversation: text }, async ({ conversation }, { rookery }) =>
     conversationData(await rookery.unarchive(conversation)),
+  ),
+  mark: request(
+    { conversation: text, isMuted: optional(yesOrNo), isPinned: optional(yesOrNo) },
+    async ({ conversation, signal: _, ...marks }, { rookery }) =>
+      conversationData(await rookery.mark(conversation, marks)),
   ),
   setLifetime: request(
     { conversation: text, lifetimeMs: wholeNumber(0, Number.MAX_SAFE_INTEGER) },
@@ -269,9 +275,8 @@ export const requests = {
     sentData(await rookery.groups.send(group, text, options)),
   ),
   'groups.sendFile': request({ group, ...attaching }, async (said, { rookery }) => {
-    const { group, path, ...options } = said
-    const named = { ...factsAt(path), ...options }
-    return sentData(await rookery.groups.sendFile(group, fileAt(path), named))
+    const { group, ...file } = said
+    return sentData(await rookery.groups.sendFile(group, ...(await fileToSend(file))))
   }),
   'groups.invite': request({ group, names: texts, timeoutMs }, async (said, { rookery }) => {
     const { group, names, ...options } = said

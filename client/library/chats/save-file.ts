@@ -1,7 +1,7 @@
 /** Saves the file of a message to a disk, for programs in Node. */
 import { randomBytes } from 'node:crypto'
 import { constants, createWriteStream } from 'node:fs'
-import { copyFile, link, rm, stat } from 'node:fs/promises'
+import { copyFile, link, rm, stat, statfs } from 'node:fs/promises'
 import { join, parse, resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type { CallOptions } from '../../core/connect.js'
@@ -46,6 +46,7 @@ export async function saveFile(
   const isFolder = (await stat(path).catch(() => undefined))?.isDirectory() ?? false
   const name = harmlessFileName(file.name) || `file${endings[file.type] ?? ''}`
   const whole = isFolder ? join(path, name) : path
+  await expectRoom(parse(whole).dir, file.size)
   const part = join(parse(whole).dir, `.${randomBytes(6).toString('hex')}.part`)
   try {
     await pipeline(
@@ -56,6 +57,15 @@ export async function saveFile(
   } finally {
     await rm(part, { force: true })
   }
+}
+
+/** Fetching takes minutes: that it cannot be saved is said before. @throws with the code of a full disk */
+async function expectRoom(folder: string, bytes: number): Promise<void> {
+  const disk = await statfs(folder).catch(() => undefined)
+  // Some disks do not say how large they are.
+  if (disk === undefined || disk.blocks === 0 || disk.bavail * disk.bsize >= bytes) return
+  const error = new Error(`There is no room for this file in ${folder}.`)
+  throw Object.assign(error, { code: 'ENOSPC' })
 }
 
 /** What disks say that know no links: those of memory cards and sticks. */

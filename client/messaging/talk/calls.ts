@@ -1,7 +1,7 @@
 /** What the calls of a messenger do; `messenger.ts` documents them. */
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import type { Message } from './events.js'
+import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
 import { isPairCurrent } from './groups/current-pair.js'
 import { changeLink, type LinkChange, linkOf } from './groups/group-link.js'
@@ -28,7 +28,7 @@ import { callDeadline, type MessengerParts, pairKey, textKey } from './state/mes
 import { stepAsking } from './state/step-asking.js'
 import type { HistoryRow, Upload } from './storage/message-store.js'
 import { deleteForAll, edit, react } from './texts/amend-text.js'
-import { archive, deleteConversation } from './texts/delete-conversation.js'
+import { archive, deleteConversation, mark } from './texts/delete-conversation.js'
 import { retryText, type Written, writeGroup, writePair } from './texts/send-text.js'
 import { expectLifetime, setLifetime } from './texts/set-lifetime.js'
 import { block, dismiss, openRequest, unblock } from './texts/strangers.js'
@@ -173,6 +173,7 @@ export function people(parts: MessengerParts) {
     dismissRequest: (conversation: string) => dismiss(parts, conversation),
     archive: (conversation: string, archived: 'until-text' | 'always' | undefined) =>
       archive(parts, conversation, archived),
+    mark: (conversation: string, marks: ConversationMarks) => mark(parts, conversation, marks),
     deleteConversation: (conversation: string) => deleteConversation(parts, conversation),
     setLifetime: async (conversation: string, lifetimeMs: number) =>
       setLifetime(parts, conversation, expectLifetime(lifetimeMs)),

@@ -90,12 +90,24 @@ export interface Conversation {
   readonly changesWaiting: number
   /** The user has put it away. */
   readonly isArchived: boolean
+  /** The user wants no notifications of it. Its messages come all the same. Absent: no. */
+  readonly isMuted?: boolean
+  /** The user wants it above the others. Absent: no. */
+  readonly isPinned?: boolean
   /** So long texts stay that are written in it now; 0: for good. */
   readonly lifetimeMs: number
   /** Who comes in by the group's link. Absent: there is no link. */
   readonly entry?: GroupEntry
   /** Who asks to come in, the first one first. Absent: nobody. */
   readonly knocks?: readonly Knocking[]
+}
+
+/** How the user has marked a conversation. What is absent stays as it is. */
+export interface ConversationMarks {
+  /** No notifications. */
+  readonly isMuted?: boolean
+  /** Above the others. */
+  readonly isPinned?: boolean
 }
 
 /** Somebody who has a group's link and asks to be let in. */

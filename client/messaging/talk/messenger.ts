@@ -20,6 +20,7 @@ import {
 import type {
   Contact,
   Conversation,
+  ConversationMarks,
   Joining,
   Message,
   MessengerEvent,
@@ -150,6 +151,8 @@ export interface Messenger extends BringsMessages {
    * @throws ClientError `unknown-name`
    */
   archive(conversation: string, archived: 'until-text' | 'always' | undefined): Promise<void>
+  /** Mutes or pins it, on this device alone. @throws ClientError `unknown-name` */
+  mark(conversation: string, marks: ConversationMarks): Promise<void>
   /**
    * So long texts stay that anybody writes there from now on: ours after they have left, those of others after somebody has read them
    * on a device. Who has an earlier program keeps them. @param lifetimeMs 0: for good; or a minute to four weeks, in whole seconds

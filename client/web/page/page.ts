@@ -9,7 +9,6 @@ import type { PageMixnet } from '../../library/page/ways.js'
 import { HomeError } from '../../store/errors.js'
 import { Account } from './account/account.js'
 import { followAttention } from './account/attention.js'
-import { ChatMarks } from './account/chat-marks.js'
 import { Chats } from './account/chats.js'
 import { currentHome } from './account/current-home.js'
 import { keepNote } from './account/disk.js'
@@ -49,7 +48,6 @@ export interface Session {
   readonly chats: Chats
   readonly search: TextSearch
   readonly profiles: Profiles
-  readonly marks: ChatMarks
   /** The invite with a code that was last made for a friend; empty: none. There are few, so it is kept. */
   readonly lastInvitation: Signal<string>
   readonly stopAttending: () => void
@@ -316,8 +314,7 @@ export class Page {
       if (name !== undefined) keepNote(lastNameKey, `${this.#federation().id} ${name}`)
     })
     const notes = new SealedNotes(account.vault)
-    const marks = new ChatMarks(notes)
-    const chats = new Chats(account, marks.muted)
+    const chats = new Chats(account, notes)
     const drafts = new Drafts(notes)
     account.onEvent((event) => drafts.heed(event))
     const session: Session = {
@@ -325,7 +322,6 @@ export class Page {
       chats,
       search: new TextSearch(account),
       profiles: new Profiles(account),
-      marks,
       lastInvitation: notedSignal(notes, 'last invitation', {
         none: '',
         parse: String,

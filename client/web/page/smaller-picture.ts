@@ -1,5 +1,11 @@
 /** Makes pictures small enough to arrive soon. Drawn anew, they say nothing of where and with what they were taken. */
-import { filePreviewBytesMax } from '../../../proto/limits.js'
+import {
+  drawWithin,
+  type PictureLimits,
+  pictureLimits,
+  previewLimits,
+  sizeWithin,
+} from '../../library/chats/picture-limits.js'
 
 export interface DrawnPicture {
   readonly content: Blob
@@ -15,21 +21,13 @@ export interface SmallerPicture extends DrawnPicture {
   readonly original: Pick<DrawnPicture, 'width' | 'height'>
 }
 
-/** Those come by themselves. */
-const bytesMax = 300_000
-const previewBytesMax = Math.min(1_200, filePreviewBytesMax)
-/** The longest side, in pixels. What is still too large at one length is drawn at the next. */
-const sides = [1_600, 1_280, 960, 640]
-const previewSides = [48, 32, 20, 12]
-const qualities = [0.85, 0.7, 0.5]
-
 /** @throws DOMException when the browser cannot read it as a picture */
 export async function smallerPicture(file: Blob): Promise<SmallerPicture> {
   // Turned as its camera was held.
   const whole = await createImageBitmap(file, { imageOrientation: 'from-image' })
   try {
-    const drawn = await drawWithin(whole, sides, bytesMax)
-    const { content } = await drawWithin(whole, previewSides, previewBytesMax)
+    const drawn = await within(whole, pictureLimits)
+    const { content } = await within(whole, previewLimits)
     const preview = new Uint8Array(await content.arrayBuffer())
     return { ...drawn, preview, original: { width: whole.width, height: whole.height } }
   } finally {
@@ -37,26 +35,17 @@ export async function smallerPicture(file: Blob): Promise<SmallerPicture> {
   }
 }
 
-/** The largest and best one that has no more bytes. */
-async function drawWithin(
-  whole: ImageBitmap,
-  lengths: readonly number[],
-  most: number,
-): Promise<DrawnPicture> {
-  for (const length of lengths) {
-    for (const quality of qualities) {
-      const drawn = await draw(whole, length, quality)
-      if (drawn.content.size <= most) return drawn
-    }
-  }
+async function within(whole: ImageBitmap, limits: PictureLimits): Promise<DrawnPicture> {
+  const fitting = await drawWithin(limits, async (side, quality) => {
+    const drawn = await draw(whole, side, quality)
+    return { drawn, bytes: drawn.content.size }
+  })
+  if (fitting !== undefined) return fitting.drawn
   throw new DOMException('This picture does not get small enough.', 'EncodingError')
 }
 
 async function draw(whole: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
-  const scale = Math.min(1, length / Math.max(whole.width, whole.height))
-  const canvas = document.createElement('canvas')
-  canvas.width = Math.max(1, Math.round(whole.width * scale))
-  canvas.height = Math.max(1, Math.round(whole.height * scale))
+  const canvas = Object.assign(document.createElement('canvas'), sizeWithin(whole, length))
   const { width, height } = canvas
   const context = canvas.getContext('2d')
   if (context === null) throw new DOMException('There is no room to draw.', 'EncodingError')

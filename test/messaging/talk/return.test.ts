@@ -117,6 +117,28 @@ for (const isListed of [true, false]) {
   )
 }
 
+t.test('whoever was away for weeks learns that a member has left meanwhile', async (t) => {
+  const place = world(421)
+  const { clock } = place
+  const alice = await one(place, 'alice')
+  const bob = await one(place, 'bob')
+  const group = await alice.messenger.createGroup('Walks', ['bob'])
+  await clock.pass(3_600_000)
+  await bob.messenger.acceptRequest(group)
+  await alice.messenger.close()
+  await bob.messenger.leave(group)
+  await clock.pass(20 * dayMs)
+  await alice.open()
+  await clock.pass(3_600_000)
+  await alice.messenger.sendGroup(group, 'Anybody there?')
+  await clock.pass(6 * dayMs)
+  t.same(alice.messenger.conversation(group)?.members, [])
+  const history = await alice.messenger.history(group)
+  t.equal(history.filter(({ note }) => note === 'left').length, 1)
+  t.match(history.find(({ kind }) => kind === 'text')?.state, /expired|failed/)
+  for (const each of [alice, bob]) await each.messenger.close()
+})
+
 t.test('a clock that is wrong for an hour makes nobody believe that it was away', async (t) => {
   const place = world(420)
   const { clock } = place

@@ -17,6 +17,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
 import { tellLink } from './group-link.js'
+import { queueLeftNote } from './left-notes.js'
 import { foundGroup, gatherPackages } from './new-group.js'
 import { foundPair } from './new-pair.js'
 
@@ -127,9 +128,7 @@ export async function leaveGroup(
   const group = writingGroup(transaction, before)
   // What we have read is confirmed while we can still say so.
   await answerAll(parts, transaction, key)
-  if (group !== undefined) {
-    await queueContent(parts, transaction, group, { kind: 'group-note', note: 'left', text: '' })
-  }
+  if (group !== undefined) await queueLeftNote(parts, transaction, group)
   for (const change of transaction.list('wishes')) {
     if (change.group === group?.key) transaction.remove('wishes', change.key)
   }

@@ -11,8 +11,11 @@ import { openGroup } from '../records/group-states.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { Transaction } from '../storage/transactions.js'
 
-/** After so many attempts to read the oldest message of the group: some minutes after it came, and once more after hours. */
-const askedAfterAttempts: readonly number[] = [1, 6]
+/**
+ * After so many attempts to read the oldest message of the group: some minutes after it came, then ever more rarely for days. A
+ * device that was away as well does not answer before it knows that its own state is current.
+ */
+const askedAfterAttempts: readonly number[] = [1, 2, 4, 8, 16, 32]
 
 /** Groups of both devices that are looked at to learn what the other one's program can do. */
 const groupsAskedMax = 3

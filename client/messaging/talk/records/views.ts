@@ -32,6 +32,8 @@ export function conversationOf(
     ...(successor !== undefined && { successor }),
     changesWaiting: changes.filter(({ want }) => want !== 'refresh').length,
     isArchived: archived !== undefined,
+    ...(row.isMuted && { isMuted: true }),
+    ...(row.isPinned && { isPinned: true }),
     lifetimeMs: (lifetime?.seconds ?? 0) * 1_000,
     ...(door?.link && { entry: door.link.entry }),
     ...(knocks.length > 0 && { knocks }),

@@ -194,6 +194,9 @@ export interface ConversationRow extends Row {
   readonly heldBy?: readonly string[]
   /** The user has put it away: until a text comes, or also then. */
   readonly archived?: 'until-text' | 'always'
+  /** What the user has said on this device: nothing tells of new texts; it stands first. */
+  readonly isMuted?: boolean
+  readonly isPinned?: boolean
   /** The user has deleted it, and nobody has written in it since: no list shows it. */
   readonly isDeleted?: boolean
   /** When the last text came that the user has deleted with it, by the nodes' clocks: what we wrote until then stays away. */

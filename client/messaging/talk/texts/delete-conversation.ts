@@ -1,9 +1,10 @@
 /**
- * Archiving and deleting whole conversations. Of a deleted one its keys stay: what somebody writes later opens it anew, with nothing
+ * Marking, archiving and deleting whole conversations. Of a deleted one its keys stay: what somebody writes later opens it anew, with nothing
  * of before.
  */
 import { ClientError } from '../../../core/errors.js'
 import type { DecisionContent } from '../../content/content.js'
+import type { ConversationMarks } from '../events.js'
 import { leaveGroup } from '../groups/change-group.js'
 import { tellOwnDevices } from '../outgoing/own-devices.js'
 import { amendmentsShelf } from '../records/amendments.js'
@@ -32,14 +33,34 @@ function expectShown(reading: Reading, key: string): ConversationRow {
 }
 
 /** @param archived undefined: it stands among the others again @throws ClientError `unknown-name` */
-export async function archive(
+export function archive(
   parts: MessengerParts,
   key: string,
   archived: ConversationRow['archived'],
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    const { archived: _, ...others } = expectShown(transaction, key)
-    const after = archived === undefined ? others : { ...others, archived }
+  return change(parts, key, ({ archived: _, ...others }) =>
+    archived === undefined ? others : { ...others, archived },
+  )
+}
+
+/** @throws ClientError `unknown-name` */
+export function mark(parts: MessengerParts, key: string, marks: ConversationMarks): Promise<void> {
+  return change(parts, key, (row) => {
+    const { isMuted = row.isMuted ?? false, isPinned = row.isPinned ?? false } = marks
+    // Nothing new brings a muted one back from the archive.
+    const archived = isMuted ? 'always' : 'until-text'
+    const isMeant = row.archived !== undefined && marks.isMuted !== undefined
+    return { ...row, isMuted, isPinned, ...(isMeant && { archived }) }
+  })
+}
+
+function change(
+  parts: MessengerParts,
+  key: string,
+  changed: (row: ConversationRow) => ConversationRow,
+): Promise<void> {
+  return parts.transactions.step(async (transaction) => {
+    const after = changed(expectShown(transaction, key))
     transaction.put('conversations', after)
     const conversation = conversationOf(transaction, after, parts.name)
     transaction.tell({ kind: 'group-changed', conversation })

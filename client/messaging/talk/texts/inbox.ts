@@ -13,6 +13,7 @@ import { doubt, holdsNextCommit, unprovenOf, withLater } from '../groups/commit-
 import { type Commit, takeCommit } from '../groups/commits-of-others.js'
 import { takeKnockRefusal } from '../groups/joining.js'
 import { takeKnock } from '../groups/knocks.js'
+import { repeatLeftNote } from '../groups/left-notes.js'
 import { takeRejoinRequest } from '../groups/rejoin-requests.js'
 import { takeRemovalNotice } from '../groups/removals.js'
 import { askOwnDevices } from '../groups/unknown-groups.js'
@@ -166,9 +167,12 @@ async function takePrivate(
   const received = await receive(parts.engine, group, post.message)
   switch (received.kind) {
     case 'application':
-      return takeApplication(parts, transaction, row, received, post.arrivedAtMs)
+      await takeApplication(parts, transaction, row, received, post.arrivedAtMs)
+      return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'commit':
-      return takeUnproven(parts, transaction, row, received, post.message)
+      await takeUnproven(parts, transaction, row, received, post.message)
+      if (received.isSelfRemoved) return
+      return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'future-epoch':
       return keepWaiting(parts, transaction, post, 'future-epoch')
     case 'undecryptable': {

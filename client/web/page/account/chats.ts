@@ -1,9 +1,15 @@
 /** All conversations with their last message and how much is new in them, kept up to date. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
-import type { Contact, Conversation, Message } from '../../../messaging/talk/events.js'
+import type {
+  Contact,
+  Conversation,
+  ConversationMarks,
+  Message,
+} from '../../../messaging/talk/events.js'
 import type { Account } from './account.js'
-import type { MarkedChats } from './chat-marks.js'
+import { takeFormerMarks } from './former-marks.js'
+import type { SealedNotes } from './sealed-notes.js'
 
 export interface Chat {
   readonly conversation: Conversation
@@ -25,17 +31,17 @@ export class Chats {
   readonly unread: ReadonlySignal<number> = computed(() =>
     [...this.byKey.value.values()]
       .filter(({ conversation }) => conversation.standing === 'open')
-      .filter(({ conversation }) => !this.isMuted(conversation.key))
+      .filter(({ conversation }) => !conversation.isMuted)
       .reduce((sum, chat) => sum + chat.unread, 0),
   )
   readonly #account: Account
-  readonly #muted: ReadonlySignal<MarkedChats>
+  readonly #notes: SealedNotes
   readonly #stop: () => void
   #reading: Promise<void> = Promise.resolve()
 
-  constructor(account: Account, muted: ReadonlySignal<MarkedChats>) {
+  constructor(account: Account, notes: SealedNotes) {
     this.#account = account
-    this.#muted = muted
+    this.#notes = notes
     const stopReading = account.turn.subscribe(() => this.#read())
     const stopHearing = account.onEvent((event) => this.#follow(event))
     this.#stop = () => {
@@ -49,7 +55,7 @@ export class Chats {
   }
 
   isMuted(key: string): boolean {
-    return this.#muted.value.has(key)
+    return this.byKey.value.get(key)?.conversation.isMuted ?? false
   }
 
   /** Notes that these are read, here and for every program that uses the home. */
@@ -67,8 +73,12 @@ export class Chats {
   /** Puts one away until somebody writes in it; a muted one also then. */
   async archive(key: string, isWanted: boolean): Promise<void> {
     const rookery = await this.#account.rookery()
-    const stays = this.#muted.peek().has(key)
-    await (isWanted ? rookery.archive(key, { stays }) : rookery.unarchive(key))
+    await (isWanted ? rookery.archive(key) : rookery.unarchive(key))
+    await this.refresh(key)
+  }
+
+  async mark(key: string, marks: ConversationMarks): Promise<void> {
+    await (await this.#account.rookery()).mark(key, marks)
     await this.refresh(key)
   }
 
@@ -116,6 +126,7 @@ export class Chats {
       if (this.#account.name.value === undefined) return
       const rookery = await this.#account.rookery()
       if (rookery.name === undefined) return
+      await takeFormerMarks(this.#notes, rookery).catch(() => {})
       const conversations = await rookery.conversations()
       const chats = await Promise.all(conversations.map((one) => chatOf(rookery, one)))
       this.byKey.value = new Map(chats.map((chat) => [chat.conversation.key, chat]))

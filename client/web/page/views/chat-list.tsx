@@ -33,12 +33,12 @@ interface ChatListProps {
 
 export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) {
   const { chats: said, settings } = words.value
-  const { account, chats, marks, oldMessages } = session
+  const { account, chats, oldMessages } = session
   const typed = useSignal('')
   const isStranger = ({ conversation }: Chat) => conversation.standing === 'request'
   const all = chats.ordered.value
   const strangers = all.filter(isStranger)
-  const isPinned = ({ conversation }: Chat) => marks.pinned.value.has(conversation.key)
+  const isPinned = ({ conversation }: Chat) => conversation.isPinned ?? false
   const isArchived = ({ conversation }: Chat) => conversation.isArchived
   const archived = all.filter((chat) => isArchived(chat) && !isStranger(chat))
   const known = all.filter((chat) => !isStranger(chat) && !isArchived(chat))
@@ -182,11 +182,11 @@ function Row({
 }) {
   const { conversation, last, unread } = chat
   const { key } = conversation
-  const { marks, drafts } = session
+  const { drafts } = session
   const said = words.value.chats
   const title = titleOf(conversation)
   const isGroup = conversation.kind === 'group'
-  const isMuted = marks.muted.value.has(key)
+  const { isMuted, isPinned } = conversation
   const knocking = conversation.knocks?.[0]
   // Of the open one it stands in its field.
   const draft = isOpen ? '' : drafts.of(key).text.value.trim()
@@ -208,7 +208,7 @@ function Row({
       )}
       <span class="signs">
         {isMuted && <Sign name="muted" text={said.muted} />}
-        {marks.pinned.value.has(key) && <Sign name="pin" text={said.pinned} />}
+        {isPinned && <Sign name="pin" text={said.pinned} />}
         {unread > 0 && (
           <span class={isMuted ? 'unread muted' : 'unread'}>
             <span aria-hidden="true">{unread > 99 ? '99+' : unread}</span>

@@ -1,7 +1,5 @@
 /** What one can do with a whole chat. */
-import type { Signal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import { type MarkedChats, toggleMark } from '../account/chat-marks.js'
 import type { Session } from '../page.js'
 import { words } from '../words/words.js'
 import type { Dialog } from './dialogs.js'
@@ -20,43 +18,40 @@ interface ChatMenuProps {
 export function ChatMenu(props: ChatMenuProps) {
   const { session, conversation, title, spot, onDialog, onClose } = props
   const { chats: said } = words.value
-  const { marks, chats } = session
-  const { pinned, muted } = marks
+  const { chats } = session
   const dialog = useRef<HTMLDialogElement>(null)
-  const isPinned = pinned.value.has(conversation)
-  const isMuted = muted.value.has(conversation)
   const facts = chats.byKey.value.get(conversation)?.conversation
-  const isArchived = facts?.isArchived ?? false
+  const { isPinned = false, isMuted = false, isArchived = false } = facts ?? {}
   // Requests stand above all chats, and send no notifications.
   const isRequest = facts?.standing === 'request'
-  const toggle = (marked: Signal<MarkedChats>) => {
+  const closeAfter = (change: Promise<void>) => {
     dialog.current?.close()
-    toggleMark(marked, conversation)
-  }
-  const archive = ({ isWanted }: { readonly isWanted: boolean }) => {
-    dialog.current?.close()
-    // Where it cannot be saved, the chat stays where it is.
-    chats.archive(conversation, isWanted).catch(() => {})
+    // Where it cannot be saved, the chat stays as it is.
+    change.catch(() => {})
   }
   return (
     <Sheet dialog={dialog} label={said.menu(title)} spot={spot} onClose={onClose}>
       {!isRequest && (
         <>
-          <button type="button" class="item" onClick={() => toggle(pinned)}>
+          <button
+            type="button"
+            class="item"
+            onClick={() => closeAfter(chats.mark(conversation, { isPinned: !isPinned }))}
+          >
             <Icon name="pin" /> {isPinned ? said.unpin : said.pin}
           </button>
           <button
             type="button"
             class="item"
-            onClick={() => {
-              toggle(muted)
-              // A muted one stays where it is, whatever comes.
-              if (isArchived) archive({ isWanted: true })
-            }}
+            onClick={() => closeAfter(chats.mark(conversation, { isMuted: !isMuted }))}
           >
             <Icon name={isMuted ? 'bell' : 'muted'} /> {isMuted ? said.unmute : said.mute}
           </button>
-          <button type="button" class="item" onClick={() => archive({ isWanted: !isArchived })}>
+          <button
+            type="button"
+            class="item"
+            onClick={() => closeAfter(chats.archive(conversation, !isArchived))}
+          >
             <Icon name="archive" /> {isArchived ? said.unarchive : said.archive}
           </button>
         </>

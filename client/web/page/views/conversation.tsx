@@ -13,6 +13,7 @@ import { Icon } from './icon.js'
 import { later } from './later.js'
 import { MessageLog } from './message-log.js'
 import { Notice } from './notice.js'
+import { DiskFullBanner } from './reminder-banner.js'
 import { durationText } from './titles.js'
 import { Writing } from './writing.js'
 
@@ -88,6 +89,7 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
           </button>
         )}
       </header>
+      <DiskFullBanner onDialog={onDialog} isInChat />
       <MessageLog
         session={session}
         open={open}

@@ -18,21 +18,29 @@ const ways: Readonly<Record<Reminder, readonly ('words' | 'check-words' | 'backu
   check: ['check-words'],
 }
 
-export function ReminderBanner({ session: { chats, keeping }, onDialog }: BannerProps) {
+/** @param isInChat it stands in the open chat, where a narrow screen hides the list of chats */
+export function DiskFullBanner({
+  onDialog,
+  isInChat = false,
+}: Pick<BannerProps, 'onDialog'> & { readonly isInChat?: boolean }) {
   const { diskFull, reminders } = words.value
-  if (isDiskFull.value) {
-    return (
-      // Its own button: a click that begins on a reminder does not end here.
-      <aside key="disk" class="banner">
-        <p role="alert">{diskFull.text}</p>
-        <p class="buttons">
-          <button type="button" class="link" onClick={() => onDialog({ kind: 'backup' })}>
-            {reminders.backup}
-          </button>
-        </p>
-      </aside>
-    )
-  }
+  if (!isDiskFull.value) return null
+  return (
+    <aside class={isInChat ? 'banner in-chat' : 'banner'}>
+      <p role="alert">{diskFull.text}</p>
+      <p class="buttons">
+        <button type="button" class="link" onClick={() => onDialog({ kind: 'backup' })}>
+          {reminders.backup}
+        </button>
+      </p>
+    </aside>
+  )
+}
+
+export function ReminderBanner({ session: { chats, keeping }, onDialog }: BannerProps) {
+  const { reminders } = words.value
+  // With a button of its own: a click that begins on a reminder does not end there.
+  if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />
   const reminder = keeping.reminder.value
   if (reminder === undefined) return null
   // Nobody misses what he does not have yet.

@@ -104,6 +104,9 @@ function Asked({ poll, secret }: { readonly poll: Poll; readonly secret: SecretP
           {said.again}
         </button>
       )}
+      {!isOver && !('choice' in own) && (
+        <p class="hint">{`${said.whoVotes(poll.ageDays)} ${said.honest}`}</p>
+      )}
       {!isOver && <p class="hint">{said.until(momentText(endsAtMs))}</p>}
       {counted !== undefined && <Result count={counted.count} file={counted.file} />}
       {isOver && !isComplete(counted?.count) && (

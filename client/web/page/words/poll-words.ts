@@ -38,6 +38,12 @@ const english = {
   until: (moment: string) => `Open until ${moment}`,
   over: 'This vote has ended.',
   ballotComes: 'Getting your ballot …',
+  whoVotes: (days: number) =>
+    days === 0
+      ? 'Every name has one vote.'
+      : `Every name that is at least ${days === 1 ? '1 day' : `${days} days`} old has one vote.`,
+  honest:
+    'The nodes know who takes part, but not what anyone votes for. One person can have several names, unless names here need an invitation.',
   canVote: 'Tap a choice to vote. No one will learn which.',
   sure: (choice: string) => `Vote for “${choice}”? You cannot change it later.`,
   vote: 'Vote',
@@ -129,6 +135,12 @@ const german: typeof english = {
   until: (moment) => `Offen bis ${moment}`,
   over: 'Diese Abstimmung ist zu Ende.',
   ballotComes: 'Dein Stimmzettel wird geholt …',
+  whoVotes: (days) =>
+    days === 0
+      ? 'Jeder Name hat eine Stimme.'
+      : `Jeder Name, der mindestens ${days === 1 ? '1 Tag' : `${days} Tage`} alt ist, hat eine Stimme.`,
+  honest:
+    'Die Knoten wissen, wer teilnimmt, aber nicht, wer wofür stimmt. Eine Person kann mehrere Namen haben, außer wenn es Namen hier nur auf Einladung gibt.',
   canVote: 'Tippe auf eine Antwort, um abzustimmen. Niemand erfährt, auf welche.',
   sure: (choice) => `Für „${choice}“ stimmen? Du kannst es später nicht ändern.`,
   vote: 'Abstimmen',

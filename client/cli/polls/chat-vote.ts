@@ -1,0 +1,25 @@
+/** `/vote` in a chat: shows a secret vote whose link somebody has sent, and votes in it. */
+import { asTyped } from '../exit-codes.js'
+import type { HomeCalls } from '../home-calls.js'
+import { cardLines, choiceMeant, ownLines } from './polls.js'
+
+/** @returns what answers the command, for a text with a link and the choice that was typed, if any */
+export function chatVoting(
+  ask: HomeCalls['ask'],
+): (text: string, typed: string) => Promise<string> {
+  /** Nobody votes for a number without having seen what it stands for. */
+  const shown = new Set<string>()
+  return async (text, typed) => {
+    const poll = await asTyped(() => ask('polls.open', { link: text }))
+    const { link, isOver, own } = poll
+    const canVote = !isOver && (own.state === 'none' || own.state === 'drawn')
+    if (canVote && typed !== '' && shown.has(link)) {
+      const voted = await ask('polls.vote', { link, choice: choiceMeant(poll, typed) })
+      return ownLines(undefined, voted).join('\n')
+    }
+    shown.add(link)
+    const next =
+      'To vote, type /vote and the number of a choice. You cannot change your vote later.'
+    return [...cardLines(poll), ...(canVote ? [next] : ownLines(undefined, poll))].join('\n')
+  }
+}

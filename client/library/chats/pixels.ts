@@ -1,0 +1,116 @@
+/** Reads and draws pictures in Node.js, which has no way to do that itself. */
+import { ClientError } from '../../core/errors.js'
+import { mediaTypeOf } from '../../messaging/files/media-type.js'
+import { turnIn } from '../../messaging/files/picture-details/turn.js'
+import { noPicture } from './fitting-picture.js'
+
+export interface Pixels {
+  readonly width: number
+  readonly height: number
+  /** Red, green, blue and how much covers what is behind: a byte each. */
+  readonly data: Uint8Array
+  /** How its camera was held: 1 to 8, as EXIF counts. */
+  readonly turn: number
+}
+
+/** Of the largest cameras. It needs four bytes for each, and more while it is read. */
+const megapixelsMax = 60
+
+/** @throws ClientError `invalid-input`: it is no JPEG or PNG that can be read */
+export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
+  const type = mediaTypeOf(content)
+  if (type !== 'image/jpeg' && type !== 'image/png') {
+    throw new ClientError('invalid-input', 'This file is not a JPEG or PNG.')
+  }
+  const { default: png } = await import('pngjs')
+  const { default: jpeg } = await import('jpeg-js')
+  try {
+    if (type === 'image/png') {
+      expectReadable(bigEndian(content, 16), bigEndian(content, 20))
+      return { ...png.PNG.sync.read(Buffer.from(content)), turn: 1 }
+    }
+    const limits = { maxResolutionInMP: megapixelsMax, maxMemoryUsageInMB: 1_024 }
+    const read = jpeg.decode(content, { useTArray: true, ...limits })
+    // EXIF, after the last zero of its name.
+    const notes = 'exifBuffer' in read ? read.exifBuffer : undefined
+    return { ...read, turn: notes instanceof Uint8Array ? turnIn(notes.subarray(1)) : 1 }
+  } catch (cause) {
+    if (cause instanceof ClientError) throw cause
+    throw noPicture(cause)
+  }
+}
+
+function bigEndian(content: Uint8Array, at: number): number {
+  return Buffer.from(content).readUInt32BE(at)
+}
+
+function expectReadable(width: number, height: number): void {
+  if (width * height <= megapixelsMax * 1_000_000) return
+  throw new ClientError(
+    'invalid-input',
+    `This picture is too large: the limit is ${megapixelsMax} megapixels.`,
+  )
+}
+
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+
+/** As it is looked at. */
+export function uprightSize({ width, height, turn }: Pixels): Size {
+  return turn >= 5 ? { width: height, height: width } : { width, height }
+}
+
+/**
+ * Draws as much of the middle as fills a size, upright and on white.
+ * @param quality 0 to 1
+ * @returns a JPEG that says nothing of a camera
+ */
+export async function drawnJpeg(pixels: Pixels, size: Size, quality: number): Promise<Uint8Array> {
+  const { default: jpeg } = await import('jpeg-js')
+  const drawn = { ...size, data: scaled(pixels, size) }
+  return new Uint8Array(jpeg.encode(drawn, Math.round(100 * quality)).data)
+}
+
+function scaled(pixels: Pixels, size: Size): Uint8Array {
+  const { turn } = pixels
+  // As it lies in the file.
+  const { width, height } = uprightSize({ ...pixels, ...size })
+  const step = Math.min(pixels.width / width, pixels.height / height)
+  const left = (pixels.width - width * step) / 2
+  const top = (pixels.height - height * step) / 2
+  const data = new Uint8Array(4 * width * height)
+  for (let row = 0; row < size.height; row++) {
+    for (let column = 0; column < size.width; column++) {
+      const [across, down] = turn >= 5 ? [row, column] : [column, row]
+      const x = [2, 3, 7, 8].includes(turn) ? width - 1 - across : across
+      const y = [3, 4, 6, 7].includes(turn) ? height - 1 - down : down
+      data.set(
+        averageOf(pixels, left + x * step, top + y * step, step),
+        4 * (row * size.width + column),
+      )
+    }
+  }
+  return data
+}
+
+/** Of a square, on white: red, green, blue and cover. */
+function averageOf({ width, data }: Pixels, left: number, top: number, side: number): number[] {
+  const [fromX, fromY] = [Math.max(0, Math.floor(left)), Math.max(0, Math.floor(top))]
+  const toX = Math.max(fromX + 1, Math.floor(left + side))
+  const toY = Math.max(fromY + 1, Math.floor(top + side))
+  let [red, green, blue] = [0, 0, 0]
+  for (let y = fromY; y < toY; y++) {
+    for (let x = fromX; x < toX; x++) {
+      const at = 4 * (y * width + x)
+      const cover = (data[at + 3] ?? 255) / 255
+      red += ((data[at] ?? 0) - 255) * cover
+      green += ((data[at + 1] ?? 0) - 255) * cover
+      blue += ((data[at + 2] ?? 0) - 255) * cover
+    }
+  }
+  const count = (toX - fromX) * (toY - fromY)
+  const colourOf = (sum: number) => Math.round(255 + sum / count)
+  return [colourOf(red), colourOf(green), colourOf(blue), 255]
+}

@@ -1,0 +1,41 @@
+/**
+ * That we have left a group, its members read in a note. The note expires like any letter. Whoever was away for longer would go on
+ * writing to us, and add our new devices.
+ */
+import { queueContent } from '../outgoing/outgoing-messages.js'
+import type { MessengerParts } from '../state/messenger-parts.js'
+import type { GroupRow } from '../storage/message-store.js'
+import type { Transaction } from '../storage/transactions.js'
+
+const keyOf = (group: string) => `${group}/left`
+
+function noteTold({ timeMs }: MessengerParts, transaction: Transaction, group: string): void {
+  transaction.put('returns', { key: keyOf(group), shelf: group, atMs: timeMs() })
+}
+
+export async function queueLeftNote(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<void> {
+  await queueContent(parts, transaction, group, { kind: 'group-note', note: 'left', text: '' })
+  noteTold(parts, transaction, group.key)
+}
+
+/**
+ * Repeats the note where somebody takes us for a member long after it.
+ * @param arrivedAtMs of what was sent to us. What has only waited for us says nothing: we may be removed and invited again by now
+ */
+export async function repeatLeftNote(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  arrivedAtMs: number,
+): Promise<void> {
+  const group = transaction.find('groups', key)
+  if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
+  const toldAtMs = transaction.find('returns', keyOf(key))?.atMs
+  // Another device of ours has told it.
+  if (toldAtMs === undefined) return noteTold(parts, transaction, key)
+  if (arrivedAtMs - toldAtMs > parts.timings.awayMs) await queueLeftNote(parts, transaction, group)
+}

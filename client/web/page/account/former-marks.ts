@@ -1,0 +1,21 @@
+/** Earlier pages kept pinned and muted chats in notes of their own. The home has them now. */
+import type { Rookery } from '../../../library/rookery.js'
+import type { SealedNotes } from './sealed-notes.js'
+
+const marksByNote = [
+  ['pinned chats', { isPinned: true }],
+  ['muted chats', { isMuted: true }],
+] as const
+
+/** @throws ClientError `memory`: then the notes stay for the next time */
+export async function takeFormerMarks(notes: SealedNotes, rookery: Rookery): Promise<void> {
+  for (const [name, marks] of marksByNote) {
+    const note = notes.read(name)
+    if (note === undefined) continue
+    const keys: readonly string[] = JSON.parse(note)
+    for (const { key } of await rookery.conversations()) {
+      if (keys.includes(key)) await rookery.mark(key, marks)
+    }
+    notes.remove(name)
+  }
+}
