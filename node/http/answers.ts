@@ -89,7 +89,11 @@ export function presenceAnswer({ status, manifest }: Seen): Answer<typeof schema
     heardMsAgo: lagMs,
   }))
   const place = ({ member }: { readonly member: number | null }) => member ?? Number.MAX_VALUE
-  return { nodes: [self, ...others].sort((a, b) => place(a) - place(b)) }
+  const nodes = [self, ...others].sort((a, b) => place(a) - place(b))
+  const { vouchers } = status.invitations ?? {}
+  if (vouchers === undefined) return { nodes }
+  const givenBy = (key: string) => vouchers.find((one) => one.nodeKey === key)?.given ?? 0
+  return { nodes: nodes.map((node) => ({ ...node, vouched: givenBy(node.nodeKey) })) }
 }
 
 export function keysAnswer({ status, manifest }: Seen): Answer<typeof schemas.Keys> {

@@ -88,6 +88,9 @@ const PresentNode = Type.Object({
   heardMsAgo: orNull(count('Milliseconds since its last message')),
   mixnetAddress: orNull(text('Address for clients')),
   multiaddrs: Type.Array(Type.String(), { description: 'Addresses for other nodes' }),
+  vouched: Type.Optional(
+    count('Where names are by invitation: newcomers that it has let in within a week'),
+  ),
 })
 
 export const Presence = named('Presence', 'All known nodes, members first', {

@@ -1,4 +1,5 @@
 /** Newcomers with an invitation, against four real members whose names are by invitation. */
+import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { type Client, connect } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
@@ -156,3 +157,31 @@ t.test('a name of some weeks gives a friend a link', async (t) => {
   const bob = await open(links[0] ?? '')
   t.equal(await registered(bob, 'bob'), 'bob')
 })
+
+t.test(
+  'the dashboard counts who has let newcomers in, and names can be opened again',
+  async (t) => {
+    const network = createMemoryNetwork()
+    const http = { host: '127.0.0.1', port: 0, lookups: false }
+    const node = await startTestNode(t, { clock: Date.now, network, http })
+    const open = async (invite: string) => {
+      const client = await connect({ invite, openCarrier: (events) => network.open(events) })
+      t.teardown(() => client.close())
+      return client
+    }
+    const vouched = async () => {
+      const { nodes } = JSON.parse(await (await fetch(`${node.http}api/presence`)).text())
+      return nodes[0].vouched
+    }
+    t.equal(await vouched(), undefined)
+    await ask(node, 'propose', { change: 'policy', policy: { names: 'invited' } })
+    const [code = ''] = (await ask(node, 'invitations', { make: 1 })).codes as string[]
+    await registered(await open(withInvitationCode(node.invite, code)), 'ann')
+    // Answers are kept for a second.
+    while (!(await vouched())) await pause(100)
+    t.equal(await vouched(), 1)
+    await t.rejects((await open(node.invite)).register('bob'), { code: 'not-invited' })
+    await ask(node, 'propose', { change: 'policy', policy: { names: 'open' } })
+    t.equal(await registered(await open(node.invite), 'bob'), 'bob')
+  },
+)

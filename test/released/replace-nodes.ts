@@ -2,6 +2,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
+import { dataPaths } from '../../node/keys/data-directory.js'
+import { askOperatorJson } from '../../node/operator/client.js'
 import { decidedAt } from '../../tools/chaos/decided.js'
 import { Ledger } from '../../tools/chaos/ledger.js'
 import { nodes, type ReplaceableCluster } from './replaceable-cluster.js'
@@ -33,6 +35,7 @@ export async function replaceNodes(
       await cluster.start(node)
       await work.whileNobodyRegisters(() => cluster.untilSame())
       t.pass(`${node} runs today's program, and all have the same names`)
+      if (node === nodes[0]) await expectDoorToStayOpen(t, cluster.directoryOf(node))
     }
     // A fast machine replaces the nodes before much was said.
     await work.until(() => ledger.decided >= leastNames && ledger.said >= leastTexts)
@@ -46,6 +49,15 @@ export async function replaceNodes(
   const { passed, faults } = ledger.judge(stores)
   t.same(faults, [])
   t.pass(`${passed} checks: ${ledger.decided} names, ${ledger.said} texts`)
+}
+
+/** Members that know no vouchers would leave slots open for ever. */
+async function expectDoorToStayOpen(t: Test, directory: string): Promise<void> {
+  const proposing = askOperatorJson(dataPaths(directory).operatorSocket, 'propose', {
+    change: 'policy',
+    policy: { names: 'invited' },
+  })
+  await t.rejects(proposing, { message: /does not support invitations|version is not known/ })
 }
 
 async function listen({ name, rookery }: Writer, ledger: Ledger): Promise<void> {

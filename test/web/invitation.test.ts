@@ -33,6 +33,23 @@ t.test('a printed link opens the page, and gives a name', { skip }, async (t) =>
   const friend = await ChatUser.open(browser, link)
   await friend.register('ann')
   t.same(friend.faults, [])
+
+  // Each is pasted into the tab that is open.
+  const cancelled = await run('invitations', '1', '--page', site.url)
+  await run('invitations', 'stop', cancelled.slice(cancelled.lastIndexOf('-') + 1))
+  for (const [pasted, sentence] of [
+    [link.slice(0, -5), /link is incomplete/],
+    [link.replace(/rookery:\w{8}/, 'rookery:00000000'), /for another community/],
+    [link, /was already used/],
+    [cancelled, /was cancelled/],
+  ] as const) {
+    await stranger.page.goto(pasted)
+    await stranger.button('Claim this name')
+    await stranger.see(sentence)
+  }
+  await stranger.page.goto(await run('invitations', '1', '--page', site.url))
+  await stranger.button('Claim this name')
+  await stranger.isHere('eve')
 })
 
 t.test('a member invites a friend, whose first chat is with her', { skip }, async (t) => {

@@ -160,8 +160,8 @@ export class Account {
   }
 
   /** Claims a name, which speaks from then on. @throws ClientError as `register` */
-  async register(typed: string): Promise<void> {
-    const { name } = await (await this.online()).register(typed)
+  async register(typed: string, invitation?: string): Promise<void> {
+    const { name } = await (await this.online()).register(typed, invitation ? { invitation } : {})
     this.spoken(name)
   }
 

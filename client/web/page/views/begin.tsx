@@ -1,8 +1,11 @@
 /** The first visit: a name is chosen, and certified. */
 import { useEffect, useState } from 'preact/hooks'
 import type { NameGrammar } from '../../../../proto/names/names.js'
+import { ClientError } from '../../../core/errors.js'
 import type { RookeryEvent } from '../../../library/rookery.js'
+import { codeOfLink, invitationFaultOf } from '../invitation-link.js'
 import type { Page, Session } from '../page.js'
+import { route } from '../route.js'
 import { faultOf, faultSoFar, nameIn } from '../typed-names.js'
 import { problemText, words } from '../words/words.js'
 import { About } from './about.js'
@@ -51,10 +54,14 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
     const sentence = faultOf(now, grammar)
     if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
     setRegistering(true)
+    // The link may have been pasted when the page was open already.
+    const link = codeOfLink(route.peek().invite, session.invite)
     try {
-      await account.register(now)
+      await account.register(now, link.code)
     } catch (error) {
-      setAnswer({ kind: 'fault', sentence: problemText(error) })
+      const isUninvited = error instanceof ClientError && error.code === 'not-invited'
+      const fault = isUninvited ? (link.fault ?? invitationFaultOf(error.message)) : undefined
+      setAnswer({ kind: 'fault', sentence: fault ? begin.invitation[fault] : problemText(error) })
       setRegistering(false)
     }
   }

@@ -7,7 +7,8 @@ type PresentNode = Presence['nodes'][number]
 
 export function Members() {
   const nodes = presence.value?.nodes
-  if (nodes === undefined || nodes.length < 2) return null
+  const isByInvitation = nodes?.[0]?.vouched !== undefined
+  if (nodes === undefined || (nodes.length < 2 && !isByInvitation)) return null
   return (
     <section aria-labelledby="members">
       <h2 id="members">Federation</h2>
@@ -21,6 +22,7 @@ export function Members() {
             <th scope="col">Last heard</th>
             <th scope="col">Version</th>
             <th scope="col">Epoch</th>
+            {isByInvitation && <th scope="col">Let in this week</th>}
           </tr>
         </thead>
         <tbody>
@@ -49,6 +51,7 @@ function Row({ node }: { readonly node: PresentNode }) {
       <td>{isSelf ? '–' : heardMsAgo === null ? 'not lately' : agoOf(heardMsAgo)}</td>
       <td>{node.version ?? '–'}</td>
       <td>{numberOf(node.epoch)}</td>
+      {node.vouched !== undefined && <td>{numberOf(node.vouched)}</td>}
     </tr>
   )
 }
