@@ -1,5 +1,6 @@
 /** Whether a year would find a text that breaks its promise. */
 import t from 'tap'
+import { undeliveredReasons } from '../../client/messaging/mail/undelivered-reasons.js'
 import { needlessRows, workGrowth } from '../../tools/year/growth.js'
 import {
   differenceOf,
@@ -16,6 +17,7 @@ const told = (state: Told['state'], reason?: string, atMs = 20 * dayMs): Told =>
   reason,
   atMs,
 })
+const unconfirmed = told('stored', undeliveredReasons['not-confirmed-yet']('bob'))
 const shownOn = (...devices: readonly string[]) => new Map(devices.map((one) => [one, 1]))
 const at = (days: number, ...devices: readonly string[]) => ({
   nowMs: 30 * dayMs,
@@ -37,6 +39,8 @@ t.test('what is wrong with a text', (t) => {
     ],
     ['it is said again', [{ shown: shownOn(), told: told('delivered', 'x') }, at(3), 0], undefined],
     ['not put right', [{ shown: shownOn(), told: told('delivered', 'x') }, at(4), 0], /delivered/],
+    ['not confirmed yet', [{ shown: shownOn(), told: unconfirmed }, at(7), 0], undefined],
+    ['and not given up', [{ shown: shownOn(), told: unconfirmed }, at(8), 0], /never came/],
     [
       'its reader waits for the node of the group',
       [{ shown: shownOn(), told: told('stored') }, { ...at(9), cutOff: ['a'] }, 0],

@@ -1,4 +1,6 @@
 /** What was written, where it was shown, and what its writer was told: a text that breaks its promise is found here (pure). */
+import { timesAgainMax } from '../../client/messaging/talk/state/limits.js'
+import { defaultTimings } from '../../client/messaging/talk/state/timings.js'
 import type { DeliveryState } from '../../client/messaging/talk/storage/message-store.js'
 import { dayMs } from './simulated-time.js'
 
@@ -66,6 +68,8 @@ export const patienceMs = 1.5 * dayMs
  * she never came into the group. So long its writer may read no more than the word of her home node.
  */
 const nodesWordMs = 3.5 * dayMs
+/** The longest wait for a receipt of a text that was fetched. So long its writer may read that nobody has confirmed it. */
+const unconfirmedMs = defaultTimings.confirmMs * 2 ** timesAgainMax + patienceMs
 /** Nobody gives a text up sooner. */
 export const keptMsMin = 13 * dayMs
 /** Older texts are not said again to whoever comes later (`repeats.ts`). */
@@ -94,8 +98,10 @@ export function faultOf(
   if (/^The key of .* has changed/.test(told?.reason ?? '')) return undefined
   const isTime = togetherMs > patienceMs
   const state = told?.state ?? 'waiting'
+  const toldForMs = Math.min(togetherMs, nowMs - (told?.atMs ?? 0))
+  if (isUnconfirmed(told) && toldForMs < unconfirmedMs) return undefined
   if (shown.size === 0) {
-    if (state === 'delivered' && (told?.reason === undefined || togetherMs > nodesWordMs)) {
+    if (state === 'delivered' && (told?.reason === undefined || toldForMs > nodesWordMs)) {
       return 'was never shown, and is called delivered'
     }
     if (state === 'expired' && cutOff.length > 0) return undefined
@@ -116,8 +122,6 @@ export function faultOf(
     return isWanted ? 'is held, although its writer was accepted long ago' : undefined
   }
   if (!isTime || isLeftOpen(told)) return undefined
-  // It was sent again just now, and the receipt for that is on its way.
-  if (isUnconfirmed(told) && nowMs - (told?.atMs ?? 0) < patienceMs) return undefined
   // Its receipt did not wait for him, and he reads that it is not confirmed.
   if (state === 'expired' && writtenAtMs < writerBackAtMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`

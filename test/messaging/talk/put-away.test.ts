@@ -131,6 +131,21 @@ t.test('what was said again, or had not come yet', async (t) => {
   await closeAll(place, phone, laptop, carol)
 })
 
+t.test('an edit brings no deleted text back, however old that is', async (t) => {
+  const { place, phone, laptop, carol } = await friends(419)
+  const key = (await carol.messenger.history('@bob')).find((one) => one.sender === 'carol')?.key
+  await place.clock.pass(31 * dayMs)
+  await phone.messenger.deleteConversation('@carol')
+  await place.clock.pass(3 * hourMs)
+  await carol.messenger.edit(key ?? '', 'a secret, edited')
+  await place.clock.pass(3 * hourMs)
+  for (const each of [phone, laptop]) {
+    t.same(keys(each), [], each.address)
+    t.notMatch(await remembered(each), /secret/, each.address)
+  }
+  await closeAll(place, phone, laptop, carol)
+})
+
 t.test('of a deleted group nothing remains, and the others see who left', async (t) => {
   const { place, phone, laptop, carol } = await friends(414)
   const key = await carol.messenger.createGroup('Walks', ['bob'])

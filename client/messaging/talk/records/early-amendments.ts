@@ -26,7 +26,8 @@ export function keepAmendments(
 }
 
 /**
- * The user has deleted these. Whoever has not got our receipt says them again, and people may still react to ours.
+ * The user has deleted these. Whoever has not got our receipt says them again, their writers may edit them, and people may
+ * still react to ours.
  * @param rows the newest first
  */
 export function rememberDeleted(transaction: Transaction, rows: readonly HistoryRow[]): void {

@@ -11,14 +11,14 @@ import { amendmentsShelf } from '../records/amendments.js'
 import { rememberDeleted } from '../records/early-amendments.js'
 import { groupsOf } from '../records/group-states.js'
 import { conversationOf } from '../records/views.js'
-import { historyPageMax } from '../state/limits.js'
+import { historyPageMax, rememberedTextsMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ConversationRow, HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { dismiss, takeUp } from './strangers.js'
 
-/** Older texts do not come again (`../outgoing/repeats.ts`), nor do any stand further up than this before they came. */
-const againMsMax = 30 * 86_400_000
+/** No text stands further up than this before it came. */
+const lateMsMax = 30 * 86_400_000
 /** Two devices date the same text by clocks that may differ by so much. */
 const sameTextMs = 2_000
 /** What came to a mailbox that is read is here after so long. */
@@ -147,9 +147,24 @@ async function newest(
   return rows
 }
 
+/** As many older rows as can be remembered: their writers can edit them at any time. */
+async function lastBefore(
+  transaction: Transaction,
+  key: string,
+  place: number,
+): Promise<HistoryRow[]> {
+  const rows: HistoryRow[] = []
+  while (rows.length < rememberedTextsMax) {
+    const page = await transaction.page(key, rows.at(-1)?.place ?? place, historyPageMax)
+    rows.push(...page)
+    if (page.length < historyPageMax) break
+  }
+  return rows
+}
+
 /** A place. */
 function beginOfNewest({ timeMs }: MessengerParts, untilMs: number): number {
-  return Math.max(0, Math.floor(Math.min(timeMs(), untilMs) - againMsMax)) * placesPerMs
+  return Math.max(0, Math.floor(Math.min(timeMs(), untilMs) - lateMsMax)) * placesPerMs
 }
 
 /**
@@ -169,8 +184,9 @@ async function clear(
   for (const row of gone) {
     for (const table of ['history', 'news', 'endings'] as const) transaction.remove(table, row.key)
   }
-  rememberDeleted(transaction, gone)
-  transaction.removeBelow('history', key, beginOfNewest(parts, untilMs))
+  const begin = beginOfNewest(parts, untilMs)
+  rememberDeleted(transaction, [...gone, ...(await lastBefore(transaction, key, begin))])
+  transaction.removeBelow('history', key, begin)
   const staying = isWhole ? [] : rows.filter((row) => saidAtMs(row) > untilMs)
   const news = await Promise.all(staying.map((row) => transaction.get('news', row.key)))
   transaction.removeBelow('news', key, Number.MAX_SAFE_INTEGER)
