@@ -26,7 +26,7 @@ t.test('days in which much happens', async (t) => {
 
 /** Each on both stores. */
 const stories = [
-  ...['fork', 'sender-away', 'newcomer', 'stale', 'order-gone', 'missed-change'],
+  ...['fork', 'sender-away', 'node-away', 'newcomer', 'stale', 'order-gone', 'missed-change'],
   ...['held', 'two-devices', 'blocked', 'new-device', 'left'],
 ]
 for (const scenario of stories) {
