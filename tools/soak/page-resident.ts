@@ -199,7 +199,7 @@ export class PageResident {
     if (title.startsWith('group-')) {
       this.#groups.set(title, ((await members.textContent()) ?? '').split(', '))
     }
-    await this.#page.locator('.log li, .log .note').first().waitFor()
+    await this.#page.locator('.log li, .log .note').last().waitFor()
     await this.#read()
   }
 
