@@ -25,11 +25,8 @@ import {
 } from './send-options.js'
 
 export function messagingCommands(y: GlobalArgv, context: CommandsContext): GlobalArgv {
-  const withFeedback = serveCommand(
-    conversationsCommand(talkCommands(y, context), context),
-    context,
-  )
-  const withContacts = profileCommand(contactsCommand(withFeedback, context), context)
+  const withChats = serveCommand(conversationsCommand(talkCommands(y, context), context), context)
+  const withContacts = profileCommand(contactsCommand(withChats, context), context)
   const withPeople = groupCommand(withContacts, context)
   const withPolls = pollCommands(withPeople, context)
   const withPlaces = homeCommand(devicesCommand(withPolls, context), context)

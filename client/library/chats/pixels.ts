@@ -41,7 +41,7 @@ export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
 }
 
 function bigEndian(content: Uint8Array, at: number): number {
-  return Buffer.from(content).readUInt32BE(at)
+  return Buffer.from(content.subarray(at, at + 4)).readUInt32BE()
 }
 
 function expectReadable(width: number, height: number): void {
