@@ -80,9 +80,9 @@ async function runHere({ words, text }: TypedLine, options: ProgramOptions): Pro
     )
   const exportToStdout = async () => {
     const { backupToStdout } = await import('./piped-backup.js')
-    return backupToStdout(terminal, (file, online) => {
+    return backupToStdout(terminal, (file, piped) => {
       const named = words.map((word) => (word === '-' ? file : word))
-      return runProgram(named, { ...options, terminal: online })
+      return runProgram(named, { ...options, terminal: piped })
     })
   }
   const context: CommandsContext = { env, running, run, text, exportToStdout }
