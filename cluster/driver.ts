@@ -14,6 +14,7 @@ import type {
   Driver,
   DriverParts,
   DriverStatus,
+  EpochWork,
   Known,
   NameContest,
   NodeId,
@@ -67,13 +68,17 @@ class Loop implements Driver {
     return this.#member.membership.chain
   }
 
+  get epochWork(): EpochWork | undefined {
+    return this.#member.epochWork
+  }
+
   get status(): DriverStatus {
     const member = this.#member
     const { membership, openSlots, exposed } = member
     return {
       epoch: membership.current.epoch,
       settled: membership.settled,
-      epochWork: this.#member.epochWork,
+      epochWork: this.epochWork,
       voting: membership.voting,
       undecided: openSlots.size,
       waiting: this.#queue.size,

@@ -314,6 +314,8 @@ export interface NameContest {
 
 export interface Driver {
   readonly status: DriverStatus
+  /** As in `status`, without the cost of the rest. */
+  readonly epochWork: EpochWork | undefined
   /** Those that are being decided, the oldest first. */
   contests(countMax: number): readonly NameContest[]
   readonly chain: ManifestChain

@@ -21,6 +21,8 @@ export const plantedFaults = [
   'number-gives-two-names',
   'vouchers-are-counted',
   'number-stays-good',
+  'vouchers-never-expire',
+  'former-members-vouch',
   'unchecked-prevotes',
 ] as const
 

@@ -315,7 +315,8 @@ export class VoteRecipients {
   }
 
   #take(isMeant: (key: Hex, slot: UnannouncedSlot) => boolean): readonly Hex[] {
-    const taken = [...this.#slots].flatMap(([key, slot]) => (isMeant(key, slot) ? [key] : []))
+    const taken: Hex[] = []
+    for (const [key, slot] of this.#slots) if (isMeant(key, slot)) taken.push(key)
     for (const key of taken) this.#slots.delete(key)
     return taken
   }

@@ -37,6 +37,7 @@ export class EvidencePool {
 
   /** Members of the current epoch, by index, whatever the epoch in which they contradicted themselves. */
   get exposed(): number[] {
+    if (this.#exposed.size === 0) return []
     const { members } = this.#membership.current
     return members.flatMap(({ nodeKey }, i) => (this.#exposed.has(bytesToHex(nodeKey)) ? [i] : []))
   }

@@ -79,7 +79,7 @@ export class Vouchers {
     if (known.length > 1) throw usedTwice()
     if (known.some((one) => equalBytes(one.registrationId, voucher.registrationId))) return false
     expectFederation(voucher.federationId, membership.chain, 'voucher')
-    expectVoucherDay(voucher, turn.nowMs, voucherDays)
+    if (planted !== 'vouchers-never-expire') expectVoucherDay(voucher, turn.nowMs, voucherDays)
     if (!membership.wasMemberLately(bytesToHex(voucher.nodeKey))) {
       throw notInvited('The invitation was confirmed by a node that is not a member.')
     }
@@ -99,7 +99,9 @@ export class Vouchers {
   expect({ id, epoch }: Registration, nowMs: number): void {
     const manifest = this.#parts.membership.chain[epoch]?.manifest
     const voucher = this.of(bytesToHex(id))
-    if (manifest !== undefined) expectVoucher(manifest, voucher, nowMs)
+    if (manifest !== undefined && !this.#overlooks(voucher, nowMs)) {
+      expectVoucher(manifest, voucher, nowMs)
+    }
     if (voucher !== undefined) this.expectOnce(voucher)
   }
 
@@ -107,6 +109,14 @@ export class Vouchers {
   expectOnce(voucher: Voucher): void {
     if (this.#parts.planted === 'number-gives-two-names') return
     if ((this.#byNumber.get(numberOf(voucher))?.length ?? 0) > 1) throw usedTwice()
+  }
+
+  /** Only a planted fault does. */
+  #overlooks(voucher: Voucher | undefined, nowMs: number): boolean {
+    const { planted } = this.#parts
+    if (voucher === undefined) return false
+    if (planted === 'former-members-vouch') return true
+    return planted === 'vouchers-never-expire' && voucher.day < dayOf(nowMs) - voucherDays
   }
 
   #hasVouched({ nodeKey }: Voucher): boolean {

@@ -65,8 +65,9 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
 
 /** Big-endian, as every integer inside signed or hashed bytes that is not protobuf. */
 export function uint32Bytes(value: number): Uint8Array {
+  // No DataView: asking a small array for its buffer moves it out of the heap, which is slow.
   const bytes = new Uint8Array(4)
-  new DataView(bytes.buffer).setUint32(0, value)
+  for (let i = 0; i < 4; i++) bytes[i] = value >>> (24 - 8 * i)
   return bytes
 }
 

@@ -1,9 +1,9 @@
 /** What anyone could certify, put together or not: one value for a slot, and a valid one. docs/protocol/README.md. */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
+import type { Manifest } from '../../proto/members/manifest.js'
 import { nameSlot, type Registration } from '../../proto/names/registration.js'
 import type { Registry } from './registry.js'
-import type { Scenario } from './scenario.js'
 import type { Vouching } from './vouching.js'
 
 export interface Decision {
@@ -15,7 +15,7 @@ export interface Decision {
 export interface DecisionsParts {
   readonly registry: Registry
   readonly quarantineMs: number
-  readonly scenario: Pick<Scenario, 'invitations' | 'changes'>
+  readonly manifestOf: (epoch: number) => Manifest | undefined
   readonly vouching: Vouching
   /** Of the world, which no clock tells. */
   readonly nowMs: () => number
@@ -38,7 +38,7 @@ const clockRateMax = 1.03
 export class Decisions {
   readonly #parts: DecisionsParts
   readonly #bySlot = new Map<Hex, Decision>()
-  /** By number of a voucher. */
+  /** By number of a voucher, and epoch. */
   readonly #vouchedFor = new Map<string, Hex>()
 
   constructor(parts: DecisionsParts) {
@@ -74,7 +74,7 @@ export class Decisions {
       )
     }
     this.#expectQuarantine(slot, value)
-    this.#expectVoucher(value)
+    this.#expectVoucher(value, epoch)
     onDecided(slot, round, epoch)
   }
 
@@ -99,23 +99,29 @@ export class Decisions {
   }
 
   /**
-   * While names are by invitation and the members stay the same: somebody has vouched for whoever gets a name for the first
-   * time, and no number gives two names.
+   * If names were by invitation in every epoch that could vote on it, a member has vouched for whoever gets a name for the
+   * first time. Within an epoch, no number gives two names.
    */
-  #expectVoucher(value: Hex): void {
-    const { registry, scenario, vouching, onBroken } = this.#parts
-    const { invitations, changes } = scenario
+  #expectVoucher(value: Hex, epoch: number): void {
+    const { registry, manifestOf, vouching, onBroken } = this.#parts
     const claim = registry.claim(value)
-    if (invitations?.isFromStart !== true || changes.length > 0) return
     if (claim?.kind !== 'registration' || claim.registration.action !== 'claim') return
     if (isComingBack(claim.registration, registry)) return
+    for (let one = claim.registration.epoch; one <= epoch; one++) {
+      if (manifestOf(one)?.policy.isByInvitation !== true) return
+    }
     const number = vouching.numberOf(value)
-    const before = number && this.#vouchedFor.get(number)
     const what = `${value.slice(0, 6)}, the first registration of an owner, is certified`
-    if (number === undefined) onBroken('validity', `${what}: nobody has vouched for it.`)
-    else if (before !== undefined)
-      onBroken('validity', `${what} by number ${number}, as ${before.slice(0, 6)} is.`)
-    else this.#vouchedFor.set(number, value)
+    if (number === undefined) {
+      onBroken('validity', `${what}: it has no valid voucher.`)
+      return
+    }
+    // An earlier epoch may have locked it, whose members did not know the other one.
+    if (claim.registration.epoch !== epoch) return
+    const key = `${number} in epoch ${epoch}`
+    const before = this.#vouchedFor.get(key)
+    if (before === undefined) this.#vouchedFor.set(key, value)
+    else onBroken('validity', `${what} by number ${key}, as ${before.slice(0, 6)} is.`)
   }
 
   /** With q keys of an epoch anything that was claimed under it or before can be certified. */

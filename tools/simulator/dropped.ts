@@ -1,6 +1,6 @@
 /** A network that loses just what hurts: some kinds of messages, on their way to some nodes. */
 import type { PeerMessage } from '../../cluster/messages.js'
-import { bytesToHex } from '../../proto/basics/bytes.js'
+import { equalBytes } from '../../proto/basics/bytes.js'
 import { type ProvenVote, standingVotes, type Vote } from '../../proto/decisions/votes.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import { verified } from '../../proto/signatures/signatures.js'
@@ -59,7 +59,7 @@ function votesLeft(
 }
 
 function kindOfVote({ federationId, epoch, slot, phase }: Vote): DroppedKind {
-  const isManifest = bytesToHex(slot) === bytesToHex(manifestSlot(federationId, epoch + 1))
+  const isManifest = equalBytes(slot, manifestSlot(federationId, epoch + 1))
   if (isManifest) return 'manifest-votes'
   return phase === 'prevote' ? 'name-prevotes' : 'name-precommits'
 }

@@ -25,8 +25,8 @@ const options = await yargs(hideBin(process.argv))
   .option('from', { type: 'number', default: 1, describe: 'First seed' })
   .option('members', { type: 'number', describe: 'Number of founding members (default: varies)' })
   .option('family', {
-    choices: [...families, 'polls'] as const,
-    describe: 'Kind of worlds (default: varies)',
+    choices: [...families, 'names', 'polls'] as const,
+    describe: 'Kind of worlds; "names" is every kind but polls (default: varies)',
   })
   .option('plant', {
     choices: [...plantedFaults, ...pollFaults],
@@ -89,7 +89,10 @@ function sayGrowth(): void {
 
 /** @returns whether all promises were kept */
 async function simulateNames(): Promise<boolean> {
-  const wish: Wish = { members, family: family === 'polls' ? undefined : family }
+  const wish: Wish = {
+    members,
+    family: family === 'polls' || family === 'names' ? undefined : family,
+  }
   const planted = isPollFault(plant) ? undefined : plant
   const summary = createSummary()
   await runSeeds({

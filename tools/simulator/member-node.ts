@@ -140,7 +140,7 @@ class SimulatedNode implements MemberNode {
       now: () => Math.floor(beginningMs + plan.clockOffsetMs + time.nowMs * plan.clockRate),
       after: (ms, run) => time.after(ms / plan.clockRate, alive(run)),
       defer: (run) => {
-        const isLong = settings.namesOfTurn !== undefined && this.#driver?.status.epochWork
+        const isLong = settings.namesOfTurn !== undefined && this.#driver?.epochWork
         this.#deferred += 1
         const go = alive(() => {
           this.#deferred -= 1

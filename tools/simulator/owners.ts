@@ -73,7 +73,8 @@ class Owner implements Actor {
     const manifest = promises.census.manifest(statement.epoch)
     const isOwn = this.#before !== undefined && this.#isOwn(this.#before)
     if (scenario.invitations === undefined || manifest === undefined) return undefined
-    if (statement.action !== 'claim' || isOwn || !this.#isInvited) return undefined
+    if (statement.action !== 'claim' || isOwn) return undefined
+    if (!this.#isInvited) return vouching.invalidFor(statement, manifest)
     return vouching.voucherFor(statement, manifest)
   }
 

@@ -15,7 +15,6 @@ import { type Conduct, createConduct } from './conduct.js'
 import { type Decision, Decisions } from './decisions.js'
 import { type CastVote, createLedger, type Ledger } from './ledger.js'
 import { createRegistry, type Registry } from './registry.js'
-import type { Scenario } from './scenario.js'
 import type { Vouching } from './vouching.js'
 
 export type PromiseName =
@@ -35,7 +34,6 @@ export interface BrokenPromise {
 
 export interface PromiseParts {
   readonly genesis: CertifiedManifest
-  readonly scenario: Scenario
   readonly vouching: Vouching
   /** Of the world, which no clock tells. */
   readonly nowMs: () => number
@@ -78,15 +76,15 @@ class WatchedPromises implements Promises {
   readonly #conduct: Conduct
   /** By slot: who has its certificate on disk. */
   readonly #holders = new Map<Hex, Set<Hex>>()
-  readonly #inspected = new WeakSet<object>()
+  readonly #inspected = new Set<object>()
 
   constructor(parts: PromiseParts) {
     this.#parts = parts
-    const { genesis, scenario, vouching, nowMs, onDecided } = parts
+    const { genesis, vouching, nowMs, onDecided } = parts
     const registry = createRegistry(nowMs)
     const decisions = new Decisions({
       registry,
-      scenario,
+      manifestOf: (epoch) => this.census.manifest(epoch),
       vouching,
       quarantineMs: genesis.manifest.policy.quarantineMs,
       nowMs,

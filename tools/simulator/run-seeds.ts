@@ -7,6 +7,9 @@ import type { Task, Verdict } from './verdict.js'
 /** Seeds of one message to a thread: some hundred milliseconds of work. */
 const taskSeeds = 20
 
+/** A world's objects die with it. With this much room, few live long enough to be copied. */
+const resourceLimits = { maxYoungGenerationSizeMb: 192 }
+
 export interface RunOptions {
   readonly from: number
   readonly seeds: number
@@ -32,7 +35,7 @@ export async function runSeeds(options: RunOptions): Promise<void> {
   }
 
   async function work(): Promise<void> {
-    const worker = new Worker(new URL('./worker.js', import.meta.url))
+    const worker = new Worker(new URL('./worker.js', import.meta.url), { resourceLimits })
     try {
       for (let task = takeTask(); task !== undefined; task = takeTask()) {
         if (!onVerdicts(await ask(worker, task))) enough = true

@@ -3,9 +3,10 @@
  * (anyone could compute them) and still unforgeable, because in a world only `Signer`s make them, and each
  * actor holds its own.
  */
-import { sha256 } from '@noble/hashes/sha2.js'
-import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
+
+import { asciiBytes, concatBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { nodeKeyBytes, ownerKeyBytes, signatureBytes } from '../../proto/limits.js'
+import { sha256 } from '../../proto/signatures/sha256.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 
 /** Tells a statement by an owner from one by a node, should both keys begin alike. */
@@ -30,20 +31,7 @@ export function ownerSigner(label: string): Signer {
 }
 
 function signerOf(kind: number, publicKey: Uint8Array): Signer {
-  return {
-    publicKey,
-    sign(message) {
-      const words = new Uint32Array(signatureBytes / 4)
-      let [low, high] = tagOf(kind, publicKey, message)
-      for (let i = 0; i < words.length; i += 2) {
-        words[i] = low
-        words[i + 1] = high
-        low = mixed(low, i)
-        high = mixed(high, i)
-      }
-      return new Uint8Array(words.buffer)
-    },
-  }
+  return { publicKey, sign: (message) => signatureOf(kind, publicKey, message) }
 }
 
 function matches(
@@ -52,18 +40,21 @@ function matches(
   message: Uint8Array,
   signature: Uint8Array,
 ): boolean {
-  if (signature.length !== signatureBytes) return false
-  const view = new DataView(signature.buffer, signature.byteOffset, signatureBytes)
-  const tag = tagOf(kind, publicKey, message)
-  let low = tag[0]
-  let high = tag[1]
-  for (let i = 0; i < signatureBytes / 4; i += 2) {
-    if (view.getUint32(4 * i, true) !== low || view.getUint32(4 * i + 4, true) !== high)
-      return false
-    low = mixed(low, i)
-    high = mixed(high, i)
+  return equalBytes(signature, signatureOf(kind, publicKey, message))
+}
+
+function signatureOf(kind: number, publicKey: Uint8Array, message: Uint8Array): Uint8Array {
+  const signature = new Uint8Array(signatureBytes)
+  let [low, high] = tagOf(kind, publicKey, message)
+  for (let at = 0; at < signatureBytes; at += 8) {
+    for (let i = 0; i < 4; i++) {
+      signature[at + i] = low >>> (8 * i)
+      signature[at + 4 + i] = high >>> (8 * i)
+    }
+    low = mixed(low, at / 4)
+    high = mixed(high, at / 4)
   }
-  return true
+  return signature
 }
 
 /** 64 bits of a quick hash, not a cryptographic one. */

@@ -6,6 +6,7 @@
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
+import { vouchersOfDayMax } from '../../proto/limits.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -16,7 +17,9 @@ import type { Scenario } from './scenario.js'
 export interface Vouching {
   /** @param manifest of the epoch that the registration names. Once more gives the same voucher */
   voucherFor(registration: Registration, manifest: Manifest): Voucher
-  /** Whose number a registration has; undefined: nobody has vouched for it. */
+  /** For whoever is not invited: none, one that has expired, or one by a node that is not a member of that epoch. */
+  invalidFor(registration: Registration, manifest: Manifest): Voucher | undefined
+  /** Whose number a registration has; undefined: it has no valid voucher. */
   numberOf(value: Hex): string | undefined
   /** Whether another registration has the same number: then nobody promises that either is decided. */
   isShared(value: Hex): boolean
@@ -24,6 +27,8 @@ export interface Vouching {
 
 /** Days from today on which vouchers are signed: all of them pass. */
 const days = [0, 0, 0, 0, -6, -1, 1]
+/** The first day that no member takes any more, whatever its clock. */
+const expiredDay = -9
 
 /** @param onNumberUsedTwice told of the slots of all registrations that have one number now */
 export function createVouching(
@@ -38,6 +43,7 @@ export function createVouching(
   const slots = new Map<string, readonly Hex[]>()
   /** The last number of each node, with its day. */
   const last = new Map<number, { readonly day: number; readonly number: number }>()
+  let invalidCount = 0
 
   const repeats = scenario.invitations?.areNumbersShared === true
   const isLiar = (nodeKey: Uint8Array) =>
@@ -75,6 +81,16 @@ export function createVouching(
       slots.set(key, sharers)
       if (sharers.length > 1) onNumberUsedTwice(sharers)
       return voucher
+    },
+    invalidFor({ id, federationId }, { members }) {
+      const signer = chance.pick(keys)
+      const nodeKey = signer.publicKey
+      const isMember = members.some((one) => equalBytes(one.nodeKey, nodeKey))
+      if (isMember && chance.happens(0.6)) return undefined
+      const day = dayOf(beginningMs) + (isMember ? expiredDay : 0)
+      // From the last number down, so that it spoils no valid voucher.
+      const number = vouchersOfDayMax - (invalidCount++ % (vouchersOfDayMax / 2))
+      return signVoucher({ federationId, nodeKey, day, number, registrationId: id }, signer)
     },
     numberOf: (value) => numbers.get(value),
     isShared: (value) => (slots.get(numbers.get(value) ?? '')?.length ?? 0) > 1,

@@ -51,7 +51,6 @@ export function play(scenario: Scenario, { planted, trace }: PlayOptions = {}): 
   let broken: BrokenPromise | undefined
   const promises = createPromises({
     genesis,
-    scenario,
     vouching,
     nowMs: () => time.nowMs,
     onBroken(first) {

@@ -9,9 +9,8 @@ export type Random = () => number
  */
 export function seededRandom(seed: string): Random {
   const digest = createHash('sha256').update(seed).digest()
-  const state = new Uint32Array([0, 4, 8, 12].map((at) => digest.readUInt32LE(at)))
+  let [a = 0, b = 0, c = 0, d = 0] = [0, 4, 8, 12].map((at) => digest.readInt32LE(at))
   return () => {
-    let [a = 0, b = 0, c = 0, d = 0] = state
     const product = Math.imul(rotateLeft(Math.imul(b, 5), 7), 9) >>> 0
     const shifted = b << 9
     c ^= a
@@ -20,7 +19,6 @@ export function seededRandom(seed: string): Random {
     a ^= d
     c ^= shifted
     d = rotateLeft(d, 11)
-    state.set([a, b, c, d])
     return product / 2 ** 32
   }
 }
