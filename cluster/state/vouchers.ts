@@ -92,6 +92,9 @@ export class Vouchers {
     this.#keep(voucher)
     turn.vouchers.push(voucher)
     turn.firstVoucherDay = this.#firstDay
+    // Whoever knows only one of the two would propose it, and waste a round.
+    if (known.length > 0)
+      for (const one of [...known, voucher]) turn.send({ kind: 'voucher', voucher: one })
     return true
   }
 

@@ -133,7 +133,12 @@ t.test('whoever gets a claim hears that its number was used twice', async (t) =>
   t.match(answers, [{ outcome: 'refused', refusal: { code: 'not-invited' } }])
   const usedTwice = () => second.driver.status.vouchers.map((one) => one.usedTwice)
   t.same(usedTwice(), [0], 'the rival came to one door only')
-  first.sent()
+  const told = first.sent().filter(({ message }) => message.kind === 'voucher')
+  t.same(
+    told.slice(-2).map(({ message }) => message),
+    [vouched(ann, 7, 3), vouched(bob, 7, 3)],
+    'everybody is told at once, which may get lost',
+  )
   first.receive(1, { kind: 'want-claim', slot: ann.slot, value: ann.id })
   second.receive(0, ...first.sent().map(({ message }) => message))
   t.same(usedTwice(), [1])
