@@ -5,9 +5,11 @@ import { formatInvite } from '../../proto/invites/invite.js'
 import { newestOf } from '../../proto/members/manifest.js'
 import { ClientError } from '../core/errors.js'
 import { type Assurance, normalName } from '../core/names/lookup.js'
+import { defaultHome } from '../store/home.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { type HomeCalls, withCalls } from './home-calls.js'
 import { fetchInvite, inviteAddress } from './invite-site.js'
+import { inviterIn, keepInviter, takeInviter } from './inviter.js'
 import { forHome } from './next-steps.js'
 import { expectRetirementMeant } from './retire-name.js'
 import { type Running, withClient } from './running.js'
@@ -46,6 +48,7 @@ function join(running: Running, newInvite: string): Promise<ExitCode> {
       nodes: nodes.map(presenceData),
       connectMs: rounded(connectMs),
     }
+    keepInviter(home.folder, newInvite)
     running.feedback.done()
     running.print(data, [
       ...table([
@@ -117,9 +120,18 @@ export function own(
       // Loaded by those who need it, as all that is about messages.
       const { becomeReachable } = await import('./messaging/becoming-reachable.js')
       await becomeReachable(running, calls, name)
+      suggestFirstChat(running, name, invitation)
     }
     return exitCodes.ok
   })
+}
+
+/** A newcomer's first chat is with whoever sent the link. */
+function suggestFirstChat({ options, feedback }: Running, own: string, link = ''): void {
+  const kept = takeInviter(options.home ?? defaultHome())
+  const inviter = inviterIn(link) ?? kept
+  if (inviter === undefined || inviter === own) return
+  feedback.show(`Your link is from '${inviter}'. Say hello: rookery send ${inviter} Hello`)
 }
 
 type Changed = AnswerOf<'rotate'>

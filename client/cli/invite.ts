@@ -5,6 +5,7 @@ import { qrCodeLines, qrCodeWidth } from '../files/qr-code.js'
 import { HomeError } from '../store/errors.js'
 import { type ExitCode, exitCodes, UsageError } from './exit-codes.js'
 import { withCalls } from './home-calls.js'
+import { friendLink } from './inviter.js'
 import { type Running, settingsFor } from './running.js'
 
 /** One node may be down when the invite is used; with more the QR code leaves the screen. */
@@ -39,7 +40,7 @@ export async function inviteFriend(
   return withCalls(running, { as: asked }, async ({ ask, name }) => {
     const { links, left } = await ask('inviteFriend', {})
     const [made = ''] = links
-    const link = address === undefined ? made : `${address}#/${name}?${made}`
+    const link = friendLink(name, made, address)
     running.print({ ok: true, invite: link, ...(left !== undefined && { left }) }, [link])
     if (left !== undefined) {
       running.feedback.show(`It works for one person. You can invite ${left} more this month.`)

@@ -49,6 +49,9 @@ export function createAccounts(parts: NymchatParts, holders: Holders): Accounts 
       return registered(registrationErrors.invalidName)
     }
     if (holders.isTaken(name)) return registered(registrationErrors.taken)
+    // These clients cannot show a code.
+    if (parts.federation.current.policy.isByInvitation)
+      return registered(registrationErrors.uninvited)
     const ownerKey = ownerKeyOf(pem, parts)
     if (ownerKey === undefined) return registered(registrationErrors.badSignature)
     const draft = registering.draft(name, ownerKey)

@@ -12,6 +12,7 @@ export const registrationErrors = {
   failed: 'error: database failure',
   // The real server has nothing to work for.
   busy: 'error: too many registrations at once, try again later',
+  uninvited: 'error: new names need an invitation here, use Rookery with an invitation link',
 } as const
 
 export const loginErrors = {

@@ -1,5 +1,6 @@
 /** Commands ask their home as programs do: in their own process, or through the one that has it open. */
 import t from 'tap'
+import { inviterIn } from '../../client/cli/inviter.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { commandsOf, type Done } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
@@ -9,6 +10,18 @@ t.setTimeout(300_000)
 
 const isLogin = ({ kind }: { readonly kind: string }) => kind === 'login'
 const isLookup = ({ kind }: { readonly kind: string }) => kind === 'lookup'
+
+t.test('a newcomer hears once who sent her link', async (t) => {
+  const place = await fourMembers(t)
+  const [ann, eve] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'eve')]
+  t.notMatch((await ann.run('register', 'ann.b')).stderr, /Say hello/)
+  const link = (await ann.run('invite', '--friend')).stdout.trim()
+  t.match(await eve.run('init', link), { exitCode: 0 })
+  t.match(await eve.run('register', 'eve'), { stderr: /Say hello: rookery send ann\.b Hello/ })
+  t.notMatch((await eve.run('register', 'eve')).stderr, /Say hello/)
+  t.equal(inviterIn('Come! https://chat.example/#/ann?rookery:00@x'), 'ann')
+  t.equal(inviterIn('Ask me about rookery:00@x'), undefined)
+})
 
 t.test('groups and contacts', async (t) => {
   const place = await fourMembers(t)
@@ -38,7 +51,7 @@ t.test('groups and contacts', async (t) => {
         stderr: /do not have the name/,
       })
 
-      t.match(await run('invite', '--friend'), { exitCode: 0, stdout: /^rookery:\S+\n$/ })
+      t.match(await run('invite', '--friend'), { exitCode: 0, stdout: /^\w+@rookery:\S+\n$/ })
       t.match(await run('invite', '--friend', '--page', 'https://chat.example/#/'), {
         exitCode: 0,
         stdout: /^https:\/\/chat\.example\/#\/\w+\?rookery:\S+\n$/,

@@ -9,6 +9,7 @@ import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { signersOf } from '../../client/nymchat/server-key.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
+import { askOperatorJson } from '../../node/operator/client.js'
 import { defaultSettings } from '../../node/settings.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { openBody, sealBody } from '../../proto/nymchat/encryption.js'
@@ -167,6 +168,17 @@ t.test(
     t.same(bob.texts({ alice: alice.signer.publicKey }), ['alice: one', 'alice: two'])
   },
 )
+
+t.test('where names are by invitation, a newcomer hears why, and members go on', async (t) => {
+  const { node, network, server, user } = await town(t)
+  const ann = await user('ann')
+  const change = { change: 'policy', policy: { names: 'invited' } }
+  await askOperatorJson(node.paths.operatorSocket, 'propose', change)
+  const eve = await NymchatUser.open(t, network, 'eve')
+  t.teardown(() => eve.stop())
+  t.match(await eve.register(server), /^error: new names need an invitation here/)
+  t.equal(await ann.login(server), 'success')
+})
 
 t.test('a node that starts again has names, mailboxes and its key, and no routes', async (t) => {
   const one = await town(t)

@@ -60,6 +60,7 @@ export function listGroups(running: Running, as: As): Promise<ExitCode> {
 
 const joiningTexts = {
   asked: 'waiting for approval',
+  unanswered: 'no answer for a week. Ask again, or send a member a message',
   withdrawn: 'the link no longer works',
   'not-in-group': 'the link no longer works: the people who could approve you have left the group',
 } as const

@@ -14,6 +14,7 @@ import type {
 import type {
   Delivery,
   KeyChange,
+  LinkArrival,
   NoteKind,
   Upload,
 } from '../../messaging/talk/storage/message-store.js'
@@ -153,7 +154,7 @@ export function noteText({ note, sender, names = [], text }: Noted): string {
     joined: `${sender} added ${whom}.`,
     'joined-later':
       'This device joined here. You can copy earlier messages from your other devices.',
-    added: `${sender} added ${whom}.`,
+    added: addedText(sender, whom, text),
     removed: `${sender} removed ${whom}.`,
     left: `${whom === '' ? sender : whom} left.`,
     renamed: `${sender} renamed the group to '${text}'.`,
@@ -164,6 +165,19 @@ export function noteText({ note, sender, names = [], text }: Noted): string {
     'key-changed': `The key of ${whom === '' ? sender : whom} has changed${reasonOf(text)}. Compare the safety number, then accept it.`,
   }
   return note === undefined ? text : sentences[note]
+}
+
+/** @param arrival how they came in by the group's link; empty: a member invited them */
+function addedText(member: string, whom: string, arrival: string): string {
+  const joined = `${whom} joined with the group link.`
+  const sentences: Readonly<Record<string, string>> = {
+    anybody: joined,
+    known: `${joined} ${member} has them as a contact.`,
+    approved: `${joined} ${member} approved.`,
+    asked: `${joined} ${member} let you in.`,
+    'asked-strangers': `${joined} ${member} let you in. You have not chatted with anyone here before.`,
+  } satisfies Record<LinkArrival, string>
+  return sentences[arrival] ?? `${member} added ${whom}.`
 }
 
 /** @param who has set it; undefined: nobody knows */

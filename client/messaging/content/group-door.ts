@@ -31,7 +31,12 @@ export interface KnockContent {
   /** One of the name's, which has knocked. */
   readonly deviceKey: Uint8Array
   readonly sentAtMs: number
+  /** The rule by which the sender is adding the name now. Absent: somebody has to approve. */
+  readonly admitted?: Admission
 }
+
+/** A rule of a link that needs nobody's approval. */
+export type Admission = Exclude<GroupEntry, 'by-hand'>
 
 export const groupEntries = ['by-hand', 'known', 'anybody'] as const
 const numbered = [undefined, ...groupEntries] as const
@@ -64,16 +69,18 @@ export function readGroupLink(message: wire.GroupLinkContent.$Properties): Group
 }
 
 export function writeKnock(content: KnockContent): wire.KnockContent.$Properties {
-  const { id, name, deviceKey: device, sentAtMs } = content
-  return { id, name, device, sentAtMs }
+  const { id, name, deviceKey: device, sentAtMs, admitted } = content
+  return { id, name, device, sentAtMs, admitted: numbered.indexOf(admitted) }
 }
 
 export function readKnock(message: wire.KnockContent.$Properties): KnockContent {
+  const admitted = numbered[message.admitted ?? 0]
   return {
     kind: 'knock',
     id: readId(message.id, 'Request to come in'),
     name: expectNormalName(message.name ?? ''),
     deviceKey: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device'),
     sentAtMs: expectTime(message.sentAtMs, 'Sent at'),
+    ...(admitted !== undefined && admitted !== 'by-hand' && { admitted }),
   }
 }

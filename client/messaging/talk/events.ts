@@ -127,8 +127,11 @@ export interface Joining {
   /** Members who were asked. */
   readonly names: readonly string[]
   readonly askedAtMs: number
-  /** withdrawn: nobody comes in by this link any more; not-in-group: none of those who were asked is in the group. */
-  readonly state: 'asked' | 'withdrawn' | 'not-in-group'
+  /**
+   * unanswered: nobody has let us in for a week, and a member still can; withdrawn: nobody comes in by this link any more;
+   * not-in-group: none of those who were asked is in the group.
+   */
+  readonly state: 'asked' | 'unanswered' | 'withdrawn' | 'not-in-group'
 }
 
 /** A name that we wrote to or heard of, with the key that it had then and the one that it has now. */

@@ -3,6 +3,7 @@ import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from './events.js'
 import { dueProofs, runProofs } from './groups/commit-proofs.js'
 import { dueDoubts, runDoubts } from './groups/doubts.js'
+import { dueUnanswered, runUnanswered } from './groups/joining.js'
 import { dueKnocks, runKnocks } from './groups/knocks.js'
 import { dueDrafts, runDrafts } from './groups/new-pair.js'
 import { dueChanges, runChanges } from './groups/own-commits.js'
@@ -38,6 +39,7 @@ const kinds: readonly Kind[] = [
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },
   { runningMax: 1, due: dueEndings, run: runEndings },
+  { runningMax: 1, due: dueUnanswered, run: runUnanswered },
 ]
 
 export interface Workers {

@@ -4,8 +4,8 @@ import { refusedBy } from '../../../proto/errors.js'
 import type { Invite } from '../../../proto/invites/invite.js'
 import { givenInvite } from '../../library/homes/given-invite.js'
 
-/** Why an invitation gives no name. */
-export type InvitationFault = 'cut' | 'foreign' | 'used' | 'busy' | 'invalid' | 'away'
+/** Why a link brings no code. */
+export type InvitationFault = 'cut' | 'foreign'
 
 /** @param link the invite of the address that was opened */
 export function codeOfLink(
@@ -28,18 +28,4 @@ export function codeOfLink(
 export function withCodeOf(link: string | undefined, invite: Invite): Invite {
   const { code } = codeOfLink(link, invite)
   return invite.code === undefined && code !== undefined ? { ...invite, code } : invite
-}
-
-/** Nodes have one code for all of these. */
-const faultsBySentence: readonly (readonly [RegExp, InvitationFault])[] = [
-  [/already used|too many names/, 'used'],
-  [/being used right now/, 'busy'],
-  [/is not valid|was cancelled/, 'invalid'],
-  [/cannot be reached/, 'away'],
-  [/does not belong/, 'foreign'],
-]
-
-/** @param message of a refusal `not-invited` */
-export function invitationFaultOf(message: string): InvitationFault | undefined {
-  return faultsBySentence.find(([pattern]) => pattern.test(message))?.[1]
 }

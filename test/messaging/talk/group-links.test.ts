@@ -1,5 +1,6 @@
 /** People come into groups by links: who lets them in, and what becomes of links that serve no more. */
 import t from 'tap'
+import { noteText } from '../../../client/cli/messaging/show-messages.js'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.js'
@@ -109,6 +110,68 @@ t.test('contacts of a member come in at once, strangers wait for a tap', async (
   t.same(knocking(alice, group), [], 'also when the stranger asks again')
   t.same(knocking(bob, group), ['stranger'])
   await close(alice, bob, friend, stranger)
+})
+
+t.test(
+  'everybody reads how somebody came in, and a newcomer whether she knows anybody',
+  async (t) => {
+    const place = world(3720)
+    const { clock } = place
+    const { alice, bob, group, link } = await walks(place, 'known')
+    const [friend, stranger, late] = [
+      await one(place, 'friend'),
+      await one(place, 'stranger'),
+      await one(place, 'late'),
+    ]
+    const notes = async (device: Device) =>
+      (await device.messenger.history(group)).filter(({ note }) => note === 'added').map(noteText)
+    const comes = async (device: Device) => {
+      await clock.until(() => isIn(device, group), `${device.name} is in`)
+      await clock.pass(60_000)
+    }
+    await friend.messenger.send('bob', 'May I come along?')
+    await clock.until(async () => (await bob.texts('@friend')).length === 1, 'bob hears of her')
+    await bob.messenger.acceptRequest('@friend')
+    await friend.messenger.join(link)
+    await comes(friend)
+    await stranger.messenger.join(link)
+    await clock.until(() => knocking(bob, group).length === 1, 'the stranger waits')
+    await bob.messenger.letIn(group, 'stranger')
+    await comes(stranger)
+    await alice.messenger.changeLink(group, { entry: 'anybody' })
+    await late.messenger.join(link)
+    await comes(late)
+    for (const member of [alice, bob]) {
+      t.same(await notes(member), [
+        'friend joined with the group link. bob has them as a contact.',
+        'stranger joined with the group link. bob approved.',
+        'late joined with the group link.',
+      ])
+    }
+    t.equal((await notes(friend))[0], 'friend joined with the group link. bob let you in.')
+    t.match((await notes(stranger))[0], /bob let you in. You have not chatted with anyone here/)
+    await close(alice, bob, friend, stranger, late)
+  },
+)
+
+t.test('whom nobody answers hears so after a week, and can still come in', async (t) => {
+  const place = world(3721)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'by-hand')
+  const eve = await one(place, 'eve')
+  const state = () => eve.messenger.joining().map((one) => one.state)
+  await eve.messenger.join(link)
+  await clock.pass(7 * 86_400_000 - 60_000)
+  t.same(state(), ['asked'])
+  await clock.pass(120_000)
+  t.same(state(), ['unanswered'])
+  t.equal(eve.events.filter(({ kind }) => kind === 'joining-changed').length, 1)
+  await eve.messenger.join(link)
+  t.same(state(), ['asked'], 'asking again starts another week')
+  await bob.messenger.letIn(group, 'eve')
+  await clock.until(() => isIn(eve, group), 'eve is in')
+  t.same(state(), [])
+  await close(alice, bob, eve)
 })
 
 t.test('anybody comes in, but whoever was taken out comes back by hand only', async (t) => {

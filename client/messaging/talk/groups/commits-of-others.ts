@@ -14,7 +14,7 @@ import type { GroupRow, PendingRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { openOrdered } from './commit-order.js'
 import { fallBehind } from './doubts.js'
-import { settleKnocks } from './knocks.js'
+import { arrivalOf, settleKnocks } from './knocks.js'
 import { resendToNewDevices } from './new-devices.js'
 import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
@@ -96,8 +96,11 @@ export function noteMembers(
   const removed = had.filter((name) => !has.includes(name))
   const conversation = settleKnocks(transaction, known, after.key, { added, removed })
   const { key } = conversation
-  if (added.length > 0)
-    putNote(parts, transaction, { conversation: key, note: 'added', sender, names: added })
+  const arrivals = added.map((name) => arrivalOf(known, sender, name) ?? '')
+  for (const text of new Set(arrivals)) {
+    const names = added.filter((_, i) => arrivals[i] === text)
+    putNote(parts, transaction, { conversation: key, note: 'added', sender, names, text })
+  }
   if (removed.length > 0) {
     putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: removed })
   }

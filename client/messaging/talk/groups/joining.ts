@@ -21,11 +21,13 @@ import { putLetters } from '../outgoing/letters.js'
 import { tellOwnDevices } from '../outgoing/own-devices.js'
 import { joiningMax } from '../state/limits.js'
 import { callDeadline, type MessengerParts } from '../state/messenger-parts.js'
+import type { WorkQueue } from '../state/work-queues.js'
 import type { ConversationRow, JoiningRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 
 /** Between the letters to the members that the link names. */
 const nextAfterMs = 3 * 60_000
+const unansweredAfterMs = 7 * 86_400_000
 
 /** @throws ClientError `invalid-input`, saying what is wrong with the link */
 export function readLink(parts: Pick<MessengerParts, 'federationId'>, text: string): GroupLink {
@@ -124,11 +126,31 @@ function makeRoom(transaction: Transaction, key: string): void {
   for (const row of oldest) forgetJoining(transaction, row.key)
 }
 
-export function joiningOf({ key, title, askedAtMs, asked }: JoiningRow): Joining {
+export function joiningOf({ key, title, askedAtMs, asked, isUnanswered }: JoiningRow): Joining {
   const isWithdrawn = asked.some(({ refusal }) => refusal === 'withdrawn')
   const isNobodyIn = asked.every(({ refusal }) => refusal === 'not-in-group')
-  const state = isWithdrawn ? 'withdrawn' : isNobodyIn ? 'not-in-group' : 'asked'
+  const waiting = isUnanswered ? 'unanswered' : 'asked'
+  const state = isWithdrawn ? 'withdrawn' : isNobodyIn ? 'not-in-group' : waiting
   return { key, title, names: asked.map(({ name }) => name), askedAtMs, state }
+}
+
+export function dueUnanswered({ transactions, clock, timeMs }: MessengerParts): WorkQueue[] {
+  const waiting = transactions.list('joining').filter((row) => joiningOf(row).state === 'asked')
+  return waiting.map(({ key, askedAtMs }) => ({
+    queue: key,
+    dueAtMs: askedAtMs + unansweredAfterMs + clock.nowMs() - timeMs(),
+  }))
+}
+
+/** Tells the user that nobody has answered. A member can still let us in. */
+export async function runUnanswered(parts: MessengerParts, key: string): Promise<void> {
+  await parts.transactions.step(async (transaction) => {
+    const row = transaction.find('joining', key)
+    if (row === undefined || parts.timeMs() < row.askedAtMs + unansweredAfterMs) return
+    const after = { ...row, isUnanswered: true }
+    transaction.put('joining', after)
+    transaction.tell({ kind: 'joining-changed', joining: joiningOf(after) })
+  })
 }
 
 /** Asks nobody any more. Whoever was asked already can still let us in. */

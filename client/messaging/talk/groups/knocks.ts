@@ -4,7 +4,7 @@
  */
 import { RefusedError } from '../../../../proto/errors.js'
 import { ClientError } from '../../../core/errors.js'
-import { formerNamesMax, type KnockContent } from '../../content/group-door.js'
+import { type Admission, formerNamesMax, type KnockContent } from '../../content/group-door.js'
 import {
   decodeKnock,
   encodeKnockRefusal,
@@ -31,7 +31,13 @@ import {
 import { askIfHeld, stepAsking } from '../state/step-asking.js'
 import { drawnBelow } from '../state/timings.js'
 import type { WorkQueue } from '../state/work-queues.js'
-import type { ConversationRow, DoorPart, GroupRow, KnockPart } from '../storage/message-store.js'
+import type {
+  ConversationRow,
+  DoorPart,
+  GroupRow,
+  KnockPart,
+  LinkArrival,
+} from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import type { Scene } from '../texts/scene.js'
 
@@ -119,7 +125,7 @@ function keepKnock(
   const { door } = row
   const knocks = door.knocks.filter(({ atMs }) => Math.abs(nowMs - atMs) <= ageMsMax)
   const known = knocks.find((one) => one.name === name)
-  if (known !== undefined && known.state !== 'unchecked') return undefined
+  if (known?.state === 'waiting' || known?.state === 'declined') return undefined
   const others = knocks.filter((one) => one !== known)
   const waiting = others.filter((one) => one.state !== 'declined')
   const declined = others.filter((one) => one.state === 'declined').slice(-knocksOfDayMax)
@@ -128,7 +134,8 @@ function keepKnock(
   if (!isAcquainted(transaction, { name, deviceKey })) {
     if (knocksOfDay === undefined || waiting.length >= knocksMax) return undefined
   }
-  const knock: KnockPart = { name, id, deviceKey, atMs: nowMs, state, attempts: 0, dueAtMs: 0 }
+  const fresh = { name, id, deviceKey, atMs: nowMs, state, attempts: 0, dueAtMs: 0 }
+  const knock: KnockPart = { ...known, ...fresh }
   const after = {
     ...row,
     door: {
@@ -173,13 +180,14 @@ function isAcquainted(
   return isOpen && hasKey(contact.devices, deviceKey)
 }
 
-/** Whether the link lets somebody in without a tap. Whoever was taken out comes back only by hand. */
-function comesIn(reading: Reading, row: WithDoor, asking: Asking): boolean {
+/** The rule by which the link lets somebody in without a tap. Whoever was taken out comes back only by hand. */
+function admissionOf(reading: Reading, row: WithDoor, asking: Asking): Admission | undefined {
   const contact = reading.find('contacts', asking.name)
-  if (row.formerMembers?.includes(asking.name)) return false
-  if (contact !== undefined && (isChanged(contact) || contact.isBlocked)) return false
+  if (row.formerMembers?.includes(asking.name)) return undefined
+  if (contact !== undefined && (isChanged(contact) || contact.isBlocked)) return undefined
   const entry = row.door.link?.entry
-  return entry === 'anybody' || (entry === 'known' && isAcquainted(reading, asking))
+  if (entry === 'anybody') return entry
+  return entry === 'known' && isAcquainted(reading, asking) ? entry : undefined
 }
 
 // ---------------------------------------------------------------- whether the name has the device
@@ -232,12 +240,11 @@ async function answer(
   const isOfName = parts.nameCache.isListed(name, knock.deviceKey)
   const isPossible = row.standing === 'open' && group && !namesOf(group).includes(name)
   if (!isOfName || !isPossible) return putKnock(parts, transaction, row, name, undefined)
-  if (comesIn(transaction, row, knock)) {
-    putChange(parts, transaction, group.key, { want: 'add', name })
-    return putKnock(parts, transaction, row, name, { state: 'waiting' })
-  }
-  putKnock(parts, transaction, row, name, { state: 'waiting' })
-  await tellOthers(parts, transaction, group, knock)
+  const admitted = admissionOf(transaction, row, knock)
+  const admissions = admitted && { admissions: { [parts.name]: admitted } }
+  await tellOthers(parts, transaction, group, knock, admitted)
+  if (admitted !== undefined) putChange(parts, transaction, group.key, { want: 'add', name })
+  putKnock(parts, transaction, row, name, { state: 'waiting', ...admissions })
 }
 
 async function tellOthers(
@@ -245,28 +252,49 @@ async function tellOthers(
   transaction: Transaction,
   group: GroupRow,
   { id, name, deviceKey, atMs }: KnockPart,
+  admitted: Admission | undefined,
 ): Promise<void> {
   const names = await reactingNames(parts, transaction, group, namesOf(group))
-  const content: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs }
+  const asking = { id, name, deviceKey, sentAtMs: atMs }
+  const content: KnockContent = { kind: 'knock', ...asking, ...(admitted && { admitted }) }
   await queueContent(parts, transaction, group, content, { names })
 }
 
-/** Another member was asked, and has looked the name up. */
-export function takeKnockOf(
+/** Another member was asked and has looked the name up, or is adding it. */
+export async function takeKnockOf(
   parts: MessengerParts,
   transaction: Transaction,
-  { conversation, group }: Pick<Scene, 'conversation' | 'group'>,
+  { conversation, group, sender }: Pick<Scene, 'conversation' | 'group' | 'sender'>,
   content: KnockContent,
-): void {
+): Promise<void> {
   if (conversation.standing !== 'open' || !hasDoor(conversation)) return
   const { name } = content
   if (namesOf(group).includes(name)) return
-  const kept = keepKnock(parts, transaction, conversation, content, 'waiting')
-  if (kept === undefined || !comesIn(transaction, conversation, content)) return
+  const state = content.admitted === undefined ? 'waiting' : 'admitted'
+  const isNew = keepKnock(parts, transaction, conversation, content, state) !== undefined
+  const { row, knock } = knockOf(transaction, conversation.key, name)
+  if (row === undefined || knock === undefined) return
+  const admit = (member: string, rule: Admission) =>
+    putKnock(parts, transaction, row, name, { admissions: { ...knock.admissions, [member]: rule } })
+  if (content.admitted !== undefined) return admit(sender.name, content.admitted)
+  const admitted = isNew ? admissionOf(transaction, row, content) : undefined
+  if (admitted === undefined) return
+  await tellOthers(parts, transaction, group, knock, admitted)
   // Several may know the name: the first change is enough.
   const delayMs = drawnBelow(parts.timings.spreadMs, parts.random)
   putChange(parts, transaction, group.key, { want: 'add', name, delayMs })
-  putRow(parts, transaction, kept)
+  admit(parts.name, admitted)
+}
+
+/** How a name came in that a member has added. Undefined: it has not asked, as far as this device has heard. */
+export function arrivalOf(
+  { door }: ConversationRow,
+  member: string,
+  name: string,
+): LinkArrival | undefined {
+  const knock = door?.knocks.find((one) => one.name === name)
+  const admission = Object.entries(knock?.admissions ?? {}).find(([by]) => by === member)
+  return knock && (admission?.[1] ?? 'approved')
 }
 
 // ---------------------------------------------------------------- what the user does

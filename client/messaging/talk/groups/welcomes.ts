@@ -18,7 +18,12 @@ import {
   requestsOfInviterMax,
 } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
-import type { ConversationRow, GroupRow, PackageRow } from '../storage/message-store.js'
+import type {
+  ConversationRow,
+  GroupRow,
+  LinkArrival,
+  PackageRow,
+} from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { wantHeld } from '../texts/receipts.js'
 import { wake } from './commits-of-others.js'
@@ -76,6 +81,8 @@ async function follow(
   const before = transaction.find('conversations', conversationKey(parts, facts))
   const isAsked = facts.kind === 'group' && isAskedFor(transaction, key)
   const isWelcome = inviter === parts.name || isAsked || isKnown(transaction, inviter)
+  const knowsMember =
+    isAsked && facts.members.some(({ name }) => name !== parts.name && isKnown(transaction, name))
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
@@ -106,7 +113,11 @@ async function follow(
   }
   const isBrought = before?.groups.length === 0 && (await hasBrought(transaction, before.key))
   if (isInDoubt) await comeBack(parts, transaction, group)
-  else if (isLater ? !isBrought : conversation.kind === 'group') {
+  else if (isAsked && !isLater) {
+    const text: LinkArrival = knowsMember ? 'asked' : 'asked-strangers'
+    const noted = { sender: inviter, names: [parts.name], text, atMs: arrivedAtMs }
+    putNote(parts, transaction, { conversation: conversation.key, note: 'added', ...noted })
+  } else if (isLater ? !isBrought : conversation.kind === 'group') {
     putNote(parts, transaction, {
       conversation: conversation.key,
       note: isLater ? 'joined-later' : 'joined',

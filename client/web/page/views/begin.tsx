@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { NameGrammar } from '../../../../proto/names/names.js'
 import { ClientError } from '../../../core/errors.js'
 import type { RookeryEvent } from '../../../library/rookery.js'
-import { codeOfLink, invitationFaultOf } from '../invitation-link.js'
+import { codeOfLink } from '../invitation-link.js'
 import type { Page, Session } from '../page.js'
 import { route } from '../route.js'
 import { faultOf, faultSoFar, nameIn } from '../typed-names.js'
@@ -60,7 +60,7 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
       await account.register(now, link.code)
     } catch (error) {
       const isUninvited = error instanceof ClientError && error.code === 'not-invited'
-      const fault = isUninvited ? (link.fault ?? invitationFaultOf(error.message)) : undefined
+      const fault = isUninvited ? link.fault : undefined
       setAnswer({ kind: 'fault', sentence: fault ? begin.invitation[fault] : problemText(error) })
       setRegistering(false)
     }

@@ -4,7 +4,7 @@ import type { HistorySize } from '../../../library/rookery.js'
 import type { HistoryProgress } from '../../../messaging/talk/events.js'
 import { isUnderWay } from '../account/old-messages.js'
 import type { Session } from '../page.js'
-import { locale, words } from '../words/words.js'
+import { locale, reasonText, words } from '../words/words.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
@@ -68,7 +68,7 @@ export function BringingProgress({ session: { account }, progress }: ProgressPro
   const { direction, state, doneMessages, messages, remainingMs, reason, trouble } = progress
   const task = useTask()
   const title = said[direction]
-  const why = trouble === undefined ? reason : said.troubles[trouble]
+  const why = trouble === undefined ? reason && reasonText(reason) : said.troubles[trouble]
   if (!isUnderWay(progress)) {
     const count = countText(doneMessages)
     return (

@@ -1,7 +1,6 @@
 /** One link that brings a friend in. Where names are by invitation it has a code, of which a name gets a few each month. */
 import { useSignal } from '@preact/signals'
 import { useCallback, useEffect } from 'preact/hooks'
-import { ClientError } from '../../../core/errors.js'
 import type { FriendInvites } from '../../../core/names/invite-friends.js'
 import type { Account } from '../account/account.js'
 import { hrefOf } from '../links.js'
@@ -14,13 +13,7 @@ import { useTask } from './use-task.js'
 /** @param count 0 asks how many are left */
 async function inviteFriends(account: Account, count: number): Promise<FriendInvites | undefined> {
   const { client, name = '' } = await account.online()
-  try {
-    return await client?.inviteFriends(name, { count })
-  } catch (cause) {
-    if (!(cause instanceof ClientError) || cause.code !== 'not-invited') throw cause
-    const { young, stopped } = friendWords.value
-    throw new Error(/days old/.test(cause.message) ? young : stopped, { cause })
-  }
+  return client?.inviteFriends(name, { count })
 }
 
 export function FriendInvitation({ session }: { readonly session: Session }) {

@@ -63,7 +63,7 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
   }
   const own = account.name.value
   const isOld = joining?.state === 'asked' && joining.askedAtMs < Date.now() - askAgainMs
-  const isToAsk = joining === undefined || isOld
+  const isToAsk = joining === undefined || joining.state === 'unanswered' || isOld
   const names = meant.names.filter((name) => name !== own).join(', ')
   return (
     <Modal title={said.join(meant.title)} onClose={onClose}>

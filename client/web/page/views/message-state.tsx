@@ -4,7 +4,7 @@ import { undeliveredReasonOf } from '../../../messaging/mail/undelivered-reasons
 import type { Message } from '../../../messaging/talk/events.js'
 import type { Delivery } from '../../../messaging/talk/storage/message-store.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { problemText, words } from '../words/words.js'
+import { ownReason, reasonText, words } from '../words/words.js'
 
 export type Progress = Pick<Message, 'state' | 'deliveries'>
 
@@ -29,7 +29,7 @@ export function progressOf(message: Message, edit: UnsavedEdit | undefined): Pro
     return isFileLast ? { state: upload.state, deliveries: { [conversation]: upload } } : progress
   }
   if (edit.problem === undefined) return { state: 'waiting' }
-  const reason = problemText(edit.problem)
+  const reason = ownReason(edit.problem)
   return { state: 'failed', deliveries: { [conversation]: { state: 'failed', reason } } }
 }
 
@@ -63,7 +63,8 @@ function deliveryText(name: string, { state, reason }: Delivery): string {
   if (reason === undefined) return states[state]
   if (state === 'delivered') return toldByNode(name)
   const code = undeliveredReasonOf(reason, name)
-  return `${states[state]}. ${code === undefined ? reason : undelivered[code](name)}`
+  const why = code === undefined ? reasonText(reason) : undelivered[code](name)
+  return why === undefined ? states[state] : `${states[state]}. ${why}`
 }
 
 export function stateText({ state, deliveries = {} }: Progress): string {

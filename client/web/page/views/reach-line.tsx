@@ -1,5 +1,5 @@
 import type { Account } from '../account/account.js'
-import { words } from '../words/words.js'
+import { reasonText, words } from '../words/words.js'
 
 /** Whether nodes can be reached; if not, why, and a way to try now. */
 export function ReachLine({ account }: { readonly account: Account }) {
@@ -9,7 +9,9 @@ export function ReachLine({ account }: { readonly account: Account }) {
   return (
     <p class={`reach ${state}`} role="status">
       <span class="dot" aria-hidden="true" />
-      <span title={reason}>{isFirst ? reach.offlineFirst : reach[state]}</span>
+      <span title={reason && reasonText(reason)}>
+        {isFirst ? reach.offlineFirst : reach[state]}
+      </span>
       {state === 'offline' && isPausing && (
         <button type="button" class="link" onClick={() => account.hurry()}>
           {reach.retry}

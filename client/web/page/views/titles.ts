@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { durationOf } from '../../../library/chats/titles.js'
 import type { Message } from '../../../messaging/talk/events.js'
-import type { KeyChange } from '../../../messaging/talk/storage/message-store.js'
+import type { KeyChange, LinkArrival } from '../../../messaging/talk/storage/message-store.js'
 import { isSameDay, today } from '../today.js'
 import { locale, words } from '../words/words.js'
 
@@ -57,8 +57,11 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
         ? notes.created(who)
         : notes.createdGroup(who, text, listed(notes.youAfterWith))
     case 'joined':
-    case 'added':
       return notes.brought(who, listed(notes.you))
+    case 'added': {
+      const arrival = notes.byLink[text as LinkArrival] as typeof notes.brought | undefined
+      return (arrival ?? notes.brought)(who, listed(notes.you))
+    }
     case 'joined-later':
       return notes.joinedLater
     case 'removed':

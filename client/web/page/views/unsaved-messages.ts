@@ -2,7 +2,7 @@
 import type { Message } from '../../../messaging/talk/events.js'
 import type { UnsentText } from '../account/unsent-texts.js'
 import type { Session } from '../page.js'
-import { problemText } from '../words/words.js'
+import { ownReason } from '../words/words.js'
 
 export interface UnsavedMessage {
   readonly text: UnsentText
@@ -22,7 +22,7 @@ export function unsavedIn(
     .map((text, i) => {
       const isStuck = problem !== undefined && i === 0
       const sender = account.name.value ?? ''
-      return { text, message: messageOf(text, sender, isStuck ? problemText(problem) : undefined) }
+      return { text, message: messageOf(text, sender, isStuck ? ownReason(problem) : undefined) }
     })
 }
 

@@ -7,6 +7,7 @@ import {
 import type { HistoryTrouble } from '../../../messaging/talk/events.js'
 import type { KeyChange } from '../../../messaging/talk/storage/message-store.js'
 import type { Reminder } from '../account/safe-keeping.js'
+import type { Sentences } from './library-sentences.js'
 
 /** A name, or undefined for the reader. */
 export type Who = string | undefined
@@ -78,10 +79,6 @@ export const english = {
     invitation: {
       cut: 'This invitation link is incomplete. Ask for the whole link.',
       foreign: 'This invitation is for another community.',
-      used: 'This invitation was already used. Ask for a new one.',
-      busy: 'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.',
-      invalid: 'This invitation is not valid, or was cancelled. Ask for a new one.',
-      away: 'The node that made this invitation is not responding. Try again later.',
     },
     others: 'Already have a name?',
     gone: 'Some browsers delete a page’s data. Safari does this after a week without a visit. Your name is still yours, and you can get it back here.',
@@ -347,6 +344,15 @@ export const english = {
     createdGroup: (who: Who, title: string, whom: string) =>
       `${who ?? 'You'} created the group “${title}” with ${whom}.`,
     brought: (who: Who, whom: string) => `${who ?? 'You'} added ${whom}.`,
+    byLink: {
+      anybody: (_: Who, whom: string) => `${whom} joined with the group link.`,
+      known: (who: Who, whom: string) =>
+        `${whom} joined with the group link, as a contact of ${who ?? 'yours'}.`,
+      approved: (who: Who, whom: string) => `${who ?? 'You'} approved the request from ${whom}.`,
+      asked: (who: Who) => `You joined with the group link. ${who} let you in.`,
+      'asked-strangers': (who: Who) =>
+        `You joined with the group link. ${who} let you in. You have not chatted with anyone here before.`,
+    },
     joinedLater:
       'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
     removed: (who: Who, whom: string) => `${who ?? 'You'} removed ${whom}.`,
@@ -624,6 +630,28 @@ export const english = {
     'no-quorum': 'Too few nodes answered. Try again later.',
     clock: 'Check the date and time of this device. They may be wrong.',
   } as Readonly<Record<string, string>>,
+  /** Reasons of the library that the page says in other words. */
+  sentences: {
+    'This invitation was already used. Each works for one name. Ask for another one.':
+      'This invitation was already used. Ask for a new one.',
+    'This invitation was tried with too many names. Ask for another one.':
+      'This invitation was already used. Ask for a new one.',
+    'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.':
+      'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.',
+    'This invitation is not valid. Ask the person who gave it to you for another one.':
+      'This invitation is not valid, or was cancelled. Ask for a new one.',
+    'This invitation was cancelled.':
+      'This invitation is not valid, or was cancelled. Ask for a new one.',
+    'Your invitation is only valid at node {}, which cannot be reached right now. Try again later.':
+      'The node that made this invitation is not responding. Try again later.',
+    'This invitation is from a node that does not belong to this federation. Ask for another one.':
+      'This invitation is for another community.',
+    'You can invite friends when your name is 30 days old.':
+      'You can invite friends when your name is 30 days old.',
+    'This name can create {} this month.':
+      'You cannot invite anyone right now. Ask the people who run your community.',
+    "'{}' is not registered.": 'No one has the name $1.',
+  } as Sentences,
 }
 
 export type Words = typeof english

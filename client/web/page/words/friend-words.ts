@@ -14,8 +14,6 @@ const english = {
   create: 'Create an invitation',
   last: 'Your last invitation',
   once: 'It works for one person. Your friend chooses a name, and the chat with you opens.',
-  young: 'You can invite friends when your name is 30 days old.',
-  stopped: 'You cannot invite anyone right now. Ask the people who run your community.',
 }
 
 const german: typeof english = {
@@ -30,8 +28,6 @@ const german: typeof english = {
   create: 'Einladung erstellen',
   last: 'Deine letzte Einladung',
   once: 'Sie gilt für eine Person. Wer sie öffnet, wählt einen Namen und landet im Chat mit dir.',
-  young: 'Du kannst andere einladen, sobald dein Name 30 Tage alt ist.',
-  stopped: 'Du kannst gerade niemanden einladen. Frag die Leute, die deine Community betreiben.',
 }
 
 export const friendWords: ReadonlySignal<typeof english> = computed(() =>

@@ -1,5 +1,7 @@
 /** Was die Seite sagt, auf Deutsch. */
+import type { ClientErrorCode } from '../../../core/errors.js'
 import type { Who, Words } from './english.js'
+import { germanSentences } from './german-sentences.js'
 
 const did = (who: Who) => (who === undefined ? 'Du hast' : `${who} hat`)
 
@@ -66,10 +68,6 @@ export const german: Words = {
     invitation: {
       cut: 'Dieser Einladungslink ist unvollständig. Bitte um den ganzen Link.',
       foreign: 'Diese Einladung gehört zu einer anderen Community.',
-      used: 'Diese Einladung wurde schon benutzt. Bitte um eine neue.',
-      busy: 'Diese Einladung wird gerade benutzt. Wenn du das warst, mach auf dem Gerät weiter, auf dem du angefangen hast, oder versuche es morgen noch einmal.',
-      invalid: 'Diese Einladung ist ungültig oder wurde zurückgezogen. Bitte um eine neue.',
-      away: 'Der Knoten, von dem diese Einladung stammt, antwortet nicht. Versuche es später noch einmal.',
     },
     others: 'Hast du schon einen Namen?',
     gone: 'Manche Browser löschen die Daten einer Seite, Safari zum Beispiel nach einer Woche ohne Besuch. Dein Name gehört dir weiterhin, und du kannst ihn hier zurückholen.',
@@ -341,6 +339,15 @@ export const german: Words = {
     created: (who) => `${did(who)} diesen Chat begonnen.`,
     createdGroup: (who, title, whom) => `${did(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
     brought: (who, whom) => `${did(who)} ${whom} hinzugefügt.`,
+    byLink: {
+      anybody: (_, whom) => `Mit dem Gruppenlink beigetreten: ${whom}.`,
+      known: (who, whom) =>
+        `Mit dem Gruppenlink beigetreten, als Kontakt von ${who ?? 'dir'}: ${whom}.`,
+      approved: (who, whom) => `${did(who)} der Anfrage von ${whom} zugestimmt.`,
+      asked: (who) => `Du bist mit dem Gruppenlink beigetreten. ${who} hat dich aufgenommen.`,
+      'asked-strangers': (who) =>
+        `Du bist mit dem Gruppenlink beigetreten. ${who} hat dich aufgenommen. Du hast bisher mit niemandem hier gechattet.`,
+    },
     joinedLater:
       'Frühere Nachrichten sind nicht auf diesem Gerät. Um sie zu bekommen, öffne die Einstellungen auf deinem anderen Gerät und übertrage deine Chats.',
     removed: (who, whom) => `${did(who)} ${whom} entfernt.`,
@@ -627,5 +634,22 @@ export const german: Words = {
     pending: 'Das dauert länger als sonst. Versuche es gleich noch einmal.',
     'no-quorum': 'Zu wenige Knoten haben geantwortet. Versuche es später noch einmal.',
     clock: 'Prüfe Datum und Uhrzeit dieses Geräts. Vielleicht sind sie falsch.',
-  },
+    refused: 'Das wurde abgelehnt. Versuche es später noch einmal.',
+    misbehaviour: 'Ein Knoten hat eine ungültige Antwort gegeben. Versuche es noch einmal.',
+    outdated: 'Ein Knoten hat eine veraltete Antwort gegeben. Versuche es noch einmal.',
+    unsettled:
+      'Die Knoten sind gerade nicht auf dem neuesten Stand. Versuche es gleich noch einmal.',
+    contradiction:
+      'Die Knoten widersprechen einander. Sag den Leuten Bescheid, die deine Community betreiben.',
+    'unknown-name': 'Diesen Namen gibt es nicht.',
+    'no-name': 'Dafür brauchst du einen Namen.',
+    'not-owner':
+      'Dieses Gerät hat den Schlüssel des Namens nicht. Benutze das Gerät, das ihn hat, eine Sicherung oder deine 24 Wörter.',
+    superseded: 'Ein anderes deiner Geräte war schneller. Versuche es noch einmal.',
+    'invalid-name': 'Das ist kein gültiger Name.',
+    'invalid-input': 'Diese Eingabe ist nicht gültig. Prüfe sie noch einmal.',
+    aborted: 'Abgebrochen.',
+    closed: 'Die Verbindung wurde beendet. Lade die Seite neu.',
+  } satisfies Record<ClientErrorCode, string> & Words['problems'],
+  sentences: germanSentences,
 }

@@ -32,6 +32,7 @@ const english = {
   askAgain: 'Ask again',
   states: {
     asked: 'Request sent. The group will appear in your chats when a member approves.',
+    unanswered: 'No one has answered for a week. Ask again, or send a member a message.',
     withdrawn: 'This link no longer works. Ask for a new one.',
     'not-in-group': 'The members named in this link have left the group. Ask for a new link.',
   },
@@ -69,6 +70,8 @@ const german: typeof english = {
   askAgain: 'Erneut anfragen',
   states: {
     asked: 'Anfrage gesendet. Die Gruppe erscheint in deinen Chats, sobald ein Mitglied zustimmt.',
+    unanswered:
+      'Seit einer Woche hat niemand geantwortet. Frag erneut an, oder schreib einem Mitglied.',
     withdrawn: 'Dieser Link funktioniert nicht mehr. Bitte um einen neuen.',
     'not-in-group':
       'Die Mitglieder, die dieser Link nennt, haben die Gruppe verlassen. Bitte um einen neuen Link.',

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals'
 import { isNoRoom } from '../../../library/page/disk-room.js'
 import { changeSettings, settings } from '../account/settings.js'
 import { english, type Words } from './english.js'
+import { reworded } from './library-sentences.js'
 
 interface Language {
   /** As its readers call it. */
@@ -54,8 +55,21 @@ export function problemText(error: unknown): string {
   if (isNoRoom(error)) return words.value.diskFull.problem
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const message = error instanceof Error ? error.message : String(error)
-  // It may be one of several that somebody has typed.
-  const nobody = /^'([^']+)' is not registered\.$/.exec(message)?.[1]
-  if (nobody !== undefined) return words.value.start.nobody(nobody)
-  return words.value.problems[code] ?? message
+  return reworded(message, words.value.sentences) ?? words.value.problems[code] ?? message
+}
+
+/** Reasons that are in the user's language already. There are few different ones. */
+const ownReasons = new Set<string>()
+
+/** `problemText` for a state that the page makes itself: `reasonText` leaves it as it is. */
+export function ownReason(error: unknown): string {
+  const text = problemText(error)
+  ownReasons.add(text)
+  return text
+}
+
+/** A reason that the library gives beside a state. Undefined: the user's language does not have it. */
+export function reasonText(sentence: string): string | undefined {
+  const isReadable = language.value === 'en' || ownReasons.has(sentence)
+  return reworded(sentence, words.value.sentences) ?? (isReadable ? sentence : undefined)
 }

@@ -1,0 +1,43 @@
+/** The page finds the library's reasons by their English sentences. Whoever changes one has to change the tables too. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import t from 'tap'
+import { english } from '../../client/web/page/words/english.js'
+import { german } from '../../client/web/page/words/german.js'
+import { reworded } from '../../client/web/page/words/library-sentences.js'
+
+const root = join(import.meta.dirname, '../../..')
+const sources = ['client/core', 'client/library', 'client/messaging', 'node']
+  .flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => readFileSync(join(root, folder, file), 'utf8')),
+  )
+  .join('\n')
+  .replace(/\$\{[^}]*\}/g, '{}')
+
+t.test('each sentence of a table is one that the library or a node says', async (t) => {
+  const all = Object.keys({ ...english.sentences, ...german.sentences })
+  t.same(
+    all.filter((sentence) => !sources.includes(sentence)),
+    [],
+  )
+  t.same(
+    Object.keys(english.sentences).filter((one) => !(one in german.sentences)),
+    [],
+  )
+})
+
+t.test('names and numbers move into the translation', async (t) => {
+  const say = (sentence: string) => reworded(sentence, german.sentences)
+  t.equal(say("'ann.b' is not registered."), 'Niemand hat den Namen ann.b.')
+  t.equal(
+    say('This file is too large: 31.5 MB, the limit is 25 MB.'),
+    'Diese Datei ist zu groß: 31.5 MB, erlaubt sind 25 MB.',
+  )
+  t.equal(
+    say("You are a member of the group '$1 (a)'. Leave it first."),
+    'Du bist Mitglied der Gruppe „$1 (a)“. Verlasse sie zuerst.',
+  )
+  t.equal(say('You are not in this group. Or are you?'), undefined)
+})
