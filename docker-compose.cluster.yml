@@ -21,7 +21,15 @@ x-program: &program
 x-node: &node
   <<: *program
   # Data is one line of JSON, written when the node is ready; logs go to stderr, to `docker compose logs`.
-  command: [sh, -c, 'exec rookery-node start --json > "/invites/$$HOSTNAME.json"']
+  # Meanwhile it adds the mixes and gateways to its nym-api: it is ready only with them.
+  command:
+    - sh
+    - -c
+    - |
+      ports() { sed 's/.*"nymNodes"//' /invites/mixnet | grep -oE ':[0-9]+"' | tr -d '"' | sed s/^/mixnet/; }
+      until rookery-node mixnet add $$(ports) >/dev/null 2>&1; do sleep 2; done &
+      export ROOKERY_NODE_MIXNET_API="http://$$HOSTNAME:8000/api,$$ROOKERY_NODE_MIXNET_API"
+      exec rookery-node start --json > "/invites/$$HOSTNAME.json"
   restart: unless-stopped
   # Node stops within seconds; one that is cut off in the middle of a write loses nothing either.
   stop_grace_period: 30s
@@ -41,13 +49,15 @@ x-node-environment: &node-environment
   ROOKERY_NODE_DATA: /var/lib/rookery
   ROOKERY_NODE_PASSPHRASE_FILE: /run/secrets/node-passphrase
   ROOKERY_NODE_MIXNET: local
-  ROOKERY_NODE_MIXNET_API: &mixnet-api http://mixnet:8900/api
+  # Every node is a nym-api of the mixnet, so any of them may fail.
+  ROOKERY_NODE_SERVE_NYM_API: 0.0.0.0:8000
+  ROOKERY_NODE_MIXNET_API: &mixnet-api http://node-1:8000/api,http://node-2:8000/api,http://node-3:8000/api,http://node-4:8000/api
   ROOKERY_NODE_LISTEN: /ip4/0.0.0.0/tcp/7470
   ROOKERY_NODE_LOG_LEVEL: ${ROOKERY_LOG_LEVEL:-info}
 
 services:
-  # The answers of the API name the host that the question was for: `mixnet` in containers, the published address
-  # outside. Gateways have the same ports inside and outside, since the API tells them to both.
+  # Mixes and gateways. For programs outside of containers, port 8900 hands on what the nodes answer as nym-api, with the
+  # published address in it. Gateways have the same ports inside and outside, since the API tells them to both.
   mixnet:
     <<: *program
     build:
@@ -56,15 +66,15 @@ services:
         NODE_IMAGE: ${NODE_IMAGE:-node:24-bookworm-slim}
         NPM_REGISTRY: ${NPM_REGISTRY:-}
     command:
-      - rookery-cluster
-      - mixnet
-      - --host=0.0.0.0
-      - --api-port=8900
-      - --gateway-port=8901
-      - --gateways=2
-      - --data=/var/lib/rookery
+      - sh
+      - -c
+      - >-
+        exec rookery-cluster mixnet --host=0.0.0.0 --api-port=8900 --gateway-port=8901 --gateways=2
+        --data=/var/lib/rookery --nym-api $$(echo "$$NYM_APIS" | tr , ' ') --json > /invites/mixnet
+    environment:
+      NYM_APIS: *mixnet-api
     restart: unless-stopped
-    volumes: ["mixnet:/var/lib/rookery"]
+    volumes: ["mixnet:/var/lib/rookery", "invites:/invites"]
     ports:
       - "${ROOKERY_PUBLISH_ADDRESS:-127.0.0.1}:8900-8902:8900-8902"
     healthcheck:

@@ -84,6 +84,20 @@ t.test('the cluster in containers', { skip }, async (t) => {
     t.equal(await cluster.inspect('genesis', '{{.State.ExitCode}}'), '0', 'genesis is through')
     const founded = await cluster.status('node-1')
     await checkConfinement()
+    const listed = await cluster.compose([
+      'exec',
+      '-T',
+      'node-3',
+      'rookery-node',
+      'mixnet',
+      'list',
+      '--json',
+    ])
+    t.equal(
+      JSON.parse(listed.stdout).nodes.length,
+      8,
+      'a node is the nym-api of mixes and gateways',
+    )
 
     await registerAndLookUp('alice', 'node-1', 'node-4')
 
@@ -108,6 +122,9 @@ t.test('the cluster in containers', { skip }, async (t) => {
             },
           )
         const api = `http://${publishAddress}:8900/api`
+        const gateways = await fetch(`${api}/v2/unstable/nym-nodes/skimmed`)
+        const addresses = new Set((await gateways.text()).match(/\d+(\.\d+){3}/g))
+        t.same([...addresses], [publishAddress], 'no address of a container comes out')
         client('init', '--mixnet', 'local', '--mixnet-api', api, '--invite', invite.trim())
         t.match(JSON.parse(client('lookup', 'alice')), { ok: true, verified: true })
 
@@ -128,7 +145,7 @@ t.test('the cluster in containers', { skip }, async (t) => {
       },
     )
 
-    await t.test('the file for one production node makes a node with its secrets', async () => {
+    await t.test('the file for one production node makes a node with its secrets', async (t) => {
       const file = fileURLToPath(repositoryFile('docker-compose.node.yml'))
       const secret = fileURLToPath(repositoryFile('tools/docker/passphrase.example'))
       const env = {
@@ -138,9 +155,22 @@ t.test('the cluster in containers', { skip }, async (t) => {
         ROOKERY_DASHBOARD_TOKEN_FILE: secret,
       }
       const compose = (...args: string[]) =>
-        execFileSync('docker', ['compose', '-p', `${project}-node`, '-f', file, ...args], { env })
+        execFileSync('docker', ['compose', '-p', `${project}-node`, '-f', file, ...args], {
+          env,
+          stdio: 'pipe',
+        })
       try {
-        compose('run', '--rm', '-T', '--no-deps', 'node', 'rookery-node', 'init')
+        const made = compose(
+          'run',
+          '--rm',
+          '-T',
+          '--no-deps',
+          'node',
+          'rookery-node',
+          'init',
+          '--json',
+        )
+        t.match(JSON.parse(String(made)), { federationId: /^[0-9a-f]{64}$/ })
       } finally {
         compose('down', '--volumes')
       }
@@ -156,12 +186,13 @@ t.test('the cluster in containers', { skip }, async (t) => {
     )
     await timed('node-4 is healthy', () => cluster.untilHealth('node-4', 'healthy'))
 
-    await cluster.compose(['kill', 'node-3'])
+    // The nym-api that clients ask first.
+    await cluster.compose(['kill', 'node-1'])
     await registerAndLookUp('carol', 'node-2', 'node-4')
-    await cluster.compose(['start', 'node-3'])
-    await timed('node-3, killed, is healthy', () => cluster.untilHealth('node-3', 'healthy'))
-    await timed('node-3 has caught up', () => cluster.untilCaughtUp('node-3', 'node-1'))
-    await registerAndLookUp('dave', 'node-4', 'node-3')
+    await cluster.compose(['start', 'node-1'])
+    await timed('node-1, killed, is healthy', () => cluster.untilHealth('node-1', 'healthy'))
+    await timed('node-1 has caught up', () => cluster.untilCaughtUp('node-1', 'node-3'))
+    await registerAndLookUp('dave', 'node-4', 'node-1')
 
     await timed('down, and up again', async () => {
       await cluster.down()

@@ -1,6 +1,7 @@
 /** What is there to import for Prometheus and Grafana asks for metrics that nodes have. */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import t from 'tap'
@@ -32,4 +33,18 @@ t.test('Prometheus accepts the rules, and alerts when it should', { skip }, asyn
   const run = promisify(execFile)
   await run(promtool, ['test', 'rules', fileOf('alerts.test.yml')])
   await run(promtool, ['check', 'config', fileOf('prometheus.yml')])
+})
+
+t.test('Prometheus accepts every query of the dashboard', { skip }, async (t) => {
+  const queries: string[] = []
+  JSON.parse(readFileSync(fileOf('dashboard.json'), 'utf8'), (key, value: unknown) => {
+    if (key === 'expr') queries.push(String(value).replaceAll('$__rate_interval', '1m'))
+    return value
+  })
+  const rules = queries.map((expr, i) => ({ record: `query_${i}`, expr }))
+  // JSON is YAML too.
+  const folder = t.testdir({ rules: JSON.stringify({ groups: [{ name: 'dashboard', rules }] }) })
+  const { stdout } = await promisify(execFile)(promtool, ['check', 'rules', join(folder, 'rules')])
+  t.ok(queries.length > 10)
+  t.match(stdout, `SUCCESS: ${queries.length} rules found`)
 })

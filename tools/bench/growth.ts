@@ -27,6 +27,7 @@ const groupTexts = 5
 const memberCounts = [4, 16, 31] as const
 const registrationsWarm = 20
 const registrations = 20
+const claimsAtOnce = 100
 
 export async function benchGrowth(): Promise<Row[]> {
   const names = await each(nameCounts, (count) => `${count} names`, microsecondsToStore)
@@ -40,6 +41,7 @@ export async function benchGrowth(): Promise<Row[]> {
     grown('A text to a group until nodes have it, processor time with the node', 'ms', groups),
     grown('One registration, processor time of all members', 'ms', of(members, 'cpuMs')),
     grown('One registration, messages between all members', 'messages', of(members, 'messages')),
+    grown(`${claimsAtOnce} claims at once, certified`, 'per s', of(members, 'perSecond')),
   ]
 }
 
@@ -169,8 +171,10 @@ async function sayInGroup(ann: Rookery, group: string, text: string): Promise<vo
   await until(async () => (await ann.message(key))?.state === 'stored')
 }
 
-/** One after the other at one member. */
-async function costOfRegistration(count: number): Promise<{ cpuMs: number; messages: number }> {
+/** At one member: one after the other, then many at once. */
+async function costOfRegistration(
+  count: number,
+): Promise<Record<'cpuMs' | 'messages' | 'perSecond', number>> {
   const cluster = await foundProcesses(count)
   try {
     const all = await cluster.startAll()
@@ -188,7 +192,17 @@ async function costOfRegistration(count: number): Promise<{ cpuMs: number; messa
       return states.every((one) => one.certificates === certificates)
     })
     const after = await spent(all)
+    const many = { prefix: 'at-once', count: claimsAtOnce }
+    await first.ask('prepare', { ...many, owners: 1 })
+    const { perSecond, outcomes } = await first.ask('submit', {
+      ...many,
+      from: 0,
+      width: claimsAtOnce,
+    })
+    if (outcomes.certified !== claimsAtOnce)
+      throw new Error(`Not certified: ${JSON.stringify(outcomes)}`)
     return {
+      perSecond,
       cpuMs: (after.cpuMs - before.cpuMs) / registrations,
       messages: (after.messages - before.messages) / registrations,
     }

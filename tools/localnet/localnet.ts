@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto'
+import { networkInterfaces } from 'node:os'
 import { base58 } from '@scure/base'
 import type { NetworkView } from '../../proto/nym-api/documents.js'
 import { createApi } from './api/api.js'
@@ -131,6 +132,7 @@ async function startParts(
   const api = createApi({
     view,
     elsewhere: options.nymApi,
+    announced: options.host === anyAddress ? announcedHost(options.host) : undefined,
     counters,
     isAway: () => nymApi.isAway,
     provoke: (request, response) => answerFaultRequest(request, response, controls),
@@ -146,7 +148,9 @@ async function startParts(
   return {
     apiUrl: `${origin}/api`,
     countersUrl: `${origin}/counters`,
-    nymNodes: isApiElsewhere ? state.nodes.map(({ mixPort }) => `${urlHost(host)}:${mixPort}`) : [],
+    nymNodes: isApiElsewhere
+      ? state.nodes.map(({ mixPort }) => `${urlHost(announcedHost(host))}:${mixPort}`)
+      : [],
     seed,
     notices,
     counters,
@@ -236,7 +240,7 @@ async function openNodeInformation(
     const information = createNodeInformation({
       node: () =>
         nodes().find((one) => one.state === node && one.isRunning() && !one.listing.isHidden),
-      host: plainHost(host),
+      host: announcedHost(host),
       hostname: tls?.hostname,
       epoch: () => epochs.current(),
       limits,
@@ -326,7 +330,17 @@ function urlHost(host: string): string {
   return plain.includes(':') ? `[${plain}]` : plain
 }
 
+const anyAddress = '0.0.0.0'
+
+/** Where nodes tell a nym-api that they are. If they listen everywhere, that is an address that other machines reach. */
+function announcedHost(host: string): string {
+  if (host !== anyAddress) return plainHost(host)
+  const addresses = Object.values(networkInterfaces()).flat()
+  const outer = addresses.find((one) => one?.family === 'IPv4' && !one.internal)
+  return outer?.address ?? plainHost(host)
+}
+
 function plainHost(host: string): string {
-  if (host === '0.0.0.0') return '127.0.0.1'
+  if (host === anyAddress) return '127.0.0.1'
   return host === '::' ? '::1' : host
 }

@@ -19,6 +19,8 @@ export interface ApiParts {
   view(reached: ReachedBy): NetworkView
   /** Base URLs of the nym-api of this network, where it is elsewhere: whoever asks here gets its answer. */
   readonly elsewhere: readonly string[] | undefined
+  /** The address that nodes tell that nym-api, if they listen on all. Whoever asks here gets the one that he asked at. */
+  readonly announced: string | undefined
   /** The document behind /counters. */
   counters(): unknown
   /**
@@ -49,7 +51,7 @@ async function serve(
   request: IncomingMessage,
   response: ServerResponse,
   path: string,
-  { view, elsewhere, counters }: ApiParts,
+  { view, elsewhere, announced, counters }: ApiParts,
 ): Promise<void> {
   const document = documents.get(path)
   const isPost = request.method === 'POST' && document?.method === 'POST'
@@ -75,12 +77,25 @@ async function serve(
     if (elsewhere !== undefined) {
       const question = { path: `${document.path}?${query}`, method: document.method, body }
       const { status, answer } = (await askNymApi(elsewhere, question, relayed)) ?? noAnswer
-      sendJson(response, status, answer, crossOriginHeaders)
+      sendJson(response, status, movedTo(reached, announced, answer), crossOriginHeaders)
       return
     }
     const asked = { page: pageNumber(new URLSearchParams(query).get('page')), body }
     sendJson(response, 200, document.answer(view(reached), asked), crossOriginHeaders)
   }
+}
+
+/** Outside of a container, its own address may lead nowhere. Nodes are found by their ports. */
+function movedTo(
+  { ip, hostname }: ReachedBy,
+  announced: string | undefined,
+  answer: unknown,
+): unknown {
+  if (announced === undefined) return answer
+  return JSON.parse(JSON.stringify(answer), (key, value: unknown) => {
+    if (key === 'hostname') return value ?? hostname
+    return value === announced ? ip : value
+  })
 }
 
 /** Refusals too are the answer. */
