@@ -35,7 +35,13 @@ function watched({ isBusy = false } = {}) {
   const node = { index: 0, life: 1, driver, disk, isBusy } as MemberNode
   const census = createCensus(genesis, () => undefined)
   const nodes = [node, { index: liar, id: nodeIdOf(liar), liar: true } as MemberNode]
-  const stage = { time, nodes, tally: createTally(), promises: { census } } as unknown as Stage
+  const stage = {
+    scenario: { nodes: [{ lies: [] }] },
+    time,
+    nodes,
+    tally: createTally(),
+    promises: { census },
+  } as unknown as Stage
   const witness = createWitness(stage)
   let number = 0
   member.receive(1, claimMessage(registration))

@@ -58,8 +58,14 @@ function votesLeft(
   return left.length === 0 ? undefined : { kind: 'votes', votes: left }
 }
 
+/** The slots of manifests in the last world, by the epoch that decides them. */
+let known: { readonly federationId: Uint8Array; readonly slots: Uint8Array[] } | undefined
+
 function kindOfVote({ federationId, epoch, slot, phase }: Vote): DroppedKind {
-  const isManifest = equalBytes(slot, manifestSlot(federationId, epoch + 1))
-  if (isManifest) return 'manifest-votes'
+  if (known === undefined || !equalBytes(known.federationId, federationId)) {
+    known = { federationId, slots: [] }
+  }
+  known.slots[epoch] ??= manifestSlot(federationId, epoch + 1)
+  if (equalBytes(slot, known.slots[epoch])) return 'manifest-votes'
   return phase === 'prevote' ? 'name-prevotes' : 'name-precommits'
 }

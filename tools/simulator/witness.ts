@@ -29,6 +29,7 @@ export interface Witness {
 
 export function createWitness(stage: Stage): Witness {
   const rounds = new HeardRounds()
+  const hasLiars = stage.scenario.nodes.some(({ lies }) => lies !== undefined)
   /** By node and turn: the value of the first vote. */
   const first = new Map<string, Hex | undefined>()
   /** By node: members that it must have exposed. */
@@ -41,6 +42,7 @@ export function createWitness(stage: Stage): Witness {
   }
 
   function heard(node: MemberNode, message: PeerMessage): void {
+    if (!hasLiars) return
     rounds.heard(node, message)
     if (message.kind !== 'batch' || !isByLiar(stage, message.batch)) return
     const { votes, member } = message.batch
@@ -89,10 +91,13 @@ export function createWitness(stage: Stage): Witness {
  * in it, and the node may be two rounds further, where it has forgotten these votes.
  */
 class HeardRounds {
-  readonly #newest = new Map<string, number>()
+  /** By slot, then by epoch and node. */
+  readonly #newest = new Map<Hex, number[][]>()
+  /** The same, by the very bytes of a slot: most votes are heard many times. */
+  readonly #byBytes = new Map<Uint8Array, number[][]>()
 
   newest({ index }: MemberNode, slot: Hex, epoch: number): number | undefined {
-    return this.#newest.get(`${index} ${slot} ${epoch}`)
+    return this.#newest.get(slot)?.[epoch]?.[index]
   }
 
   heard(node: MemberNode, message: PeerMessage): void {
@@ -115,8 +120,18 @@ class HeardRounds {
   }
 
   #hear({ index }: MemberNode, slot: Uint8Array, { epoch, round }: RoundId): void {
-    const key = `${index} ${bytesToHex(slot)} ${epoch}`
-    this.#newest.set(key, Math.max(round, this.#newest.get(key) ?? 0))
+    const epochs = this.#byBytes.get(slot) ?? this.#epochsOf(slot)
+    const rounds = epochs[epoch] ?? []
+    rounds[index] = Math.max(round, rounds[index] ?? 0)
+    epochs[epoch] = rounds
+  }
+
+  #epochsOf(slot: Uint8Array): number[][] {
+    const key = bytesToHex(slot)
+    const epochs = this.#newest.get(key) ?? []
+    this.#newest.set(key, epochs)
+    this.#byBytes.set(slot, epochs)
+    return epochs
   }
 }
 
