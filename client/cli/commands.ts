@@ -76,7 +76,9 @@ async function inviteFromSite(running: Running, said: string): Promise<string | 
   try {
     const asking = { fetch, signal: AbortSignal.any([signal, timeout]) }
     const invite = await fetchInvite(address, asking)
-    feedback.show(`${address.host} names the federation ${bytesToHex(invite.federationId)}.`)
+    feedback.show(
+      `${address.host} has an invite for federation ${bytesToHex(invite.federationId)}.`,
+    )
     feedback.show(
       'That website can see who gets the invite. An invite that begins with rookery: is more private.',
     )

@@ -112,7 +112,7 @@ export function globalOptionFacts(env: Environment) {
         env.ROOKERY_RECEIPT_DELAY === undefined
           ? receiptMinutesDefault
           : Number(env.ROOKERY_RECEIPT_DELAY),
-      describe: `average delay of receipts in minutes; with 0, nodes can see who talks with whom [default: ${receiptMinutesDefault}]`,
+      describe: `average delay of receipts in minutes; with 0, nodes can see who talks to whom [default: ${receiptMinutesDefault}]`,
       coerce: last<number>,
     },
     json: flag('print JSON'),

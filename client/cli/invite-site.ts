@@ -38,7 +38,7 @@ function expectSafe(url: URL): URL {
   if (url.protocol === 'https:') return url
   if (url.protocol === 'http:' && isLoopback(url.hostname)) return url
   throw new UsageError(
-    `${url.origin} is not secure: somebody in between could swap the invite. Ask for the https:// address.`,
+    `${url.origin} is not secure: an attacker could replace the invite. Ask for the https:// address.`,
   )
 }
 

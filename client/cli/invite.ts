@@ -59,7 +59,7 @@ function pageAddressOf(typed: string): string {
 /** For a person at a terminal; others take the line of data. */
 function showShort({ terminal: { screen, feedback } }: Running, short: string): void {
   if (screen === undefined) return
-  feedback.write(`The same, shorter:\n${short}\n`)
+  feedback.write(`Short version:\n${short}\n`)
   if (qrCodeWidth(short) <= screen.output.columns)
     feedback.write(`${qrCodeLines(short).join('\n')}\n`)
 }

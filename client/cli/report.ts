@@ -12,7 +12,7 @@ export function report(running: Running): Promise<ExitCode> {
     running.feedback.done()
     running.print({ ok: true, ...facts }, text.split('\n'))
     running.feedback.show(
-      'This report was not sent to anybody. Read it, then copy it to the person who helps you.',
+      'This report was not sent to anybody. Read it, then send it to the person helping you.',
     )
     return exitCodes.ok
   })

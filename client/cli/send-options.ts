@@ -50,7 +50,7 @@ export const fileOption = {
 export const originalOption = flag('with --file: send pictures in full size')
 
 export const keepDetailsOption = flag(
-  'with --file: send pictures as they are, with place, time and camera details',
+  'with --file: send pictures as they are, with location, time and camera details',
 )
 
 /** At a nymCHAT server. */

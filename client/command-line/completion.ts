@@ -49,7 +49,7 @@ function installation(program: string, shell: Shell): string {
 
 /** For the end of the help. */
 export function completionAdvice(program: string): string {
-  return `Completion by Tab: ${installation(program, 'bash')}
+  return `Tab completion: ${installation(program, 'bash')}
 (zsh, fish: ${program} completion --help)`
 }
 
@@ -57,7 +57,7 @@ export function completionAdvice(program: string): string {
 export function completionCommand(
   program: string,
   write: (script: string) => void,
-  describe = 'print the script for completion by Tab',
+  describe = 'print the tab completion script',
 ): CommandModule<object, { readonly shell: Shell }> {
   return {
     command: 'completion <shell>',

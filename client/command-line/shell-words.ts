@@ -22,7 +22,7 @@ export function proposing(
   // A process that has something open is named by its command, and is no proposal.
   const isHolder = '(?: --[a-z]+)*(?: \\(process|,? which| needs)| --help'
   // What is to be done where something else is, on another device as a rule, is for the home there.
-  const isElsewhere = '(?<!Where [^:]* is, run: )'
+  const isElsewhere = '(?<!On the device with [^:]*, run: )'
   const typed = new RegExp(
     `${isElsewhere}\\b${program} (?:--nymchat \\S+ )?(?:${names})(?![\\w-])(?!${isHolder})`,
     'g',

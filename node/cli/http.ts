@@ -13,7 +13,7 @@ const ownHost = '127.0.0.1'
 /** Shorter ones can be guessed. */
 const tokenLengthMin = 16
 const pemBytesMax = 1_048_576
-const howToMake = 'openssl rand -hex 24 makes one.'
+const howToMake = 'To create a token, run: openssl rand -hex 24'
 
 /** @returns undefined: nowhere. @throws UsageError */
 export function httpChoice(chosen: Chosen): HttpChoice | undefined {

@@ -40,7 +40,7 @@ export async function invite(chosen: Chosen, json: boolean, terminal: Terminal):
 /** For a person at a terminal only: others take the line of data. */
 async function showShort(short: string, { width, notice }: Terminal): Promise<void> {
   if (width === undefined) return
-  notice(`The same, shorter:\n${short}`)
+  notice(`Short version:\n${short}`)
   const { qrCodeLines, qrCodeWidth } = await import('../../client/files/qr-code.js')
   if (qrCodeWidth(short) <= width) for (const line of qrCodeLines(short)) notice(line)
 }

@@ -129,7 +129,7 @@ function approveFounding(
 ): ExitCode {
   const [genesis, ...later] = readManifestsOf(file)
   if (genesis === undefined || later.length > 0 || genesis.manifest.epoch !== 0) {
-    throw new MembershipError(`${file} is not a genesis that waits for approval.`)
+    throw new MembershipError(`${file} is not a genesis awaiting approval.`)
   }
   const approved = approveGenesis(dataDirectoryOf(chosen), genesis, openingPassphraseOf(chosen))
   writeGenesisFile(file, [approved], { replace: true })

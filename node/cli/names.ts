@@ -101,7 +101,7 @@ export async function importNames(
   else {
     const { certificatesAdded, certificates, manifestsAdded } = imported
     terminal.notice(
-      `${counted(certificates, 'certificate')}, all verified. New here: ${certificatesAdded} of them, and ` +
+      `${counted(certificates, 'certificate')}, all verified. Imported ${certificatesAdded} of them and ` +
         counted(manifestsAdded, 'manifest'),
     )
   }

@@ -42,7 +42,7 @@ export async function run(
         (text) => {
           script = text.trimEnd()
         },
-        'Print the script for completion by Tab',
+        'Print the tab completion script',
       ),
     )
     .demandCommand(1, 'Missing command. See --help.')

@@ -149,7 +149,7 @@ const metrics: Readonly<Record<string, Metric>> = {
     measure: ({ messages }) => messages.bytes,
   },
   rookery_mailbox_full_ratio: {
-    help: 'Used part of the space for messages, 1: full',
+    help: 'Fraction of the space used for messages, 1: full',
     measure: ({ messages }) => messages.percentFull / 100,
   },
   rookery_messages_total: {
@@ -170,7 +170,7 @@ const metrics: Readonly<Record<string, Metric>> = {
     measure: ({ shelf }) => shelf.bytes,
   },
   rookery_shelf_full_ratio: {
-    help: 'Used part of the space for files, 1: full',
+    help: 'Fraction of the space used for files, 1: full',
     measure: ({ shelf }) => shelf.percentFull / 100,
   },
   rookery_push_addresses: {
@@ -191,7 +191,7 @@ const metrics: Readonly<Record<string, Metric>> = {
     measure: ({ messages }) => messages.outbox.queued,
   },
   rookery_outbox_full_ratio: {
-    help: 'Used part of the space for messages to other nodes, 1: full',
+    help: 'Fraction of the space used for messages to other nodes, 1: full',
     measure: ({ messages }) => messages.outbox.percentFull / 100,
   },
   rookery_relayed_messages_total: {

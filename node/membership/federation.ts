@@ -77,7 +77,9 @@ export function expectOwnKeys(federation: Federation, keys: VotingKeys): void {
   const [{ manifest: genesis }] = chain
   // A node that joined later has keys for later epochs than the genesis.
   if (memberIn(genesis, nodeKey) === undefined && keys.signer(0) !== undefined) {
-    throw new FederationError('The genesis lists another node key than the one in this directory.')
+    throw new FederationError(
+      'The genesis lists a different node key than the one in this directory.',
+    )
   }
   const fault = votingKeyFault(federation, keys)
   if (fault !== undefined && current.members.length === 1) throw new FederationError(fault)
@@ -94,7 +96,7 @@ export function votingKeyFault(federation: Federation, keys: VotingKeys): string
   const onDisk = keys.signer(epoch)
   if (onDisk === undefined) return `The voting key of epoch ${epoch} is not in this directory.`
   if (equalBytes(listed, onDisk.publicKey)) return undefined
-  return `Manifest ${epoch} lists another voting key of this node than the one on disk.`
+  return `Manifest ${epoch} lists a different voting key for this node than the one on disk.`
 }
 
 /** This node as the newest manifest lists it; undefined for a mirror. */

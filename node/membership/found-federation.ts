@@ -67,7 +67,7 @@ function genesisIn(members: readonly DataPaths[]): CertifiedManifest | undefined
     const { federationId } = genesis.manifest
     if (found !== undefined && !equalBytes(found.manifest.federationId, federationId)) {
       throw new InitialiseError(
-        `The node in ${directory} belongs to another federation than the others. Nothing was changed.`,
+        `The node in ${directory} belongs to a different federation than the others. Nothing was changed.`,
       )
     }
     found = genesis

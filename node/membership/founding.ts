@@ -98,7 +98,7 @@ function expectFounder(
     return member
   }
   throw new MembershipError(
-    `The genesis lists another voting key than the one in ${path}. Create the genesis again, with the card of this node.`,
+    `The genesis lists a different voting key than the one in ${path}. Create the genesis again, with the card of this node.`,
   )
 }
 

@@ -58,7 +58,7 @@ export function readManifestsOf(path: string): readonly CertifiedManifest[] {
   const [genesis] = read
   if (genesis === undefined) throw new GenesisFileError(`${path} has no genesis.`)
   if (federationId !== bytesToHex(genesis.manifest.federationId)) {
-    throw new GenesisFileError(`${path} is damaged: its genesis is of another federation.`)
+    throw new GenesisFileError(`${path} is damaged: its genesis belongs to another federation.`)
   }
   return read
 }

@@ -75,7 +75,7 @@ t.test('from an invite to a name’s end', { timeout: 300_000 }, async (t) => {
   })
 
   const taken = await bob('register', 'alice', '--json')
-  t.match(taken, { exitCode: 4, stderr: /taken\. It belongs to key .* since / })
+  t.match(taken, { exitCode: 4, stderr: /taken\. It has belonged to key .* since / })
   t.match(taken.json(), {
     ok: false,
     error: { code: 'taken', holder: { fingerprint: held.fingerprint, sequence: 0 } },

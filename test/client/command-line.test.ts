@@ -100,9 +100,9 @@ t.test('a proposed command works as printed, for the home that was given', (t) =
     t.equal(forHome(sentence, undefined), sentence)
   }
   const unchanged = [
-    'Where its owner key is, run: rookery devices add rookery-device:ann@12.34',
+    'On the device with the owner key, run: rookery devices add rookery-device:ann@12.34',
     'This is a mistake in rookery itself.',
-    'Where its owner key is, run: rookery devices add CODE',
+    "On the device with the owner key of 'ann', run: rookery devices add CODE",
     'rookery login --stay (process 12) has this home open.',
     'rookery inbox --watch, which uses this home, is offline.',
     'rookery init needs the home to itself, and rookery serve (process 12) has it open.',

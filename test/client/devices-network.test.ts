@@ -79,7 +79,7 @@ t.test('devices and backups', { timeout: 900_000 }, async (t) => {
     const made = await newBob('import', file, '--replace-device', '--json')
     t.match(made, { exitCode: 0 })
     t.match(made.json(), { names: [{ name: 'bob', isOwned: true, isReplaced: true }] })
-    t.match(await bob('login'), { exitCode: 4, stderr: /This device is not added to 'bob'/ })
+    t.match(await bob('login'), { exitCode: 4, stderr: /This device has not been added to 'bob'/ })
     t.match(await newBob('login'), { exitCode: 0 })
     t.ok(textsOf(await newBob('inbox', 'alice', '--all', '--json')).includes('hello there 42'))
     t.match(await newBob('send', 'alice', 'I am back'), { exitCode: 0, stdout: 'stored\n' })

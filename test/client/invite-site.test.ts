@@ -122,7 +122,7 @@ t.test('rookery init: the site is asked, and what it names is shown', async (t) 
   const local = ['--mixnet', 'local', '--mixnet-api', `http://${host}`, '--home', home]
   const ended = await rookery(['init', host, ...local, '--timeout', '2'])
   t.equal(ended.exitCode, 5)
-  t.match(ended.stderr, new RegExp(`${host} names the federation ${'04'.repeat(32)}`))
+  t.match(ended.stderr, new RegExp(`${host} has an invite for federation ${'04'.repeat(32)}`))
   t.match(ended.stderr, /can see who gets the invite/)
   t.match(ended.stderr, /status 404; such an address mostly ends with \/api/)
   t.equal(asked[0], inviteFilePath)

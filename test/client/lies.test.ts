@@ -357,7 +357,7 @@ t.test('register believes neither certified nor taken without proof', async (t) 
         outcome: 'certified',
         certificate: f.certify(claim(f, 'alice')),
       }),
-      error: { code: 'misbehaviour', message: /another registration than was sent/ },
+      error: { code: 'misbehaviour', message: /a different registration than the one sent/ },
     },
     {
       say: (f) => {

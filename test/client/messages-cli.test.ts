@@ -200,7 +200,7 @@ t.test('conversations are archived and deleted, and their texts disappear', asyn
   t.match(await run('delete', 'carol', '--yes'), { exitCode: 0 })
   const lifetime = await run('lifetime', '1w', 'bob')
   t.match(lifetime, {
-    stdout: /deletes new messages 1 week after they were read/,
+    stdout: /deletes new messages 1 week after they are read/,
     stderr: /do not disappear .* older version/,
   })
   t.match(await run(), { stdout: /^bob +messages disappear after 1 week$/m })
@@ -277,13 +277,13 @@ t.test('a backup of a home, and a home of a backup', async (t) => {
   const imported = await rookeryHere(['import', file], into)
   t.match(imported, {
     exitCode: 0,
-    stdout: /This device is not added to 'alice' yet\. Add it: rookery devices add/,
+    stdout: /This device has not been added to 'alice' yet\. Add it: rookery devices add/,
   })
   t.match(imported.stdout, /1 message restored/)
   const read = await rookeryHere(['inbox', 'bob', '--all'], into)
   t.match(read, {
     stdout: /hello/,
-    stderr: /This device is not added to 'alice'.*\n.*you can read/,
+    stderr: /This device has not been added to 'alice'.*\n.*you can read/,
   })
   t.match(await rookeryHere(['contacts', 'list'], into), { exitCode: 0 })
   t.match(await rookeryHere(['send', 'bob', 'x'], into), { exitCode: 4 })

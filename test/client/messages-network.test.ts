@@ -72,7 +72,7 @@ t.test('texts and groups', { timeout: 900_000 }, async (t) => {
     t.match(await alice('send', 'bob', 'a question'), { exitCode: 0 })
     t.match(await answering('inbox'), {
       stdout: /a question/,
-      stderr: /minutes behind the node's, whose time is used/,
+      stderr: /minutes behind the node's, so the node's time is used/,
     })
     t.match(await answering('send', 'alice', 'an answer'), { exitCode: 0 })
     const both = ['a question', 'an answer']

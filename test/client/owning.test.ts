@@ -61,7 +61,8 @@ t.test('taken: says by which key, since when', async (t) => {
   const client = await made.connect()
   const error = {
     code: 'taken',
-    message: /taken\. It belongs to key (\d{5} ){5}\d{5} since 2026-11-21T\S+Z \(registration 0\)/,
+    message:
+      /taken\. It has belonged to key (\d{5} ){5}\d{5} since 2026-11-21T\S+Z \(registration 0\)/,
     details: { holder: { ownerKey: otherOwner.publicKey, sinceMs: registration.issuedAtMs } },
   }
   await t.rejects(client.register('alice'), error)

@@ -76,7 +76,7 @@ t.test('a clock that is off: by how much, and what follows', (t) => {
   onEvent({ kind: 'clock-skew', node: 'here', aheadMs: -864_000_000, isSigned: false })
   t.match(
     written,
-    /2 hours ahead of the node's, whose time is used\..*\n.*10 days behind the node's, too far/,
+    /2 hours ahead of the node's, so the node's time is used\..*\n.*10 days behind the node's, too far/,
   )
   t.end()
 })

@@ -31,7 +31,7 @@ t.test('groups, and the one of whoever is in none', async (t) => {
 })
 
 const refusals: [texts: string[], reason: RegExp][] = [
-  [['1,2,3,4,mirror-1'], /one group of all nodes/],
+  [['1,2,3,4,mirror-1'], /All nodes are in one group/],
   [['1|1,2'], /node-1 is named twice/],
   [['1,node-1|2'], /node-1 is named twice/],
   [['1||2'], /There is no node ''/],

@@ -114,7 +114,7 @@ t.test('up: one line when it is ready, and everybody agrees', async (t) => {
 const wrong: [args: string[], code: number, reason: RegExp][] = [
   [['kill', '9'], 2, /There is no node '9' in this cluster; it has node-1, node-2/],
   [['start', '1'], 2, /node-1 is already running, as process \d+/],
-  [['partition', '1,2,3,4,mirror-1'], 2, /one group of all nodes/],
+  [['partition', '1,2,3,4,mirror-1'], 2, /All nodes are in one group/],
   [['partition', '1|1'], 2, /named twice/],
   [['heal'], 2, /There is no partition/],
   [['load', '--rate', '0', '--for', '1'], 2, /--rate must be a whole number from 1/],

@@ -154,5 +154,5 @@ t.test('a disk that is full ends the loops with the reason', async (t) => {
   })
   const loop = incoming.each(undefined).next()
   await incoming.messenger.send('bob', 'hello')
-  await t.rejects(loop, { code: 'memory', message: /Start Rookery again/ })
+  await t.rejects(loop, { code: 'memory', message: /Restart Rookery/ })
 })

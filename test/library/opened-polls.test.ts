@@ -38,7 +38,7 @@ t.test('one too many makes room, but none with a choice', async (t) => {
   for (const key of polls.keys) await polls.change(key, { vote })
   await t.rejects(polls.add(other(501)), {
     code: 'refused',
-    message: /already take part in 500 polls/,
+    message: /already taking part in 500 polls/,
   })
   nowMs += 8 * dayMs
   await polls.add(other(501))

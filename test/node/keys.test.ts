@@ -127,10 +127,10 @@ t.test('init refuses to overwrite, and a node refuses keys that are not its own'
   const foreign = dataPaths(other)
   writeFileSync(paths.votingKey(0), readFileSync(foreign.votingKey(0)))
   await t.rejects(startNode(nodeOptions(dataDirectory)), {
-    message: /another voting key of this node/,
+    message: /a different voting key for this node/,
   })
   writeFileSync(paths.nodeKey, readFileSync(foreign.nodeKey))
-  await t.rejects(startNode(nodeOptions(dataDirectory)), { message: /another node key/ })
+  await t.rejects(startNode(nodeOptions(dataDirectory)), { message: /a different node key/ })
   await t.rejects(startNode(nodeOptions(temporaryDirectory(t))), { message: /There is no node in/ })
 })
 

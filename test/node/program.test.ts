@@ -169,7 +169,7 @@ t.test('init, once', async (t) => {
     status: 0,
     stdout: '',
     stderr:
-      /^0 certificates, all verified, in stdout\n[\s\S]*0 certificates, all verified\. New here: 0 of them/,
+      /^0 certificates, all verified, in stdout\n[\s\S]*0 certificates, all verified\. Imported 0 of them/,
   })
   // Room for ten bytes more: the system takes so many, and says so. What the test runner puts into
   // programs by NODE_OPTIONS would end them at that.

@@ -50,7 +50,7 @@ t.test('a federation is founded once', async (t) => {
   t.throws(
     () => foundFederation({ ...options, directories: [...directories.slice(0, 3), lonely] }),
     {
-      message: /another federation/,
+      message: /a different federation/,
     },
   )
 })
@@ -69,7 +69,7 @@ t.test('a genesis file is read back, or refused', async (t) => {
     [{ ...good, rookery: 'card' }, /not a genesis file of this version/],
     [{ ...good, manifests: [] }, /has no genesis/],
     [{ ...good, manifests: ['AAAA'] }, /manifest 0 cannot be read/],
-    [{ ...good, federationId: '00' }, /of another federation/],
+    [{ ...good, federationId: '00' }, /genesis belongs to another federation/],
     [{ ...good, manifests: [...good.manifests, ...good.manifests] }, /is not valid/],
   ]
   for (const [content, message] of table) {

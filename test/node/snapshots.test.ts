@@ -105,7 +105,7 @@ t.test('a mirror begins with a snapshot', async (t) => {
     certificates: 22,
   })
   const again = await runProgram(['import', file, '--data', mirror])
-  t.match(again, { code: 0, stderr: /22 certificates, all verified\. New here: 0 of them/ })
+  t.match(again, { code: 0, stderr: /22 certificates, all verified\. Imported 0 of them/ })
   t.match(await runProgram(['verify', '--data', mirror]), { code: 0 })
   const taken = looking(join(mirror, 'names.sqlite'), (store) =>
     Buffer.concat([...writeSnapshot(store)]),

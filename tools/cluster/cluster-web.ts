@@ -22,7 +22,7 @@ export async function serveClusterWeb(
     return await serveSite(files, { port: await keptPort(file) })
   } catch (error) {
     if (!(error instanceof PortError)) throw error
-    const way = `Remove ${shownPath(file)} for another one.`
+    const way = `To use another port, delete ${shownPath(file)} and restart the cluster.`
     tell(`The chat page is not served. ${error.message} ${way}`)
     return undefined
   }

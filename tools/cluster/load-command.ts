@@ -11,7 +11,7 @@ const options = {
     type: 'number',
     demandOption: true,
     requiresArg: true,
-    describe: 'Registrations a second, for all nodes together',
+    describe: 'Registrations per second, for all nodes together',
   },
   for: {
     type: 'number',

@@ -50,7 +50,7 @@ const commands = new Map<string, (parser: Argv) => Promise<unknown>>([
         completionCommand(
           name,
           (script) => void process.stdout.write(script),
-          'Print the script for completion by Tab',
+          'Print the tab completion script',
         ),
       ),
   ],

@@ -40,7 +40,7 @@ const options = {
   loss: {
     type: 'number',
     default: 0,
-    describe: 'Part of the packets that each link loses, 0 to 1',
+    describe: 'Fraction of packets that each link loses, 0 to 1',
   },
   'bandwidth-seconds': {
     type: 'number',
@@ -78,9 +78,9 @@ export const mixnetCommand: CommandModule<object, MixnetArguments> = {
         '$0 mixnet [options]\n\nRuns nym-api, gateways and three layers of mixes in one process.',
       )
       .options(options)
-      .example('$0 mixnet', 'Keep nothing after the end')
+      .example('$0 mixnet', 'Run without saving any data')
       .example('$0 mixnet --data .rookery/mixnet', 'Keep the addresses of clients')
-      .example('$0 mixnet --mean-delay-ms 50 --loss 0.05', 'Be slow, and lose packets')
+      .example('$0 mixnet --mean-delay-ms 50 --loss 0.05', 'Simulate delays and packet loss')
       .strict()
       .group(['data', 'host', 'api-port', 'gateway-port', 'nym-api'], 'Where:')
       .example(

@@ -23,7 +23,7 @@ const positionals = {
   on: { choices: ['on', 'off'], describe: 'off to undo it (default: on)' },
   aheadSeconds: { type: 'number', describe: 'Seconds ahead; a negative number sets it behind' },
   port: { type: 'number', describe: 'New port (default: any free one)' },
-  part: { type: 'number', describe: 'Part of the packets, 0 to below 1: 0.05 is 5 %' },
+  part: { type: 'number', describe: 'Fraction of packets, 0 to below 1: 0.05 is 5 %' },
   performance: { type: 'number', describe: 'From 0 to 1; clients need 0.5' },
 } as const
 
@@ -136,7 +136,7 @@ export const mixnetFaultCommand: CommandModule = {
   builder: (parser: Argv) =>
     parser
       .usage(
-        '$0 mixnet-fault FAULT\n\nCauses faults in a running local mixnet that clients meet in real ones.',
+        '$0 mixnet-fault FAULT\n\nSimulates the faults of real mixnets in a running local one.',
       )
       .options(options)
       .command(faults.map(faultCommand) as CommandModule[])

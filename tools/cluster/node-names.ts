@@ -32,7 +32,7 @@ export function parseGroups(texts: readonly string[], names: readonly string[]):
   const rest = names.filter((name) => !seen.has(name))
   const all = rest.length === 0 ? groups : [...groups, rest]
   if (all.length < 2) {
-    throw usageError('That is one group of all nodes: nothing would be cut. Separate groups by |.')
+    throw usageError('All nodes are in one group, so nothing would be cut. Separate groups by |.')
   }
   return all
 }

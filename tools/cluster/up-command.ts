@@ -49,7 +49,7 @@ const options = {
     type: 'number',
     default: 0,
     requiresArg: true,
-    describe: 'Part of the packets that each link of the mixnet loses, 0 to 1',
+    describe: 'Fraction of packets that each link of the mixnet loses, 0 to 1',
   },
   ...foundingOptions,
   ...jsonOption,

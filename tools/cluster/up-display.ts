@@ -84,7 +84,7 @@ export function lineDisplay(write: (line: string) => void): UpDisplay {
 /** Undefined: it does not run, which is told of otherwise. */
 function healthOf({ role, state, status }: NodeOverview): string | undefined {
   if (state !== 'running') return undefined
-  if (status === undefined) return 'does not answer its operator'
+  if (status === undefined) return 'does not answer status requests'
   const synced = status.synced === false ? ', not synced' : ''
   const isMute = role === 'member' && typeof status.voting === 'string'
   const voting = isMute ? `, not voting: ${status.voting}` : ''

@@ -201,7 +201,7 @@ async function openGroup(community: Community, { ann, link }: Knock): Promise<vo
     return group?.knocks?.some(({ name }) => name === 'carl') ?? false
   })
   await ann.groups.letIn(key, 'carl')
-  narrator.tell('ann', 'sees "carl asks to come in", and chooses "Let in"')
+  narrator.tell('ann', 'sees "carl wants to join", and chooses "Approve"')
   const welcome = 'Welcome, carl! To the lake?'
   await ann.groups.send(key, welcome)
   await until('carl reads in the group', async () =>

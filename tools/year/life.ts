@@ -225,7 +225,7 @@ export class Life {
     } catch (error) {
       const { code = '', message } = error as ClientError
       // Whoever reads that knows the truth: a node is away, and the change waits for it; or the user has to accept a new key first.
-      if (code === 'timeout' && message.endsWith('It will continue.')) return
+      if (code === 'timeout' && message.startsWith('The change is not confirmed yet.')) return
       if (code === 'key-changed') return
       this.fault({
         kind: 'failed',

@@ -19,7 +19,7 @@ export function listContacts(running: Running, as: As): Promise<ExitCode> {
     const contacts = told.contacts.toSorted((a, b) => (a.name < b.name ? -1 : 1))
     const none = 'No contacts yet. Write to somebody: rookery send NAME TEXT'
     const rows = contacts.map((one) => {
-      const called = one.displayName === undefined ? '' : `, calls itself ${one.displayName}`
+      const called = one.displayName === undefined ? '' : `, display name ${one.displayName}`
       return [one.name, stateText(running, one) + called] as const
     })
     running.print(
@@ -41,11 +41,11 @@ export function showContact(running: Running, as: As, typed: string): Promise<Ex
     running.print({ ok: true, ...contact }, [
       ...table([
         ['name', name],
-        ...(displayName ? [['calls itself', displayName] as const] : []),
+        ...(displayName ? [['display name', displayName] as const] : []),
         ['state', stateText(running, contact)],
         ...(keyChange ? [['why', keyChangeTexts[keyChange]] as const] : []),
         ['trusted key', fingerprintIn(trustedKey)],
-        ['key now', fingerprintIn(ownerKey)],
+        ['current key', fingerprintIn(ownerKey)],
         ['known since', knownSince],
         ['safety number', halvesOf(safetyNumber)],
       ]),

@@ -43,7 +43,7 @@ export function runConversationCommand(
     '/archive': () => ask('archive', { conversation }).then(() => ({ wish: 'quit' })),
     async '/delete-chat'() {
       if (argument !== 'yes') {
-        const leaving = isPair ? '' : ' You leave the group.'
+        const leaving = isPair ? '' : ' You will leave the group.'
         return `This deletes all messages and files of this conversation, here and on your other devices.${leaving} To confirm, type /delete-chat yes`
       }
       await ask('deleteConversation', { conversation })
@@ -57,7 +57,7 @@ export function runConversationCommand(
     async '/turn-away'() {
       const who = knocking()
       await ask('groups.turnAway', who)
-      return `You declined the request of ${who.name}.`
+      return `You declined the request from ${who.name}.`
     },
   }
   return commands[word]?.()

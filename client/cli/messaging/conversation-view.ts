@@ -37,7 +37,7 @@ const help = `Enter sends; Ctrl-J or Alt-Enter starts a new line. Scroll with Pa
 ${toolsHelp}
 ${conversationHelp}
 /safety  show the safety number, /accept  a changed key or a message request, /dismiss  a message request
-/lifetime 1d  messages disappear a day after they were read, for everybody; also off, 1h, 1w, 4w
+/lifetime 1d  messages disappear a day after they are read, for everybody; also off, 1h, 1w, 4w
 /members  list members, /contacts  list contacts, /retry  send failed messages again, /quit  or Ctrl-C: close the chat
 To send a text that starts with a slash, type two slashes.`
 

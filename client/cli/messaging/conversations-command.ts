@@ -91,7 +91,7 @@ export function setLifetime(
     if (lifetimeMs === 0) return [data, 'keeps new messages from now on.']
     running.feedback.show('Messages do not disappear for people with an older version of Rookery.')
     const after = lifetimeText(lifetimeMs)
-    return [data, `deletes new messages ${after} after they were read.`]
+    return [data, `deletes new messages ${after} after they are read.`]
   })
 }
 

@@ -12,7 +12,7 @@ export function conversationsCommand(
   const load = () => import('./conversations-command.js')
   const meant = <T>(c: Argv<T>) =>
     c
-      .positional('name', { type: 'string', describe: 'person you talk with' })
+      .positional('name', { type: 'string', describe: 'name of the other person' })
       .option('group', groupOption)
   return y.command('conversations', 'list, archive, mute, pin and delete conversations', (c) =>
     ours(c, env)
@@ -36,7 +36,7 @@ export function conversationsCommand(
       )
       .command(
         'mute [name]',
-        'stop notices about a conversation',
+        'mute a conversation',
         (d) => meant(d),
         (o) => run(load().then((m) => m.markConversation(running(o), o, { isMuted: true }))),
       )
@@ -48,7 +48,7 @@ export function conversationsCommand(
       )
       .command(
         'pin [name]',
-        'list a conversation first',
+        'pin a conversation to the top of the list',
         (d) => meant(d),
         (o) => run(load().then((m) => m.markConversation(running(o), o, { isPinned: true }))),
       )
@@ -60,7 +60,7 @@ export function conversationsCommand(
       )
       .command(
         'lifetime <time> [name]',
-        'set after what time messages disappear',
+        'set the timer for disappearing messages',
         (d) =>
           meant(d.positional('time', required('off, or a time such as 1h, 1d, 1w, 4w'))).epilogue(
             'Applies to new messages, for everybody in the conversation. The time starts when a message is read. People with an older version of Rookery keep the messages.',

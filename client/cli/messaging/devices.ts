@@ -42,8 +42,8 @@ export function requestDevice(running: Running, asked: string): Promise<ExitCode
     running.print({ ok: true, ...requested }, [
       requested.code,
       ...table([['fingerprint', requested.fingerprint]]),
-      `Where the owner key of '${name}' is, run: rookery devices add CODE`,
-      forHome('Then here: rookery login', running.options.typedHome),
+      `On the device with the owner key of '${name}', run: rookery devices add CODE`,
+      forHome('Then, on this device: rookery login', running.options.typedHome),
       'Your earlier messages can be copied here: the other device asks when you add this one.',
     ])
     return exitCodes.ok

@@ -5,7 +5,7 @@ import { flag, type GlobalArgv } from '../global-options.js'
 
 const nodeText =
   'a node from the list of rookery nodes: its key (or the first digits), number or address'
-const yes = flag('leave the node even if it does not answer')
+const yes = flag('remove the node even if it does not answer')
 
 export function homeCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
   const load = () => import('./homes.js')

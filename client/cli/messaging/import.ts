@@ -142,8 +142,8 @@ async function report(
     const advice = replaced.includes(name)
       ? `This device was added to '${name}'. Next: rookery login ${name}`
       : isOwned
-        ? `This device is not added to '${name}' yet. Add it: rookery devices add ${code}`
-        : `The backup does not have the owner key of '${name}'. Where that key is, run: rookery devices add ${code}`
+        ? `This device has not been added to '${name}' yet. Add it: rookery devices add ${code}`
+        : `The backup does not have the owner key of '${name}'. On the device with that key, run: rookery devices add ${code}`
     return [
       ...table([
         ['name', name],

@@ -18,7 +18,7 @@ import { typedPath } from './typed-path.js'
 
 export const toolsHelp = `/file PATH  send a file, with an optional caption
 /save  save the newest file, /show  show the newest picture, /vote  the newest secret vote
-/react 👍 or +1, /edit, /delete  for the newest message; /versions  what it was before an edit
+/react 👍 or +1, /edit, /delete  for the newest message; /versions  show its edit history
 Alt-Up and Alt-Down  select another message, Esc cancels`
 
 type Message = AnswerOf<'message'>

@@ -41,9 +41,9 @@ export async function unlistedError(home: Home, name: string): Promise<ClientErr
   const code = await requestedCode(home, name)
   const advice =
     code === undefined
-      ? `Request to add it: rookery devices request ${name}`
-      : `Where its owner key is, run: rookery devices add ${code}`
-  return new ClientError('not-owner', `This device is not added to '${name}'. ${advice}`)
+      ? `To add it, run: rookery devices request ${name}`
+      : `On the device with the owner key, run: rookery devices add ${code}`
+  return new ClientError('not-owner', `This device has not been added to '${name}'. ${advice}`)
 }
 
 /** The code of a device key of this home that was made for the name; undefined: there is none. */

@@ -111,7 +111,7 @@ async function paperOf(running: Running): Promise<Paper> {
   feedback.done()
   const isPerson = terminal.screen !== undefined
   if (isPerson && terminal.isLent) {
-    const sentence = 'rookery recover needs the home to itself. End the process that has it open.'
+    const sentence = 'rookery recover needs the home to itself. Stop the process that has it open.'
     throw new HomeError('locked', sentence)
   }
   const text = isPerson ? await askForWords(running) : await terminal.readAll()

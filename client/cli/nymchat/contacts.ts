@@ -47,7 +47,7 @@ export function showContact(running: NymchatRunning, asked: string): Promise<Exi
         ['name', name],
         ['state', stateTexts[state]],
         ['trusted key', fingerprintIn(trustedKey)],
-        ['key now', keyNow === undefined ? 'none' : fingerprintIn(keyNow)],
+        ['current key', keyNow === undefined ? 'none' : fingerprintIn(keyNow)],
         ['direct', address ?? 'no direct address known'],
       ]),
       `The server cannot prove that this key is right. Compare it with '${name}' in person or in a call.`,

@@ -166,7 +166,7 @@ export function cardLines(poll: Poll): string[] {
     ...choices.map((one, i) => `  ${i + 1}  ${one}`),
     ...table([
       ['created by', organiser],
-      [isOver ? 'over since' : 'open until', `the end of ${lastDayOf(poll)} (UTC)`],
+      [isOver ? 'closed at' : 'open until', `the end of ${lastDayOf(poll)} (UTC)`],
       [
         'who can vote',
         ageDays === 0 ? 'every name' : `names at least ${counted(ageDays, 'day')} old`,

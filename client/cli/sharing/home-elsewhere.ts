@@ -84,6 +84,6 @@ export function needsHomeAlone(
   what: string,
   { holder, process }: Pick<RemoteFacts, 'holder' | 'process'>,
 ): HomeError {
-  const sentence = `${what} needs the home to itself, and ${holder} (process ${process}) has it open. End that first.`
+  const sentence = `${what} needs the home to itself, and ${holder} (process ${process}) has it open. Stop that process first.`
   return new HomeError('locked', sentence)
 }

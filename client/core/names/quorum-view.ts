@@ -80,7 +80,7 @@ export function failureText({ member, said }: Pick<MemberView, 'member' | 'said'
     held: 'answered',
     retired: 'answered',
     absent: 'answered',
-    pending: 'takes part in deciding a registration',
+    pending: 'is still deciding a registration',
     lagging: 'is not up to date',
     refused: 'refuses',
     caught: 'gave an invalid answer',

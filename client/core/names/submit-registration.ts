@@ -110,7 +110,11 @@ async function settleOutcome(
 ): Promise<Verified<Certificate>> {
   const { registration } = outcome.certificate
   if (outcome.outcome === 'certified' && !equalBytes(registration.id, draft.id)) {
-    throw misbehaviour(address, 'certificate', 'it certifies another registration than was sent.')
+    throw misbehaviour(
+      address,
+      'certificate',
+      'it certifies a different registration than the one sent.',
+    )
   }
   const { certificate } = await verifyAndRemember(
     context,
@@ -161,7 +165,7 @@ export function isSameWish(one: Registration, other: Registration): boolean {
 export function takenError(name: string, certificate: Certificate): ClientError {
   const holder = holderOf(certificate)
   const since = showTime(holder.sinceMs)
-  const sentence = `'${name}' is taken. It belongs to key ${holder.fingerprint} since ${since} (registration ${holder.sequence}).`
+  const sentence = `'${name}' is taken. It has belonged to key ${holder.fingerprint} since ${since} (registration ${holder.sequence}).`
   return new ClientError('taken', sentence, { holder })
 }
 

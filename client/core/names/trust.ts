@@ -170,7 +170,7 @@ export function openAbsenceFor(
     if (!equalBytes(absence.federationId, chain[0].manifest.federationId)) {
       return 'it is of another federation.'
     }
-    if (absence.name !== name) return `it is for '${absence.name}', asked was '${name}'.`
+    if (absence.name !== name) return `it is for '${absence.name}', not for '${name}'.`
     if (!equalBytes(absence.requestId, requestId)) return 'it is for another request.'
     if (!equalBytes(absence.nodeKey, nodeKey)) return 'it is signed by another node.'
     return undefined

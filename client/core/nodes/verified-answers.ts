@@ -106,7 +106,7 @@ export async function rememberedChain(
     return followManifests(undefined, manifests, federationId, signatures, 'memory')
   } catch (error) {
     const sentence =
-      'The remembered manifests are damaged or of another federation than the invite.'
+      'The saved manifests are damaged, or belong to a different federation than the invite.'
     throw new ClientError('memory', sentence, {}, { cause: error })
   }
 }

@@ -79,5 +79,5 @@ async function castAt(
   })
   const signed = receiptSigningBytes(file, ballotId(ballot))
   if (portableSignatures.verifyEd25519(presence.nodeKey, signed, receipt)) return receipt
-  throw misbehaviour(address, 'answer', 'its receipt for a ballot is none.')
+  throw misbehaviour(address, 'answer', 'its receipt for a ballot is not valid.')
 }

@@ -123,7 +123,7 @@ function expectKey(
 ): PollKey {
   const day = before.length
   if (day < keysOf(head) && isKeyOf(nodeKey, head, day, key, portableSignatures)) return key
-  throw misbehaviour(address, 'answer', 'its key for the poll is none.')
+  throw misbehaviour(address, 'answer', 'its key for the poll is not valid.')
 }
 
 function tooFew(asked: readonly Outcome<unknown>[], quorum: number): ClientError {

@@ -28,7 +28,7 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
     const one = await messenger()
     if (await changeGroup(one, key, untilOf(call), () => change(one))) return groupIn(one, key)
     expectGoingOn(call?.signal)
-    throw new ClientError('timeout', 'The change is not confirmed yet. It will continue.')
+    throw new ClientError('timeout', 'The change is not confirmed yet. Rookery keeps trying.')
   }
 
   return {

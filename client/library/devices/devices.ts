@@ -148,7 +148,7 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
       )
       const listed = devicesIn(registration, await keys.list())
       if (!listed.some(({ key, isHere }) => !isHere && equalBytes(key, device))) {
-        throw new ClientError('invalid-input', 'This is not another device of your name.')
+        throw new ClientError('invalid-input', 'This is not one of your other devices.')
       }
       const { messenger, history } = await activeName.messaging()
       // Conversations let it in, if they have not yet.

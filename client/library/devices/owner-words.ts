@@ -85,6 +85,6 @@ function sentenceOf(fault: WordsFault): string {
     case 'unknown':
       return `Word ${fault.place}, '${fault.word}', is not a recovery word. Did you mean '${fault.nearest}'?`
     case 'checksum':
-      return 'These words do not fit together. Check each word and the order.'
+      return 'A word is wrong, or in the wrong place. Check each word and the order.'
   }
 }

@@ -341,6 +341,6 @@ export class ActiveName {
 }
 
 function notListed(name: string): ClientError {
-  const sentence = `This device is not added to '${name}'. After a restore, call replaceDevices(); otherwise call devices.add() on the device with the owner key.`
+  const sentence = `This device has not been added to '${name}'. After a restore, call replaceDevices(); otherwise call devices.add() on the device with the owner key.`
   return new ClientError('not-owner', sentence)
 }

@@ -139,7 +139,7 @@ export class OpenedPolls {
       })
       .sort((a, b) => a.endsAtMs - b.endsAtMs)
     if (spare.length >= count) return spare.slice(0, count).map(({ key }) => key)
-    const sentence = `You already take part in ${pollsKeptMax} polls, which is the limit. Wait until one of them is over.`
+    const sentence = `You are already taking part in ${pollsKeptMax} polls, which is the limit. Wait until one of them is over.`
     throw new ClientError('refused', sentence)
   }
 }

@@ -52,7 +52,7 @@ export async function beginHead(
   const key = draftKeyOf(wishes.kind)
   const device = await anyDevice(parts, deadline)
   if (device === undefined) {
-    throw new ClientError('not-owner', `This device is not added to '${name}'.`)
+    throw new ClientError('not-owner', `This device has not been added to '${name}'.`)
   }
   const today = dayOf(context.federation.timeMs)
   const daysFrom = (firstDay: number) => {

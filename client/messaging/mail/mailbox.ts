@@ -43,7 +43,7 @@ export async function openMailbox(
     )
     expectHomes(own)
     if (!own.devices.some((key) => equalBytes(key, options.device.publicKey))) {
-      const sentence = `This device is not added to '${own.name}' and has no mailbox.`
+      const sentence = `This device has not been added to '${own.name}' and has no mailbox.`
       throw new ClientError('not-owner', sentence)
     }
     return new OpenMailbox(online, addressees, options, timings, own)

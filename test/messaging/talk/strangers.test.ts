@@ -49,7 +49,7 @@ t.test(
     t.equal(kept.length, 20, 'what came first stays')
     const told = await deliveries(bot, 'bob')
     t.same(told.slice(0, 20), Array(20).fill({ state: 'delivered' }))
-    const held = { state: 'held', reason: "'bob' has not accepted you yet." }
+    const held = { state: 'held', reason: "'bob' has not accepted your message request yet." }
     t.same(told.slice(20), [held, held], 'a short one does not overtake a long one')
 
     await bob.messenger.acceptRequest('@bot')

@@ -41,7 +41,7 @@ export function deliveryBy(answer: Answer, name: string): Delivery {
     case 'delivered':
       return { state: 'delivered' }
     case 'held':
-      return { state: 'held', reason: `'${name}' has not accepted you yet.` }
+      return { state: 'held', reason: `'${name}' has not accepted your message request yet.` }
     case 'refused':
       return { state: 'failed', reason: undeliveredReasons['not-shown'](name) }
   }

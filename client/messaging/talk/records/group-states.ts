@@ -188,7 +188,7 @@ export function expectGroup(transaction: Transaction, key: string): Conversation
   if (row.kind === 'pair')
     throw new ClientError(
       'invalid-input',
-      'You cannot add people to a conversation of two. Create a group instead.',
+      'You cannot add people to a one-to-one conversation. Create a group instead.',
     )
   return row
 }

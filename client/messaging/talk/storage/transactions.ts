@@ -233,6 +233,6 @@ export function isForNow(error: unknown): boolean {
 }
 
 function memoryError(cause: unknown): ClientError {
-  const sentence = 'Saving messages failed, and the last ones may be lost. Start Rookery again.'
+  const sentence = 'Saving messages failed, and the last ones may be lost. Restart Rookery.'
   return new ClientError('memory', sentence, {}, { cause })
 }

@@ -148,7 +148,7 @@ const german: typeof english = {
     waiting:
       'Deine Stimme wird zu einer zufälligen Zeit in den nächsten Stunden gesendet, damit niemand erkennt, von wem sie ist. Lass Rookery offen.',
     leaving: 'Deine Stimme ist unterwegs. Lass Rookery offen.',
-    cast: 'Deine Stimme ist angekommen. Nach dem Ende kannst du hier alle Stimmen zählen.',
+    cast: 'Deine Stimme ist angekommen. Nach der Abstimmung kannst du hier alle Stimmen zählen.',
   },
   late: 'Vielleicht ist deine Stimme zu spät angekommen. Zähle die Stimmen, um es zu erfahren.',
   refused: {
@@ -168,7 +168,7 @@ const german: typeof english = {
     refused: (nodes) =>
       `Von Knoten ${nodes} hast du keinen Stimmzettel bekommen, von den anderen schon. Vielleicht soll das verraten, welche Stimme deine ist.`,
     'other-reason': (nodes) =>
-      `Von Knoten ${nodes} bekommst du den Stimmzettel aus einem anderen Grund nicht als von den übrigen.`,
+      `Knoten ${nodes} hat dir den Stimmzettel aus einem anderen Grund verweigert als die übrigen.`,
   },
   noVote: 'Du kannst hier nicht mehr abstimmen.',
   notOver: 'Diese Abstimmung ist noch nicht zu Ende.',

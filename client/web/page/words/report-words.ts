@@ -4,14 +4,14 @@ import { language } from './words.js'
 
 const english = {
   title: 'Problem report',
-  text: 'Shows how this page is working, without names, messages, keys or addresses. Nothing is sent: read the report, then copy it for the person who helps you.',
+  text: 'Shows how this page is working, without names, messages, keys or addresses. Nothing is sent: read the report, then copy it for the person helping you.',
   show: 'Show the report',
   making: 'Checking your home nodes …',
 }
 
 const german: typeof english = {
   title: 'Fehlerbericht',
-  text: 'Er zeigt, wie diese Seite arbeitet, ohne Namen, Nachrichten, Schlüssel oder Adressen. Nichts wird gesendet: Lies den Bericht, und kopiere ihn für die Person, die dir hilft. Er ist auf Englisch.',
+  text: 'Der Bericht zeigt den Zustand dieser Seite, ohne Namen, Nachrichten, Schlüssel oder Adressen. Nichts wird gesendet: Lies ihn, und kopiere ihn für die Person, die dir hilft. Er ist auf Englisch.',
   show: 'Bericht anzeigen',
   making: 'Deine Heimatknoten werden geprüft …',
 }

@@ -13,7 +13,7 @@ interface WakingWords {
 export const wakingWords: Readonly<Record<string, WakingWords>> = {
   en: {
     label: 'Also notify me when this page is closed',
-    text: 'The maker of your browser will see when something arrives for this device, but not your name here or who wrote.',
+    text: 'The maker of your browser will see when something arrives for this device, but not your name here or who sent it.',
     running: 'Updating …',
     install:
       'To get notifications on an iPhone or iPad while this page is closed, tap Share, then “Add to Home Screen”, and open the page there.',
@@ -24,11 +24,11 @@ export const wakingWords: Readonly<Record<string, WakingWords>> = {
     },
   },
   de: {
-    label: 'Auch benachrichtigen, wenn diese Seite zu ist',
+    label: 'Auch benachrichtigen, wenn diese Seite geschlossen ist',
     text: 'Der Hersteller deines Browsers sieht dann, wann etwas für dieses Gerät ankommt, aber weder deinen Namen hier noch, wer dir schreibt.',
     running: 'Wird aktualisiert …',
     install:
-      'Um auf einem iPhone oder iPad Benachrichtigungen zu bekommen, wenn diese Seite zu ist, tippe auf Teilen, dann auf „Zum Home-Bildschirm“, und öffne die Seite dort.',
+      'Um auf einem iPhone oder iPad Benachrichtigungen zu bekommen, wenn diese Seite geschlossen ist, tippe auf Teilen, dann auf „Zum Home-Bildschirm“, und öffne die Seite dort.',
     problems: {
       'no-node':
         'Noch kann das kein Knoten dieser Community für dich tun. Ein Betreiber muss es auf einem Knoten einrichten, der nicht dein Heimatknoten ist.',

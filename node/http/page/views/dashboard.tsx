@@ -26,7 +26,7 @@ export function Dashboard() {
       <main>
         {silent !== undefined && (
           <p role="alert" class="notice">
-            The node has not answered since {timeOf(silent)}. This page shows what it said before.
+            The node has not answered since {timeOf(silent)}. This page shows its last known status.
           </p>
         )}
         {now !== undefined && (

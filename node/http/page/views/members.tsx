@@ -22,7 +22,7 @@ export function Members() {
             <th scope="col">Last heard</th>
             <th scope="col">Version</th>
             <th scope="col">Epoch</th>
-            {isByInvitation && <th scope="col">Let in this week</th>}
+            {isByInvitation && <th scope="col">Admitted this week</th>}
           </tr>
         </thead>
         <tbody>
@@ -48,7 +48,7 @@ function Row({ node }: { readonly node: PresentNode }) {
       <td class={agrees === false ? 'bad' : undefined}>
         {agrees === null ? '–' : agrees ? 'yes' : 'no'}
       </td>
-      <td>{isSelf ? '–' : heardMsAgo === null ? 'not lately' : agoOf(heardMsAgo)}</td>
+      <td>{isSelf ? '–' : heardMsAgo === null ? 'not recently' : agoOf(heardMsAgo)}</td>
       <td>{node.version ?? '–'}</td>
       <td>{numberOf(node.epoch)}</td>
       {node.vouched !== undefined && <td>{numberOf(node.vouched)}</td>}

@@ -15,8 +15,8 @@ export function MixNodeTable() {
             <th scope="col">Node</th>
             <th scope="col">Role</th>
             <th scope="col">Answers</th>
-            <th scope="col">Received a second</th>
-            <th scope="col">Sent a second</th>
+            <th scope="col">Received per second</th>
+            <th scope="col">Sent per second</th>
             <th scope="col">Dropped</th>
           </tr>
         </thead>

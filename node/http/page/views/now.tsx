@@ -17,16 +17,16 @@ export function Now() {
       <dl class="figures">
         <Figure name="Names" value={numberOf(last?.names)} />
         <Figure
-          name="Registrations a minute"
+          name="Registrations per minute"
           value={numberOf(perMinute(rateOver(all, 'certificates', minuteMs)))}
         />
         <Figure
-          name="Messages a minute"
+          name="Messages per minute"
           value={numberOf(perMinute(rateOver(all, 'stored', minuteMs)))}
         />
-        <Figure name="Requests a second" value={numberOf(rateOver(all, 'requests', secondsMs))} />
-        <Figure name="Mailboxes full" value={`${numberOf(last?.mailboxesPercentFull)} %`} />
-        <Figure name="Outbox full" value={`${numberOf(last?.outboxPercentFull)} %`} />
+        <Figure name="Requests per second" value={numberOf(rateOver(all, 'requests', secondsMs))} />
+        <Figure name="Mailbox space used" value={`${numberOf(last?.mailboxesPercentFull)} %`} />
+        <Figure name="Outbox space used" value={`${numberOf(last?.outboxPercentFull)} %`} />
         <Figure
           name="Round trip through the mixnet"
           value={last?.roundTripMs == null ? '–' : `${numberOf(last.roundTripMs)} ms`}
