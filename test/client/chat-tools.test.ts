@@ -136,7 +136,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await t.rejects(groupChat.port.submit('/let-in'), { message: /Add a name/ })
     await t.rejects(anns.submit('/let-in eve'), { message: /works in groups/ })
     await groupChat.port.submit('/let-in eve')
-    await shows(groupChat, ({ text }) => text === 'ann added eve.')
+    await shows(groupChat, ({ text }) => text === 'ann approved the request from eve.')
 
     await anns.submit('/mute')
     await bens.submit('psst')

@@ -4,6 +4,7 @@ import { showTime } from '../../core/show-time.js'
 import type { Progress } from '../../library/chats/sending.js'
 import { shownAtMs, titleOf } from '../../library/chats/titles.js'
 import type { RookeryEvent } from '../../library/rookery.js'
+import type { GroupEntry } from '../../messaging/content/group-door.js'
 import type {
   Contact,
   Conversation,
@@ -14,7 +15,6 @@ import type {
 import type {
   Delivery,
   KeyChange,
-  LinkArrival,
   NoteKind,
   Upload,
 } from '../../messaging/talk/storage/message-store.js'
@@ -161,23 +161,21 @@ export function noteText({ note, sender, names = [], text }: Noted): string {
     recreated: `${sender} restarted this conversation${because}.`,
     lifetime: lifetimeNote(names[0], Number(text) * 1_000),
     deleted: `${sender} deleted this message.`,
-    'messages-lost': `Messages from ${sender} may be lost${because}.`,
+    'unknown-members': 'You have no other chat with anyone in this group.',
+    'messages-lost': `Messages from ${sender} may be missing${because}.`,
     'key-changed': `The key of ${whom === '' ? sender : whom} has changed${reasonOf(text)}. Compare the safety number, then accept it.`,
   }
   return note === undefined ? text : sentences[note]
 }
 
-/** @param arrival how they came in by the group's link; empty: a member invited them */
-function addedText(member: string, whom: string, arrival: string): string {
-  const joined = `${whom} joined with the group link.`
+/** @param entry the rule of the group's link by which the member says that it let them in */
+function addedText(member: string, whom: string, entry: string): string {
   const sentences: Readonly<Record<string, string>> = {
-    anybody: joined,
-    known: `${joined} ${member} has them as a contact.`,
-    approved: `${joined} ${member} approved.`,
-    asked: `${joined} ${member} let you in.`,
-    'asked-strangers': `${joined} ${member} let you in. You have not chatted with anyone here before.`,
-  } satisfies Record<LinkArrival, string>
-  return sentences[arrival] ?? `${member} added ${whom}.`
+    anybody: `${whom} joined with the group link, through ${member}.`,
+    known: `${whom} joined with the group link, as a contact of ${member}.`,
+    'by-hand': `${member} approved the request from ${whom}.`,
+  } satisfies Record<GroupEntry, string>
+  return sentences[entry] ?? `${member} added ${whom}.`
 }
 
 /** @param who has set it; undefined: nobody knows */
@@ -196,7 +194,7 @@ function lifetimeNote(who: string | undefined, lifetimeMs: number): string {
 export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
   rotated: 'the new key is signed with the old one',
   'devices-dropped':
-    'the new key is signed with the old one, and devices were removed, as after a loss',
+    'the new key is signed with the old one, and devices were removed, perhaps because one was lost',
   'claimed-again': 'the name was retired and registered again, perhaps by somebody else',
 }
 
@@ -230,7 +228,7 @@ export function stateText({
   deliveries = {},
   isDoubtful,
 }: Progress & { readonly isDoubtful?: boolean | undefined }): string | undefined {
-  if (isDoubtful) return 'perhaps not from this person: the key had changed'
+  if (isDoubtful) return 'may be from somebody else: the key had changed'
   if (state === undefined) return undefined
   const all = Object.entries(deliveries)
   const arrived = all.filter(([, one]) => one.state === 'delivered').length

@@ -31,12 +31,9 @@ export interface KnockContent {
   /** One of the name's, which has knocked. */
   readonly deviceKey: Uint8Array
   readonly sentAtMs: number
-  /** The rule by which the sender is adding the name now. Absent: somebody has to approve. */
-  readonly admitted?: Admission
+  /** Absent: the name waits. Else the sender has just added it, by this rule. */
+  readonly admitted?: GroupEntry
 }
-
-/** A rule of a link that needs nobody's approval. */
-export type Admission = Exclude<GroupEntry, 'by-hand'>
 
 export const groupEntries = ['by-hand', 'known', 'anybody'] as const
 const numbered = [undefined, ...groupEntries] as const
@@ -81,6 +78,6 @@ export function readKnock(message: wire.KnockContent.$Properties): KnockContent 
     name: expectNormalName(message.name ?? ''),
     deviceKey: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device'),
     sentAtMs: expectTime(message.sentAtMs, 'Sent at'),
-    ...(admitted !== undefined && admitted !== 'by-hand' && { admitted }),
+    ...(admitted && { admitted }),
   }
 }

@@ -124,7 +124,7 @@ t.test(
       await one(place, 'late'),
     ]
     const notes = async (device: Device) =>
-      (await device.messenger.history(group)).filter(({ note }) => note === 'added').map(noteText)
+      (await device.messenger.history(group)).filter(({ note }) => note !== undefined).map(noteText)
     const comes = async (device: Device) => {
       await clock.until(() => isIn(device, group), `${device.name} is in`)
       await clock.pass(60_000)
@@ -142,14 +142,20 @@ t.test(
     await late.messenger.join(link)
     await comes(late)
     for (const member of [alice, bob]) {
-      t.same(await notes(member), [
-        'friend joined with the group link. bob has them as a contact.',
-        'stranger joined with the group link. bob approved.',
-        'late joined with the group link.',
+      t.same((await notes(member)).slice(1), [
+        'friend joined with the group link, as a contact of bob.',
+        'bob approved the request from stranger.',
+        'late joined with the group link, through alice.',
       ])
     }
-    t.equal((await notes(friend))[0], 'friend joined with the group link. bob let you in.')
-    t.match((await notes(stranger))[0], /bob let you in. You have not chatted with anyone here/)
+    t.same((await notes(friend)).slice(0, 2), [
+      'bob added friend.',
+      'bob approved the request from stranger.',
+    ])
+    t.same((await notes(stranger)).slice(0, 2), [
+      'bob added stranger.',
+      'You have no other chat with anyone in this group.',
+    ])
     await close(alice, bob, friend, stranger, late)
   },
 )

@@ -12,9 +12,10 @@ import { commitTriesMax } from '../state/limits.js'
 import { type MessengerParts, repeatAtMs } from '../state/messenger-parts.js'
 import type { GroupRow, PendingRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
+import type { Admission } from './admissions.js'
 import { openOrdered } from './commit-order.js'
 import { fallBehind } from './doubts.js'
-import { arrivalOf, settleKnocks } from './knocks.js'
+import { settleKnocks } from './knocks.js'
 import { resendToNewDevices } from './new-devices.js'
 import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
@@ -42,7 +43,7 @@ export async function takeCommit(
   if (conversation?.kind === 'pair' && namesOf(after).length > 2) {
     // Its maker breaks what a pair is; nothing of it is read or written any more.
     dropGroup(transaction, after.key)
-    const sentence = `'${received.committer.name}' brought others into a conversation of two.`
+    const sentence = `'${received.committer.name}' added people to a one-to-one conversation.`
     transaction.tell({
       kind: 'warning',
       code: 'group-stuck',
@@ -87,6 +88,7 @@ export function noteMembers(
   sender: string,
   before: GroupRow,
   after: GroupRow,
+  admissions: readonly Admission[] = [],
 ): void {
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
@@ -96,10 +98,11 @@ export function noteMembers(
   const removed = had.filter((name) => !has.includes(name))
   const conversation = settleKnocks(transaction, known, after.key, { added, removed })
   const { key } = conversation
-  const arrivals = added.map((name) => arrivalOf(known, sender, name) ?? '')
-  for (const text of new Set(arrivals)) {
-    const names = added.filter((_, i) => arrivals[i] === text)
-    putNote(parts, transaction, { conversation: key, note: 'added', sender, names, text })
+  const adding = { conversation: key, note: 'added', sender } as const
+  const invited = added.filter((name) => !admissions.some((one) => one.name === name))
+  if (invited.length > 0) putNote(parts, transaction, { ...adding, names: invited })
+  for (const { name, admitted } of admissions) {
+    putNote(parts, transaction, { ...adding, names: [name], text: admitted })
   }
   if (removed.length > 0) {
     putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: removed })

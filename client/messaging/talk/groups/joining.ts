@@ -134,11 +134,15 @@ export function joiningOf({ key, title, askedAtMs, asked, isUnanswered }: Joinin
   return { key, title, names: asked.map(({ name }) => name), askedAtMs, state }
 }
 
-export function dueUnanswered({ transactions, clock, timeMs }: MessengerParts): WorkQueue[] {
+export function dueUnanswered({
+  transactions,
+  clock,
+  earliestTimeMs,
+}: MessengerParts): WorkQueue[] {
   const waiting = transactions.list('joining').filter((row) => joiningOf(row).state === 'asked')
   return waiting.map(({ key, askedAtMs }) => ({
     queue: key,
-    dueAtMs: askedAtMs + unansweredAfterMs + clock.nowMs() - timeMs(),
+    dueAtMs: askedAtMs + unansweredAfterMs + clock.nowMs() - earliestTimeMs(),
   }))
 }
 
@@ -146,7 +150,7 @@ export function dueUnanswered({ transactions, clock, timeMs }: MessengerParts): 
 export async function runUnanswered(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const row = transaction.find('joining', key)
-    if (row === undefined || parts.timeMs() < row.askedAtMs + unansweredAfterMs) return
+    if (row === undefined || parts.earliestTimeMs() < row.askedAtMs + unansweredAfterMs) return
     const after = { ...row, isUnanswered: true }
     transaction.put('joining', after)
     transaction.tell({ kind: 'joining-changed', joining: joiningOf(after) })

@@ -4,7 +4,7 @@
  */
 import { RefusedError } from '../../../../proto/errors.js'
 import { ClientError } from '../../../core/errors.js'
-import { type Admission, formerNamesMax, type KnockContent } from '../../content/group-door.js'
+import { formerNamesMax, type KnockContent } from '../../content/group-door.js'
 import {
   decodeKnock,
   encodeKnockRefusal,
@@ -31,13 +31,7 @@ import {
 import { askIfHeld, stepAsking } from '../state/step-asking.js'
 import { drawnBelow } from '../state/timings.js'
 import type { WorkQueue } from '../state/work-queues.js'
-import type {
-  ConversationRow,
-  DoorPart,
-  GroupRow,
-  KnockPart,
-  LinkArrival,
-} from '../storage/message-store.js'
+import type { ConversationRow, DoorPart, GroupRow, KnockPart } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import type { Scene } from '../texts/scene.js'
 
@@ -120,12 +114,12 @@ function keepKnock(
   row: WithDoor,
   { id, name, deviceKey }: Asking,
   state: KnockPart['state'],
-): ConversationRow | undefined {
+): WithDoor | undefined {
   const nowMs = parts.timeMs()
   const { door } = row
   const knocks = door.knocks.filter(({ atMs }) => Math.abs(nowMs - atMs) <= ageMsMax)
   const known = knocks.find((one) => one.name === name)
-  if (known?.state === 'waiting' || known?.state === 'declined') return undefined
+  if (known !== undefined && known.state !== 'unchecked') return undefined
   const others = knocks.filter((one) => one !== known)
   const waiting = others.filter((one) => one.state !== 'declined')
   const declined = others.filter((one) => one.state === 'declined').slice(-knocksOfDayMax)
@@ -134,8 +128,7 @@ function keepKnock(
   if (!isAcquainted(transaction, { name, deviceKey })) {
     if (knocksOfDay === undefined || waiting.length >= knocksMax) return undefined
   }
-  const fresh = { name, id, deviceKey, atMs: nowMs, state, attempts: 0, dueAtMs: 0 }
-  const knock: KnockPart = { ...known, ...fresh }
+  const knock: KnockPart = { name, id, deviceKey, atMs: nowMs, state, attempts: 0, dueAtMs: 0 }
   const after = {
     ...row,
     door: {
@@ -180,14 +173,13 @@ function isAcquainted(
   return isOpen && hasKey(contact.devices, deviceKey)
 }
 
-/** The rule by which the link lets somebody in without a tap. Whoever was taken out comes back only by hand. */
-function admissionOf(reading: Reading, row: WithDoor, asking: Asking): Admission | undefined {
+/** Whether the link lets somebody in without a tap. Whoever was taken out comes back only by hand. */
+function comesIn(reading: Reading, row: WithDoor, asking: Asking): boolean {
   const contact = reading.find('contacts', asking.name)
-  if (row.formerMembers?.includes(asking.name)) return undefined
-  if (contact !== undefined && (isChanged(contact) || contact.isBlocked)) return undefined
+  if (row.formerMembers?.includes(asking.name)) return false
+  if (contact !== undefined && (isChanged(contact) || contact.isBlocked)) return false
   const entry = row.door.link?.entry
-  if (entry === 'anybody') return entry
-  return entry === 'known' && isAcquainted(reading, asking) ? entry : undefined
+  return entry === 'anybody' || (entry === 'known' && isAcquainted(reading, asking))
 }
 
 // ---------------------------------------------------------------- whether the name has the device
@@ -240,11 +232,12 @@ async function answer(
   const isOfName = parts.nameCache.isListed(name, knock.deviceKey)
   const isPossible = row.standing === 'open' && group && !namesOf(group).includes(name)
   if (!isOfName || !isPossible) return putKnock(parts, transaction, row, name, undefined)
-  const admitted = admissionOf(transaction, row, knock)
-  const admissions = admitted && { admissions: { [parts.name]: admitted } }
-  await tellOthers(parts, transaction, group, knock, admitted)
-  if (admitted !== undefined) putChange(parts, transaction, group.key, { want: 'add', name })
-  putKnock(parts, transaction, row, name, { state: 'waiting', ...admissions })
+  if (comesIn(transaction, row, knock)) {
+    putChange(parts, transaction, group.key, { want: 'add', name })
+    return putKnock(parts, transaction, row, name, { state: 'waiting', ...admittedBy(row) })
+  }
+  putKnock(parts, transaction, row, name, { state: 'waiting' })
+  await tellOthers(parts, transaction, group, knock)
 }
 
 async function tellOthers(
@@ -252,49 +245,32 @@ async function tellOthers(
   transaction: Transaction,
   group: GroupRow,
   { id, name, deviceKey, atMs }: KnockPart,
-  admitted: Admission | undefined,
 ): Promise<void> {
   const names = await reactingNames(parts, transaction, group, namesOf(group))
-  const asking = { id, name, deviceKey, sentAtMs: atMs }
-  const content: KnockContent = { kind: 'knock', ...asking, ...(admitted && { admitted }) }
+  const content: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs }
   await queueContent(parts, transaction, group, content, { names })
 }
 
-/** Another member was asked and has looked the name up, or is adding it. */
-export async function takeKnockOf(
+/** Another member was asked, and has looked the name up. */
+export function takeKnockOf(
   parts: MessengerParts,
   transaction: Transaction,
-  { conversation, group, sender }: Pick<Scene, 'conversation' | 'group' | 'sender'>,
+  { conversation, group }: Pick<Scene, 'conversation' | 'group'>,
   content: KnockContent,
-): Promise<void> {
+): void {
   if (conversation.standing !== 'open' || !hasDoor(conversation)) return
   const { name } = content
   if (namesOf(group).includes(name)) return
-  const state = content.admitted === undefined ? 'waiting' : 'admitted'
-  const isNew = keepKnock(parts, transaction, conversation, content, state) !== undefined
-  const { row, knock } = knockOf(transaction, conversation.key, name)
-  if (row === undefined || knock === undefined) return
-  const admit = (member: string, rule: Admission) =>
-    putKnock(parts, transaction, row, name, { admissions: { ...knock.admissions, [member]: rule } })
-  if (content.admitted !== undefined) return admit(sender.name, content.admitted)
-  const admitted = isNew ? admissionOf(transaction, row, content) : undefined
-  if (admitted === undefined) return
-  await tellOthers(parts, transaction, group, knock, admitted)
+  const kept = keepKnock(parts, transaction, conversation, content, 'waiting')
+  if (kept === undefined || !comesIn(transaction, conversation, content)) return
   // Several may know the name: the first change is enough.
   const delayMs = drawnBelow(parts.timings.spreadMs, parts.random)
   putChange(parts, transaction, group.key, { want: 'add', name, delayMs })
-  admit(parts.name, admitted)
+  putKnock(parts, transaction, kept, name, admittedBy(kept))
 }
 
-/** How a name came in that a member has added. Undefined: it has not asked, as far as this device has heard. */
-export function arrivalOf(
-  { door }: ConversationRow,
-  member: string,
-  name: string,
-): LinkArrival | undefined {
-  const knock = door?.knocks.find((one) => one.name === name)
-  const admission = Object.entries(knock?.admissions ?? {}).find(([by]) => by === member)
-  return knock && (admission?.[1] ?? 'approved')
+function admittedBy({ door }: WithDoor): Pick<KnockPart, 'admitted'> {
+  return door.link === undefined ? {} : { admitted: door.link.entry }
 }
 
 // ---------------------------------------------------------------- what the user does
@@ -307,7 +283,7 @@ export async function letIn(parts: MessengerParts, key: string, name: string): P
     expectTrusted(transaction, [name])
     const wanted = { want: 'add', name } as const
     putChange(parts, transaction, group.key, wanted)
-    putRow(parts, transaction, row)
+    putKnock(parts, transaction, row, name, { admitted: 'by-hand' })
   })
 }
 

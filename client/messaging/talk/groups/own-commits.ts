@@ -3,6 +3,7 @@
  * shows the commit that has it. Then it is sent to all members like any letter, in the step that makes it ours.
  * If we stop in between, the same commit is posted again and answered alike.
  */
+
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
@@ -32,6 +33,7 @@ import type { GroupChangeRow, GroupRow, LeafRow, PendingRow } from '../storage/m
 import type { Transaction } from '../storage/transactions.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
 import { isUpToDate } from './absence.js'
+import { admissionsOf, tellAdmissions } from './admissions.js'
 import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-order.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
@@ -258,7 +260,9 @@ async function takeOwnCommit(
       transaction.remove('wishes', change.key)
   }
   await distribute(parts, transaction, before, pending)
-  noteMembers(parts, transaction, parts.name, before, after)
+  const admissions = admissionsOf(transaction, after)
+  noteMembers(parts, transaction, parts.name, before, after, admissions)
+  await tellAdmissions(parts, transaction, after.key, admissions)
   await resendToNewDevices(parts, transaction, before, after, pending.added)
   await tellNewOwnDevices(parts, transaction, after.key, pending.added)
   await tellLifetime(parts, transaction, after.key, pending.added)

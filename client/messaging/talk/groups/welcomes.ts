@@ -18,12 +18,7 @@ import {
   requestsOfInviterMax,
 } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
-import type {
-  ConversationRow,
-  GroupRow,
-  LinkArrival,
-  PackageRow,
-} from '../storage/message-store.js'
+import type { ConversationRow, GroupRow, PackageRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { wantHeld } from '../texts/receipts.js'
 import { wake } from './commits-of-others.js'
@@ -81,8 +76,8 @@ async function follow(
   const before = transaction.find('conversations', conversationKey(parts, facts))
   const isAsked = facts.kind === 'group' && isAskedFor(transaction, key)
   const isWelcome = inviter === parts.name || isAsked || isKnown(transaction, inviter)
-  const knowsMember =
-    isAsked && facts.members.some(({ name }) => name !== parts.name && isKnown(transaction, name))
+  const isStranger = (name: string) => name === parts.name || !isKnown(transaction, name)
+  const knowsNobody = isAsked && !before && facts.members.every(({ name }) => isStranger(name))
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
@@ -106,18 +101,14 @@ async function follow(
   const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
   // A device that comes to a group that its name is in already has not seen what was said before.
   const isOfName = facts.kind === 'pair' || hasOtherDevices(parts, facts)
-  const isLater = facts.epoch > 1 && (inviter === parts.name || isOfName)
+  const isLater = facts.epoch > 1 && (inviter === parts.name || (isOfName && !isAsked))
   if (isAsked) {
     settleJoining(transaction, key)
     await tellAccepted(parts, transaction, conversation.key)
   }
   const isBrought = before?.groups.length === 0 && (await hasBrought(transaction, before.key))
   if (isInDoubt) await comeBack(parts, transaction, group)
-  else if (isAsked && !isLater) {
-    const text: LinkArrival = knowsMember ? 'asked' : 'asked-strangers'
-    const noted = { sender: inviter, names: [parts.name], text, atMs: arrivedAtMs }
-    putNote(parts, transaction, { conversation: conversation.key, note: 'added', ...noted })
-  } else if (isLater ? !isBrought : conversation.kind === 'group') {
+  else if (isLater ? !isBrought : conversation.kind === 'group') {
     putNote(parts, transaction, {
       conversation: conversation.key,
       note: isLater ? 'joined-later' : 'joined',
@@ -126,6 +117,10 @@ async function follow(
       text: facts.title,
       atMs: arrivedAtMs,
     })
+  }
+  if (knowsNobody) {
+    const noted = { conversation: conversation.key, sender: parts.name, atMs: arrivedAtMs }
+    putNote(parts, transaction, { ...noted, note: 'unknown-members' })
   }
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')

@@ -141,6 +141,7 @@ export async function putText(
   const hadWriter = (row: HistoryRow) =>
     isWrittenHere ||
     row.note === 'joined' ||
+    row.note === 'unknown-members' ||
     row.sentAtMs < sentAtMs ||
     (row.place ?? 0) >= (nowMs + 1) * 1_000
   const key = textKey(conversation, sender, id)

@@ -8,7 +8,7 @@ import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { Receipt } from '../../../core/polls/cast-ballot.js'
 import type { Draw } from '../../../core/polls/draw-ticket.js'
 import type { AttachedFile } from '../../content/attached-file.js'
-import type { Admission, GroupEntry } from '../../content/group-door.js'
+import type { GroupEntry } from '../../content/group-door.js'
 import type { HistoryPart } from '../../content/history-content.js'
 import type { RefusalReason } from '../../content/knock.js'
 import type { TextLifetime } from '../../content/text-lifetime.js'
@@ -63,28 +63,20 @@ export type NoteKind =
   | 'created'
   | 'joined'
   | 'joined-later'
-  /** Its text says how they came in by the group's link (`LinkArrival`); empty: a member invited them. */
+  /** Its text is the `GroupEntry` by which the sender says that it let them in; empty: it has named none. */
   | 'added'
   | 'removed'
   | 'left'
   | 'renamed'
   | 'recreated'
   | 'messages-lost'
+  /** We came in by a link, and have no other chat with any member. */
+  | 'unknown-members'
   | 'key-changed'
   /** Texts stay for so many seconds from now on, as its text says; 0: for good. Without names nobody knows who has set it. */
   | 'lifetime'
   /** Instead of a text that its writer has deleted: no row says it, but `isDeleted`. */
   | 'deleted'
-
-/** How somebody came into a group by its link. */
-export type LinkArrival =
-  /** The link lets everybody in, or the member who added the name has it as a contact. */
-  | Admission
-  /** A member approved the request. */
-  | 'approved'
-  /** We came in ourselves, and know a member or none. */
-  | 'asked'
-  | 'asked-strangers'
 
 /** Why another owner key holds a name than before, as far as that can be known. */
 export type KeyChange =
@@ -251,13 +243,10 @@ export interface KnockPart {
   readonly deviceKey: Uint8Array
   /** When it came, by the nodes' clocks. */
   readonly atMs: number
-  /**
-   * unchecked: whether the name has this device is not known yet; declined: the user does not want to see it; admitted:
-   * another member is adding it, so nobody is asked here.
-   */
-  readonly state: 'unchecked' | 'waiting' | 'declined' | 'admitted'
-  /** Who is adding it without approval, and by which rule of the link. */
-  readonly admissions?: Readonly<Record<string, Admission>>
+  /** unchecked: whether the name has this device is not known yet; declined: the user does not want to see it. */
+  readonly state: 'unchecked' | 'waiting' | 'declined'
+  /** The rule by which this device is adding it. */
+  readonly admitted?: GroupEntry
   readonly attempts: number
   readonly dueAtMs: number
 }

@@ -19,6 +19,7 @@ import {
 } from '../../content/content.js'
 import type { Received } from '../../mls/messages.js'
 import { announcesReactions, hasEarlierVersion, knowsTextStates } from '../../mls/versions.js'
+import { takeAdmission } from '../groups/admissions.js'
 import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
@@ -215,6 +216,7 @@ async function apply(
     case 'group-link':
       return takeGroupLink(parts, transaction, scene, content)
     case 'knock':
+      if (content.admitted !== undefined) return takeAdmission(transaction, scene, content)
       return takeKnockOf(parts, transaction, scene, content)
   }
 }

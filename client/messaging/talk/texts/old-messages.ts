@@ -259,7 +259,9 @@ async function rowsAround(
 
 function isSameEvent(one: HistoryRow, { note, sender, text, names, place = 0 }: HistoryRow) {
   const isNear = Math.abs((one.place ?? 0) - place) < sameEventMs * placesPerMs
-  const isSame = one.note === note && one.sender === sender && one.text === text
+  // One device may not have heard why somebody was let in.
+  const isSame =
+    one.note === note && one.sender === sender && (note === 'added' || one.text === text)
   return isNear && isSame && `${one.names}` === `${names}`
 }
 

@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { durationOf } from '../../../library/chats/titles.js'
 import type { Message } from '../../../messaging/talk/events.js'
-import type { KeyChange, LinkArrival } from '../../../messaging/talk/storage/message-store.js'
+import type { KeyChange } from '../../../messaging/talk/storage/message-store.js'
 import { isSameDay, today } from '../today.js'
 import { locale, words } from '../words/words.js'
 
@@ -59,7 +59,9 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
     case 'joined':
       return notes.brought(who, listed(notes.you))
     case 'added': {
-      const arrival = notes.byLink[text as LinkArrival] as typeof notes.brought | undefined
+      const arrival = notes.byLink[text as keyof typeof notes.byLink] as
+        | typeof notes.brought
+        | undefined
       return (arrival ?? notes.brought)(who, listed(notes.you))
     }
     case 'joined-later':
@@ -78,6 +80,8 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
       const time = text === '0' ? undefined : durationText(Number(text) * 1_000)
       return names.length === 0 ? notes.lifetimeIs(time) : notes.lifetime(who, time)
     }
+    case 'unknown-members':
+      return notes.unknownMembers
     case 'messages-lost':
       return notes.lost(who)
     case 'key-changed':

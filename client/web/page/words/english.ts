@@ -322,9 +322,9 @@ export const english = {
   },
   changed: {
     text: (name: string) =>
-      `${name}’s key has changed. Either ${name} has a new one, or someone else has taken the name. Compare safety numbers before you write.`,
+      `${name}’s key has changed. Either ${name} has a new one, or someone else has taken the name. Compare safety numbers before you send a message.`,
     /** After the reason. */
-    before: 'Compare safety numbers before you write.',
+    before: 'Compare safety numbers before you send a message.',
     compare: 'Compare',
     accept: 'Trust the new key',
   },
@@ -345,14 +345,13 @@ export const english = {
       `${who ?? 'You'} created the group “${title}” with ${whom}.`,
     brought: (who: Who, whom: string) => `${who ?? 'You'} added ${whom}.`,
     byLink: {
-      anybody: (_: Who, whom: string) => `${whom} joined with the group link.`,
+      anybody: (who: Who, whom: string) =>
+        `${whom} joined with the group link, through ${who ?? 'you'}.`,
       known: (who: Who, whom: string) =>
         `${whom} joined with the group link, as a contact of ${who ?? 'yours'}.`,
-      approved: (who: Who, whom: string) => `${who ?? 'You'} approved the request from ${whom}.`,
-      asked: (who: Who) => `You joined with the group link. ${who} let you in.`,
-      'asked-strangers': (who: Who) =>
-        `You joined with the group link. ${who} let you in. You have not chatted with anyone here before.`,
+      'by-hand': (who: Who, whom: string) => `${who ?? 'You'} approved the request from ${whom}.`,
     },
+    unknownMembers: 'You have no other chat with anyone in this group.',
     joinedLater:
       'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
     removed: (who: Who, whom: string) => `${who ?? 'You'} removed ${whom}.`,
@@ -511,7 +510,7 @@ export const english = {
       'Anyone who has these words can take your name. Never share them, and do not take a photo.',
     written: 'I have written them down',
     checkTitle: 'Do you still have your 24 words?',
-    checkText: 'Get your paper, and enter these three.',
+    checkText: 'Find your paper and enter these three words.',
     word: (place: number) => `Word ${place}`,
     check: 'Check',
     otherWords: (places: string, count: number) =>
@@ -521,7 +520,7 @@ export const english = {
   loss: {
     title: 'Lost or stolen device',
     text: 'This removes all devices except this browser, including any that a thief has added, and gives your name a new key. You can add your own devices again afterwards. Your contacts will be asked to trust the new key.',
-    thief: 'Do this soon, before a thief does it.',
+    thief: 'Do this soon, before a thief does.',
     elsewhere:
       'The key to your name is on another device. You need a backup from that device, or your 24 words.',
     drop: 'Remove all other devices',
@@ -530,7 +529,7 @@ export const english = {
   },
   dropped: {
     text: (name: string) =>
-      `This browser was removed from ${name}. Your messages are still here. To write again, open Settings > Devices on your other device, and add this code:`,
+      `This browser was removed from ${name}. Your messages are still here. To send messages again, open Settings > Devices on your other device, and add this code:`,
     ownerText: (name: string) =>
       `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
     comeBack: 'Add this browser again',

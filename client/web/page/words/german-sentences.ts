@@ -87,4 +87,9 @@ export const germanSentences: Sentences = {
   "'{}' received it, but cannot confirm it: you are no longer in the group.":
     '$1 hat sie erhalten, kann das aber nicht bestätigen: Du bist nicht mehr in der Gruppe.',
   "The message to '{}' is too large.": 'Die Nachricht an $1 ist zu groß.',
+  'This picture is too large, even when scaled down.': 'Dieses Bild ist auch verkleinert zu groß.',
+  'This file is not a readable picture.': 'Diese Datei ist kein lesbares Bild.',
+  'The message is empty.': 'Die Nachricht ist leer.',
+  'You can only edit your own messages.': 'Du kannst nur deine eigenen Nachrichten bearbeiten.',
+  "'{}' is not in this group.": '$1 ist nicht in dieser Gruppe.',
 }

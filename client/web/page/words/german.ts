@@ -3,6 +3,9 @@ import type { ClientErrorCode } from '../../../core/errors.js'
 import type { Who, Words } from './english.js'
 import { germanSentences } from './german-sentences.js'
 
+/** Each stands for many reasons: `germanSentences` has them one by one. */
+type ManyReasons = 'refused' | 'invalid-input' | 'unknown-name'
+
 const did = (who: Who) => (who === undefined ? 'Du hast' : `${who} hat`)
 
 const messagesText = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
@@ -160,7 +163,7 @@ export const german: Words = {
   search: {
     title: (count) => (count === 1 ? '1 Nachricht gefunden' : `${count} Nachrichten gefunden`),
     none: 'Keine Nachrichten gefunden.',
-    running: 'Sucht …',
+    running: 'Suche läuft …',
     more: 'Vielleicht gibt es mehr. Gib noch ein Wort ein.',
   },
 
@@ -223,7 +226,7 @@ export const german: Words = {
     successor: 'Diese Gruppe wurde durch eine neue ersetzt.',
     toSuccessor: 'Neue Gruppe öffnen',
     tooLong: (length, most) =>
-      `Zu lang: ${length} Zeichen, erlaubt sind ${most}. Sende es in Teilen.`,
+      `Zu lang: ${length} Zeichen, erlaubt sind ${most}. Teile die Nachricht auf.`,
     doubtful: 'Vielleicht von jemand anderem: Der Schlüssel des Absenders hatte sich geändert.',
   },
   files: {
@@ -233,7 +236,7 @@ export const german: Words = {
     sendFile: 'Datei senden',
     words: 'Nachricht hinzufügen',
     original: (size) => `Original senden, ${size}`,
-    originalText: 'Volle Qualität. Ort, Zeit und Kamera werden entfernt.',
+    originalText: 'Volle Qualität. Ort, Zeit und Kameradaten werden entfernt.',
     mayTell:
       'Dieses Bild verrät vielleicht, wo es aufgenommen wurde, und das ließ sich nicht entfernen. Speichere eine Kopie als JPEG, und sende diese.',
     tooLarge: (size, most) => `Zu groß: ${size}, erlaubt sind ${most}.`,
@@ -340,14 +343,12 @@ export const german: Words = {
     createdGroup: (who, title, whom) => `${did(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
     brought: (who, whom) => `${did(who)} ${whom} hinzugefügt.`,
     byLink: {
-      anybody: (_, whom) => `Mit dem Gruppenlink beigetreten: ${whom}.`,
+      anybody: (who, whom) => `${whom} ist mit dem Gruppenlink beigetreten, über ${who ?? 'dich'}.`,
       known: (who, whom) =>
-        `Mit dem Gruppenlink beigetreten, als Kontakt von ${who ?? 'dir'}: ${whom}.`,
-      approved: (who, whom) => `${did(who)} der Anfrage von ${whom} zugestimmt.`,
-      asked: (who) => `Du bist mit dem Gruppenlink beigetreten. ${who} hat dich aufgenommen.`,
-      'asked-strangers': (who) =>
-        `Du bist mit dem Gruppenlink beigetreten. ${who} hat dich aufgenommen. Du hast bisher mit niemandem hier gechattet.`,
+        `${whom} ist mit dem Gruppenlink beigetreten, als Kontakt von ${who ?? 'dir'}.`,
+      'by-hand': (who, whom) => `${did(who)} der Anfrage von ${whom} zugestimmt.`,
     },
+    unknownMembers: 'Du hast sonst mit niemandem aus dieser Gruppe einen Chat.',
     joinedLater:
       'Frühere Nachrichten sind nicht auf diesem Gerät. Um sie zu bekommen, öffne die Einstellungen auf deinem anderen Gerät und übertrage deine Chats.',
     removed: (who, whom) => `${did(who)} ${whom} entfernt.`,
@@ -480,7 +481,7 @@ export const german: Words = {
     text: (name) =>
       `Öffne auf dem Gerät, auf dem du ${name} registriert hast, Einstellungen > Geräte, und scanne diesen Code oder gib ihn ein. Auf der Kommandozeile: rookery devices add CODE`,
     code: 'Code dieses Browsers',
-    waiting: 'Wartet auf dein anderes Gerät …',
+    waiting: 'Warten auf dein anderes Gerät …',
   },
   recovering: {
     title: 'Gib deine 24 Wörter ein',
@@ -529,9 +530,9 @@ export const german: Words = {
   },
   dropped: {
     text: (name) =>
-      `Dieser Browser wurde von ${name} entfernt. Deine Nachrichten sind noch hier. Um wieder zu schreiben, öffne auf deinem anderen Gerät Einstellungen > Geräte, und füge diesen Code hinzu:`,
+      `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier. Um wieder zu schreiben, öffne auf deinem anderen Gerät Einstellungen > Geräte, und füge diesen Code hinzu:`,
     ownerText: (name) =>
-      `Dieser Browser wurde von ${name} entfernt. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
+      `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren gegangen ist oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
     comeBack: 'Diesen Browser wieder hinzufügen',
   },
   devices: {
@@ -581,7 +582,7 @@ export const german: Words = {
       'disk-full': 'Dieses Gerät ist voll. Gib Speicherplatz frei, dann geht es weiter.',
       'half-sent':
         'Ältere Nachrichten folgen innerhalb von zwei Wochen, damit auf deinen Heimatknoten Platz für Bilder bleibt.',
-      removed: 'Das andere Gerät wurde von deinem Namen entfernt.',
+      removed: 'Das andere Gerät gehört nicht mehr zu deinem Namen.',
       expired: 'Das andere Gerät hat sie nicht innerhalb von zwei Wochen empfangen.',
     },
     brought: (who) =>
@@ -634,22 +635,19 @@ export const german: Words = {
     pending: 'Das dauert länger als sonst. Versuche es gleich noch einmal.',
     'no-quorum': 'Zu wenige Knoten haben geantwortet. Versuche es später noch einmal.',
     clock: 'Prüfe Datum und Uhrzeit dieses Geräts. Vielleicht sind sie falsch.',
-    refused: 'Das wurde abgelehnt. Versuche es später noch einmal.',
     misbehaviour: 'Ein Knoten hat eine ungültige Antwort gegeben. Versuche es noch einmal.',
     outdated: 'Ein Knoten hat eine veraltete Antwort gegeben. Versuche es noch einmal.',
     unsettled:
       'Die Knoten sind gerade nicht auf dem neuesten Stand. Versuche es gleich noch einmal.',
     contradiction:
       'Die Knoten widersprechen einander. Sag den Leuten Bescheid, die deine Community betreiben.',
-    'unknown-name': 'Diesen Namen gibt es nicht.',
     'no-name': 'Dafür brauchst du einen Namen.',
     'not-owner':
       'Dieses Gerät hat den Schlüssel des Namens nicht. Benutze das Gerät, das ihn hat, eine Sicherung oder deine 24 Wörter.',
     superseded: 'Ein anderes deiner Geräte war schneller. Versuche es noch einmal.',
     'invalid-name': 'Das ist kein gültiger Name.',
-    'invalid-input': 'Diese Eingabe ist nicht gültig. Prüfe sie noch einmal.',
     aborted: 'Abgebrochen.',
     closed: 'Die Verbindung wurde beendet. Lade die Seite neu.',
-  } satisfies Record<ClientErrorCode, string> & Words['problems'],
+  } satisfies Record<Exclude<ClientErrorCode, ManyReasons>, string> & Words['problems'],
   sentences: germanSentences,
 }

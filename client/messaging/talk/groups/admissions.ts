@@ -1,0 +1,54 @@
+/**
+ * Why somebody was let in who had the group's link. Only the member who added the name knows, and tells the others once its commit
+ * has its place. Their note names that member with or without the reason.
+ */
+import type { GroupEntry, KnockContent } from '../../content/group-door.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
+import { namesOf } from '../records/group-states.js'
+import { putAmended } from '../records/history.js'
+import { reactingNames } from '../records/reacting-devices.js'
+import type { MessengerParts } from '../state/messenger-parts.js'
+import type { GroupRow, KnockPart } from '../storage/message-store.js'
+import type { Reading, Transaction } from '../storage/transactions.js'
+import type { Scene } from '../texts/scene.js'
+
+/** The reason follows its commit at once, so the note is among the last rows. */
+const rowsSearched = 50
+
+export type Admission = KnockPart & { readonly admitted: GroupEntry }
+
+/** Those whom our own commit has let in. To be asked before their requests are settled. */
+export function admissionsOf(reading: Reading, after: GroupRow): readonly Admission[] {
+  const knocks = reading.find('conversations', after.conversation)?.door?.knocks ?? []
+  const members = namesOf(after)
+  return knocks.filter((one): one is Admission => 'admitted' in one && members.includes(one.name))
+}
+
+export async function tellAdmissions(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  admissions: readonly Admission[],
+): Promise<void> {
+  for (const { id, name, deviceKey, atMs, admitted } of admissions) {
+    const group = transaction.find('groups', key)
+    if (group === undefined) return
+    const others = namesOf(group).filter((one) => one !== name)
+    const names = await reactingNames(parts, transaction, group, others)
+    const content: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs, admitted }
+    await queueContent(parts, transaction, group, content, { names })
+  }
+}
+
+/** A member can only give the reason of its own note. */
+export async function takeAdmission(
+  transaction: Transaction,
+  { conversation, sender }: Pick<Scene, 'conversation' | 'sender'>,
+  { name, admitted = 'by-hand' }: KnockContent,
+): Promise<void> {
+  const rows = await transaction.page(conversation.key, Number.MAX_SAFE_INTEGER, rowsSearched)
+  const note = rows.find(
+    (row) => row.note === 'added' && row.sender === sender.name && `${row.names}` === name,
+  )
+  if (note?.text === '') putAmended(transaction, { ...note, text: admitted })
+}
