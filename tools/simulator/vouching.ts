@@ -27,6 +27,8 @@ export interface Vouching {
 
 /** Days from today on which vouchers are signed: all of them pass. */
 const days = [0, 0, 0, 0, -6, -1, 1]
+/** Owners give up on a member that spoils voucher after voucher. Nobody promises them a name while they ask it. */
+const sharedNumbersMax = 8
 /** The first day that no member takes any more, whatever its clock. */
 const expiredDay = -9
 
@@ -54,7 +56,8 @@ export function createVouching(
   function next(node: number): { readonly day: number; readonly number: number } {
     const before = last.get(node)
     const isRepeated = repeats && scenario.nodes[node]?.lies !== undefined
-    if (before !== undefined && isRepeated && chance.happens(0.7)) return before
+    const isTooOften = (before?.number ?? 0) > sharedNumbersMax
+    if (before !== undefined && isRepeated && !isTooOften && chance.happens(0.7)) return before
     const day = dayOf(beginningMs) + chance.pick(days)
     const one = { day, number: (before?.number ?? 0) + 1 }
     last.set(node, one)
