@@ -647,6 +647,10 @@ export const english = {
       'This invitation is for another community.',
     'You can invite friends when your name is 30 days old.':
       'You can invite friends when your name is 30 days old.',
+    'This node is not a member.':
+      'You cannot invite anyone right now. Ask the people who run your community.',
+    'Nobody needs an invitation here. Registration is open.':
+      'You cannot invite anyone right now. Ask the people who run your community.',
     'This name can create {} this month.':
       'You cannot invite anyone right now. Ask the people who run your community.',
     "'{}' is not registered.": 'No one has the name $1.',

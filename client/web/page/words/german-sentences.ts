@@ -18,6 +18,10 @@ export const germanSentences: Sentences = {
     'Diese Einladung gehört zu einer anderen Community.',
   'You can invite friends when your name is 30 days old.':
     'Du kannst andere einladen, sobald dein Name 30 Tage alt ist.',
+  'This node is not a member.':
+    'Du kannst gerade niemanden einladen. Frag die Leute, die deine Community betreiben.',
+  'Nobody needs an invitation here. Registration is open.':
+    'Du kannst gerade niemanden einladen. Frag die Leute, die deine Community betreiben.',
   'This name can create {} this month.':
     'Du kannst gerade niemanden einladen. Frag die Leute, die deine Community betreiben.',
   "'{}' is not registered.": 'Niemand hat den Namen $1.',
