@@ -44,7 +44,8 @@ export async function tellAdmissions(
 export async function takeAdmission(
   transaction: Transaction,
   { conversation, sender }: Pick<Scene, 'conversation' | 'sender'>,
-  { name, admitted = 'by-hand' }: KnockContent,
+  name: string,
+  admitted: GroupEntry,
 ): Promise<void> {
   const rows = await transaction.page(conversation.key, Number.MAX_SAFE_INTEGER, rowsSearched)
   const note = rows.find(

@@ -216,8 +216,9 @@ async function apply(
     case 'group-link':
       return takeGroupLink(parts, transaction, scene, content)
     case 'knock':
-      if (content.admitted !== undefined) return takeAdmission(transaction, scene, content)
-      return takeKnockOf(parts, transaction, scene, content)
+      return content.admitted === undefined
+        ? takeKnockOf(parts, transaction, scene, content)
+        : takeAdmission(transaction, scene, content.name, content.admitted)
   }
 }
 

@@ -6,7 +6,10 @@ export type Sentences = Readonly<Record<string, string>>
 /** Undefined: the table does not have it. */
 export function reworded(sentence: string, table: Sentences): string | undefined {
   for (const [english, said] of Object.entries(table)) {
-    const parts = english.split('{}').map((part) => part.replace(/[^\w\s]/g, '\\$&'))
+    const literals = english.split('{}')
+    // This runs while messages are drawn: most entries need no pattern.
+    if (!literals.every((part) => sentence.includes(part))) continue
+    const parts = literals.map((part) => part.replace(/[^\w\s]/g, '\\$&'))
     const pattern = new RegExp(`^${parts.join('(.*?)')}$`)
     if (pattern.test(sentence)) return sentence.replace(pattern, said)
   }
