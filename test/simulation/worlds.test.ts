@@ -39,6 +39,18 @@ t.test('the promises hold in 1,000 fresh worlds', async (t) => {
   }
 })
 
+t.test('the promises hold in the worlds that failed among a million', async (t) => {
+  const worlds = {
+    1003809: 'a voucher number is used twice',
+    1358004: 'a liar spoils voucher after voucher',
+    1464866: 'a member precommits and skips two rounds in one turn',
+    1564899: 'ten members need more than 100,000 events',
+  }
+  for (const [seed, what] of Object.entries(worlds)) {
+    t.equal(verdictOf(Number(seed), {}).broken, undefined, what)
+  }
+})
+
 t.test('three rivals and two liars of seven end within 4 rounds in a calm world', async (t) => {
   const from = randomInt(2 ** 40)
   const wish = { members: 7, family: 'calm-contest' } as const

@@ -32,7 +32,10 @@ export interface Ledger {
   cast(vote: CastVote): void
   /** The vote, or what it led to, is on its member's disk. */
   durable(vote: CastVote): void
-  /** Whose word for a value of one round would survive if all lost their power now. */
+  /**
+   * Who would still be bound to a value of one round if all lost their power now. A precommit for it in a later round binds
+   * too: a member forgets its votes of old rounds.
+   */
   survivors(slot: Hex, epoch: number, round: number, value: Hex): MemberSet
   /** An epoch has more suspects than before. */
   recount(epoch: number): void
@@ -104,7 +107,14 @@ export function createLedger(parts: LedgerParts): Ledger {
       if (phase !== 'precommit' || value === undefined) return
       countOf(slot, epoch, round, value).durable |= 1 << member
     },
-    survivors: (slot, epoch, round, value) => countOf(slot, epoch, round, value).durable,
+    survivors(slot, epoch, round, value) {
+      let members: MemberSet = 0
+      for (const count of counts.values()) {
+        const isSame = count.slot === slot && count.epoch === epoch && count.value === value
+        if (isSame && count.round >= round) members |= count.durable
+      }
+      return members
+    },
     recount(epoch) {
       const quorum = census.manifest(epoch)?.quorum ?? Number.POSITIVE_INFINITY
       if (sizeOf(census.suspects(epoch)) >= quorum) parts.onLostEpoch(epoch)

@@ -220,11 +220,16 @@ class WatchedPromises implements Promises {
     this.#ledger.durable({ slot, value, epoch, round, phase: 'precommit', member })
   }
 
-  #storedSlot(node: Hex, { slot, key, epoch, votes }: Slot): void {
+  #storedSlot(node: Hex, { slot, key, epoch, votes, locked }: Slot): void {
     const self = this.census.memberOf(epoch, node)
     if (self === undefined || slot.length === 0) return
     for (const { member, round, phase, value } of votes) {
       if (member === self) this.#ledger.durable({ slot: key, epoch, round, phase, value, member })
+    }
+    // A member that precommits and skips two rounds in one turn writes only the lock.
+    if (locked?.epoch === epoch) {
+      const { round, value } = locked
+      this.#ledger.durable({ slot: key, epoch, round, phase: 'precommit', value, member: self })
     }
   }
 

@@ -17,8 +17,8 @@ import { createWitness } from './witness.js'
 
 /** How long a decision may take once nothing is in its way, ms. */
 const patienceMs = 30_000
-/** Ten times what the liveliest world needs. */
-const eventsMax = 100_000
+/** Ends a world that loops. The liveliest of a million worlds needs little more than 100,000. */
+const eventsMax = 500_000
 const watchMs = 200
 
 export interface Ending {
