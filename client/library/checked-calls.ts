@@ -56,6 +56,7 @@ const calls: CallsOf<Rookery> = {
   setLifetime: { conversation: text, lifetimeMs: count },
   deleteConversation: { conversation: text },
   history: { conversation: text, options: optionsOf('reading') },
+  texts: { conversation: text, options: optionsOf('readingTexts') },
   message: { key: text },
   unread: { conversation: text },
   newMessages: { conversation: text, options: optionsOf('readingNew') },

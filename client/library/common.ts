@@ -54,6 +54,7 @@ export type {
   Standing,
   Upload,
 } from '../messaging/talk/storage/message-store.js'
+export type { BareText, TextPage, TextsOptions } from '../messaging/talk/storage/text-pages.js'
 export type { ScryptCost } from '../store/cipher.js'
 export { HomeError, type HomeErrorCode } from '../store/errors.js'
 export type { NewDevice } from '../store/restoring.js'

@@ -137,6 +137,7 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     deleteConversation: async (typed) =>
       (await reading()).deleteConversation(conversationKey(typed)),
     history: async (typed, page) => (await reading()).history(conversationKey(typed), page),
+    texts: async (typed, page) => (await reading()).texts(conversationKey(typed), page),
     message: async (key) => (await reading()).message(key),
     unread: async (typed) => (await activeName.reading()).marks.count(conversationKey(typed)),
     async newMessages(typed, { after, limit = 50 } = {}) {

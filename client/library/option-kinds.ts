@@ -57,6 +57,7 @@ const ofCalls = {
   marking: { isMuted: yesOrNo, isPinned: yesOrNo },
   reading: { before: count, limit: count },
   readingNew: { after: count, limit: count },
+  readingTexts: { before: count },
   waiting: { signal },
   recovering: { ...timed, name: text },
   losing: { ...changing, backup: object, passphrase: text },

@@ -22,6 +22,7 @@ import type { LinkChange } from '../messaging/talk/groups/group-link.js'
 import type { HistoryOptions, Messenger } from '../messaging/talk/messenger.js'
 import type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
 import type { DeliveryState } from '../messaging/talk/storage/message-store.js'
+import type { TextPage, TextsOptions } from '../messaging/talk/storage/text-pages.js'
 import type { Answer } from './home-nodes/nodes.js'
 import type { BackupFile } from './homes/restoring.js'
 import type { Passes } from './polls/passes.js'
@@ -559,6 +560,10 @@ export interface Rookery {
   deleteConversation(conversation: string): Promise<void>
   /** What was said, oldest first. @param conversation its `key`: `@bob` for the one with bob */
   history(conversation: string, options?: HistoryOptions): Promise<readonly Message[]>
+  /**
+   * Only the texts of a conversation, page by page from the newest: for a search. A browser reads them much faster than `history`.
+   */
+  texts(conversation: string, options?: TextsOptions): Promise<TextPage>
   /** The one with this `key`. @returns undefined: it is not here */
   message(key: string): Promise<Message | undefined>
   /** How many messages of others in a conversation nobody has dealt with. */

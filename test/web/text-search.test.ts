@@ -20,12 +20,12 @@ function accountOf(chats: Record<string, readonly (readonly [place: number, text
   const counts = { read: 0 }
   const rookery = {
     conversations: async () => Object.keys(chats).map((key) => ({ key })),
-    async history(key: string, { before = Number.MAX_SAFE_INTEGER, limit = 50 } = {}) {
+    async texts(key: string, { before = Number.MAX_SAFE_INTEGER } = {}) {
       const all = [...messages.values()].filter((one) => one.conversation === key)
-      const older = all.filter(({ place }) => place < before).sort((a, b) => a.place - b.place)
-      const page = older.slice(-limit)
-      counts.read += page.length
-      return page
+      const older = all.filter(({ place }) => place < before).sort((a, b) => b.place - a.place)
+      const texts = older.slice(0, 50)
+      counts.read += texts.length
+      return { texts, from: older.length > 50 ? texts.at(-1)?.place : 0 }
     },
     message: async (key: string) => messages.get(key),
   } as unknown as Rookery
@@ -116,8 +116,8 @@ t.test('a text that changes while it is read is found as it is then', async (t) 
   const { account, rookery, put, tell } = accountOf({ '@jon': [[1, 'a boat']] })
   const changing: Rookery = {
     ...rookery,
-    async history(key, page) {
-      const read = await rookery.history(key, page)
+    async texts(key, page) {
+      const read = await rookery.texts(key, page)
       tell({ kind: 'message-changed', conversation: key, message: put('@jon', 1, 'a bridge') })
       return read
     },
@@ -135,10 +135,10 @@ t.test('a search goes on when another Rookery takes over', async (t) => {
     current = next
     throw new ClientError('closed', sentence)
   }
-  let current: Rookery = { ...next, history: closed('This Rookery is closed.') }
+  let current: Rookery = { ...next, texts: closed('This Rookery is closed.') }
   const search = new TextSearch({ ...account, rookery: async () => current })
   t.same(textsOf(await search.find('boat', options())), ['a boat'])
-  const broken = { ...next, history: () => Promise.reject(new ClientError('closed', 'For good.')) }
+  const broken = { ...next, texts: () => Promise.reject(new ClientError('closed', 'For good.')) }
   const other = new TextSearch({ ...account, rookery: async () => broken })
   await t.rejects(other.find('boat', options()), /For good/)
   search.close()

@@ -22,6 +22,8 @@ const namesMore = 40_000
 /** As under load. */
 const perCommit = 64
 const textCounts = [5_000, 50_000] as const
+/** What a page at rest works in two seconds, at most. */
+const restingMs = 40
 const peopleCounts = [9, 99] as const
 const groupTexts = 5
 const memberCounts = [4, 16, 31] as const
@@ -36,7 +38,12 @@ export async function benchGrowth(): Promise<Row[]> {
   const members = await each(memberCounts, (count) => `${count} members`, costOfRegistration)
   return [
     grown('Storing a name, processor time', 'us', names),
-    grown('The first search of a page, its processor time', 'ms', of(searches, 'firstMs')),
+    grown(
+      'The search that makes the index, processor time of the page',
+      'ms',
+      of(searches, 'indexMs'),
+    ),
+    grown('The first search after the page is opened again', 'ms', of(searches, 'firstMs')),
     grown('A later search', 'ms', of(searches, 'laterMs')),
     grown('A text to a group until nodes have it, processor time with the node', 'ms', groups),
     grown('One registration, processor time of all members', 'ms', of(members, 'cpuMs')),
@@ -109,7 +116,9 @@ async function microsecondsToStore(count: number): Promise<number> {
 }
 
 /** For the oldest texts of a chat, in Chromium: processor time of the page until it is found. */
-async function timesOfSearch(count: number): Promise<{ firstMs: number; laterMs: number }> {
+async function timesOfSearch(
+  count: number,
+): Promise<Record<'indexMs' | 'firstMs' | 'laterMs', number>> {
   const folder = temporaryFolder()
   const cluster = await startCluster({ users: ['ann', 'jon'] })
   const { invite, mixnet, users } = cluster
@@ -128,14 +137,26 @@ async function timesOfSearch(count: number): Promise<{ firstMs: number; laterMs:
       return (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN) * 1_000
     }
     const search = async (typed: string) => {
-      const before = await threadMs()
+      // A page that has just come online has work of its own.
+      let before = await threadMs()
+      for (
+        let earlier = Number.NEGATIVE_INFINITY;
+        before - earlier > restingMs;
+        before = await threadMs()
+      ) {
+        earlier = before
+        await page.waitForTimeout(2_000)
+      }
       await page.getByRole('searchbox').fill(typed)
       await page.getByText('1 message found').waitFor()
       return (await threadMs()) - before
     }
+    const indexMs = await search(`number ${count - 1}`)
+    await page.reload()
+    await page.locator('.reach.online').waitFor()
     const firstMs = await search(`number ${count - 1}`)
     await page.getByRole('searchbox').fill('')
-    return { firstMs, laterMs: await search(`number ${count - 2}`) }
+    return { indexMs, firstMs, laterMs: await search(`number ${count - 2}`) }
   } finally {
     await browser.close()
     await site.close()

@@ -22,10 +22,13 @@ export interface MessageRow {
   readonly sealed: Uint8Array
 }
 
-export const stores = ['facts', 'certificates', 'keys', 'messages'] as const
+export const stores = ['facts', 'certificates', 'keys', 'messages', 'texts'] as const
 type Store = (typeof stores)[number]
-/** 2: rows of messages have values that earlier versions would misread, so that those must not open it any more. */
-const version = 2
+/**
+ * Earlier versions must not open it any more. 2: they would misread rows of messages. 3: they would leave deleted texts in the
+ * store `texts` (text-index.ts).
+ */
+const version = 3
 
 /** @param facts of a new one: it is made with them, or not at all */
 export async function openPageDatabase(
@@ -46,13 +49,14 @@ async function connected(
   let problem: unknown
   request.onupgradeneeded = ({ oldVersion }) => {
     const { transaction } = request
-    if (oldVersion > 0 || transaction === null) return
+    if (transaction === null) return
     transaction.onabort = () => {
       problem ??= transaction.error
     }
     if (facts === undefined) return transaction.abort()
     try {
-      makeStores(request.result, facts)
+      if (oldVersion === 0) makeStores(request.result, facts)
+      request.result.createObjectStore('texts', { keyPath: ['space', 'shelf', 'first', 'last'] })
     } catch (error) {
       problem = error
       transaction.abort()
@@ -130,23 +134,27 @@ function isLost(error: unknown): boolean {
 
 export type WritableStore = Pick<IDBObjectStore, 'add' | 'delete' | 'get' | 'index' | 'put'>
 
-/** Resolves when all that `change` asked for is on the disk; when it rejects, nothing was changed. */
+/**
+ * Resolves when all that `change` asked for is on the disk; when it rejects, nothing was changed.
+ * @param names `change` gets the first store; the others are in the same transaction
+ */
 export async function write(
   database: PageDatabase,
-  store: Store,
-  change: (store: WritableStore) => void,
+  names: Store | [Store, ...Store[]],
+  change: (store: WritableStore, transaction: IDBTransaction) => void,
 ): Promise<void> {
+  const store = typeof names === 'string' ? names : names[0]
   let hasAdded = false
   const added = () => {
     hasAdded = true
   }
   const writing = database.use<void>((connection) => {
-    const transaction = connection.transaction(store, 'readwrite', { durability: 'strict' })
+    const transaction = connection.transaction(names, 'readwrite', { durability: 'strict' })
     return new Promise((resolve, reject) => {
       transaction.oncomplete = () => resolve()
       transaction.onabort = () => reject(transaction.error ?? cutOff())
       try {
-        change(savingAlone(transaction.objectStore(store), added))
+        change(savingAlone(transaction.objectStore(store), added), transaction)
       } catch (error) {
         transaction.abort()
         reject(error)
@@ -208,7 +216,7 @@ export function read<Row>(
   )
 }
 
-function settled<Result>(request: IDBRequest<Result>): Promise<Result> {
+export function settled<Result>(request: IDBRequest<Result>): Promise<Result> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)

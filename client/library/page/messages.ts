@@ -14,9 +14,15 @@ import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'
 import { type MessageRow, type PageDatabase, read, type WritableStore, write } from './database.js'
 import type { PageVault } from './sealing.js'
+import { lastRows, placesOf, type Shelf } from './shelves.js'
+import { type ChangedRows, forgetTexts, indexedTexts } from './text-index.js'
 
-/** Does its part of a transaction, and then calls for the next one. */
-type Prepared = (store: WritableStore, next: () => void) => void
+interface Prepared {
+  readonly table: Table
+  readonly changed: readonly ChangedRows[]
+  /** Does its part of a transaction, and then calls for the next one. */
+  apply(store: WritableStore, next: () => void): void
+}
 
 /** Names rows of an account so that they say nothing without the key of the vault. */
 function blinding(vault: Vault, account: string) {
@@ -46,11 +52,8 @@ export function pageMessages(
       throw new HomeError('damaged', 'A saved message is damaged.')
     })
   }
-  /** Places begin at 0. IndexedDB throws for a range that could hold none: those below 0, or below a lower number. */
-  const shelfRange = (table: Table, shelf: string, before: number): IDBKeyRange | undefined => {
-    if (!(before > 0)) return undefined
-    const place = [blinded(table), blinded(table, shelf)]
-    return IDBKeyRange.bound([...place, 0], [...place, before], false, true)
+  const shelfOf = (table: Table, shelf: string): Shelf => {
+    return { space: blinded(table), shelf: blinded(table, shelf) }
   }
 
   /** Sealed before the transaction begins: what cannot be kept changes nothing. */
@@ -58,29 +61,46 @@ export function pageMessages(
     const { table } = change
     if ('remove' in change) {
       const key = [blinded(table), blinded(table, change.remove)]
-      return (store, next) => {
-        store.delete(key)
-        next()
+      return {
+        table,
+        changed: [{ key }],
+        apply(store, next) {
+          store.delete(key)
+          next()
+        },
       }
     }
     if ('removeBelow' in change) {
-      const range = shelfRange(table, change.shelf, change.removeBelow)
-      if (range === undefined) return (_, next) => next()
-      return (store, next) => {
-        const request = store.index('places').openCursor(range)
-        request.onsuccess = () => {
-          const { result: cursor } = request
-          if (cursor === null) return next()
-          cursor.delete()
-          cursor.continue()
-        }
+      const { removeBelow: before } = change
+      // Places begin at 0.
+      if (!(before > 0)) return { table, changed: [], apply: (_, next) => next() }
+      const shelf = shelfOf(table, change.shelf)
+      return {
+        table,
+        changed: [{ shelf, first: 0, last: Math.ceil(before) - 1 }],
+        apply(store, next) {
+          const request = store.index('places').openCursor(placesOf(shelf, 0, before))
+          request.onsuccess = () => {
+            const { result: cursor } = request
+            if (cursor === null) return next()
+            cursor.delete()
+            cursor.continue()
+          }
+        },
       }
     }
     const content = encodeBytesJson(change.put)
     const row = sealedRow(vault, { account, table }, change.put, placeOnShelf(change.put), content)
-    return (store, next) => {
-      store.put(row)
-      next()
+    const { space, key, shelf, place = 0 } = row
+    const newPlace =
+      shelf === undefined ? [] : [{ shelf: { space, shelf }, first: place, last: place }]
+    return {
+      table,
+      changed: [{ key: [space, key] }, ...newPlace],
+      apply(store, next) {
+        store.put(row)
+        next()
+      },
     }
   }
 
@@ -100,16 +120,26 @@ export function pageMessages(
       return known
     },
     async page(table, shelf, before, limit) {
-      const range = shelfRange(table, shelf, before)
       const count = rowCount(limit)
-      const rows = range === undefined || count === 0 ? [] : await lastOf(database, range, count)
-      return opened(table, rows)
+      if (!(before > 0) || count === 0) return []
+      const rows = await lastRows(database, shelfOf(table, shelf), 0, before, count)
+      return opened(table, rows.slice(0, count))
+    },
+    texts(conversation, before) {
+      const parts = {
+        database,
+        vault,
+        opened: (rows: readonly MessageRow[]) => opened('history', rows),
+      }
+      return indexedTexts(parts, shelfOf('history', conversation), before)
     },
     async commit(changes) {
       const all = changes.map(prepared)
-      const written = write(database, 'messages', (store) => {
+      const changed = all.flatMap((one) => (one.table === 'history' ? one.changed : []))
+      const written = write(database, ['messages', 'texts'], (store, transaction) => {
         // One after the other: a later one may put what an earlier one removes.
-        const from = (at: number): void => all[at]?.(store, () => from(at + 1))
+        const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
+        forgetTexts(transaction, changed)
         from(0)
       })
       await written.catch((cause: unknown) => {
@@ -193,34 +223,4 @@ export function messageCopier(from: Vault, to: Vault, accounts: readonly string[
     if (content === undefined) throw new HomeError('damaged', 'A saved message is damaged.')
     return sealedRow(to, origin, decodeBytesJson(content) as Row, place, content)
   }
-}
-
-/** That IndexedDB takes. */
-const advanceMax = 2 ** 32 - 1
-
-/** By falling place. Instead of calling for each row, the browser says where the last ones begin, and then gives all at once. */
-function lastOf(database: PageDatabase, range: IDBKeyRange, limit: number): Promise<MessageRow[]> {
-  return database.use((connection) => {
-    const index = connection.transaction('messages').objectStore('messages').index('places')
-    return new Promise((resolve, reject) => {
-      const readFrom = (first: IDBValidKey) => {
-        const request = index.getAll(IDBKeyRange.bound(first, range.upper, false, range.upperOpen))
-        request.onerror = () => reject(request.error)
-        // Several may share the place of the first one.
-        request.onsuccess = () => resolve(request.result.reverse().slice(0, limit))
-      }
-      const request = index.openKeyCursor(range, 'prev')
-      let isAtLast = limit === 1
-      request.onerror = () => reject(request.error)
-      request.onsuccess = () => {
-        const { result: cursor } = request
-        if (cursor === null) readFrom(range.lower)
-        else if (isAtLast) readFrom(cursor.key)
-        else {
-          isAtLast = true
-          cursor.advance(Math.min(limit - 1, advanceMax))
-        }
-      }
-    })
-  })
 }

@@ -1,7 +1,9 @@
 /** The secrets of a page's home: sealed, and their names blinded, as in a home on disk (client/store/vault.ts). */
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
+import { concatBytes } from '../../../proto/basics/bytes.js'
 import { exactBuffer } from '../../core/hpke.js'
+import { systemRandom } from '../../core/ports.js'
 import { nonceBytes } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import type { Vault } from '../../store/vault.js'
@@ -16,26 +18,42 @@ export interface Sealed {
 export interface PageVault extends Vault {
   /** As `unseal`, by the browser's own cipher: many at once take a fifth of the time, and most of it beside the page. */
   unsealEach(all: readonly Sealed[]): Promise<readonly (Uint8Array | undefined)[]>
+  /** As `seal`, by the browser's own cipher. */
+  sealLong(content: Uint8Array, label: string): Promise<Uint8Array>
 }
 
 export function pageVault(key: Uint8Array): PageVault {
   const blindingKey = hmac(sha256, key, utf8('rookery row names'))
   const { subtle } = crypto
   let imported: Promise<CryptoKey> | undefined
+  const importedKey = () => {
+    imported ??= subtle.importKey('raw', exactBuffer(key), 'AES-GCM', false, ['encrypt', 'decrypt'])
+    return imported
+  }
+  const algorithmOf = (nonce: Uint8Array, label: string) => {
+    return { name: 'AES-GCM', iv: exactBuffer(nonce), additionalData: exactBuffer(utf8(label)) }
+  }
   return {
     seal: (content, label) => portableCipher.seal(key, content, label),
     unseal: (sealed, label) => portableCipher.unseal(key, sealed, label),
     blind: (text) => hmac(sha256, blindingKey, utf8(text)),
     async unsealEach(all) {
-      imported ??= subtle.importKey('raw', exactBuffer(key), 'AES-GCM', false, ['decrypt'])
-      const nativeKey = await imported
+      const nativeKey = await importedKey()
       const unseal = async ({ sealed, label }: Sealed) => {
-        const iv = exactBuffer(sealed.subarray(0, nonceBytes))
-        const algorithm = { name: 'AES-GCM', iv, additionalData: exactBuffer(utf8(label)) }
+        const algorithm = algorithmOf(sealed.subarray(0, nonceBytes), label)
         const content = exactBuffer(sealed.subarray(nonceBytes))
         return new Uint8Array(await subtle.decrypt(algorithm, nativeKey, content))
       }
       return Promise.all(all.map((one) => unseal(one).catch(() => undefined)))
+    },
+    async sealLong(content, label) {
+      const nonce = systemRandom(nonceBytes)
+      const sealed = subtle.encrypt(
+        algorithmOf(nonce, label),
+        await importedKey(),
+        exactBuffer(content),
+      )
+      return concatBytes(nonce, new Uint8Array(await sealed))
     },
   }
 }

@@ -27,6 +27,7 @@ import { historyPageMax } from './state/limits.js'
 import { callDeadline, type MessengerParts, pairKey, textKey } from './state/messenger-parts.js'
 import { stepAsking } from './state/step-asking.js'
 import type { HistoryRow, Upload } from './storage/message-store.js'
+import type { TextsOptions } from './storage/text-pages.js'
 import { deleteForAll, edit, react } from './texts/amend-text.js'
 import { archive, deleteConversation, mark } from './texts/delete-conversation.js'
 import { retryText, type Written, writeGroup, writePair } from './texts/send-text.js'
@@ -140,6 +141,11 @@ export function reading(parts: MessengerParts) {
       const from = before ?? Number.MAX_SAFE_INTEGER
       const rows = await shownRows(parts, conversation, from, Math.min(limit, historyPageMax))
       return rows.map(messageOf).reverse()
+    },
+    async texts(conversation: string, { before = Number.MAX_SAFE_INTEGER }: TextsOptions = {}) {
+      const { texts, from } = await transactions.texts(conversation, before)
+      const { nowMs } = timeOfEndings(parts)
+      return { texts: texts.filter((text) => !isOver(text, nowMs)), from }
     },
     async message(key: string) {
       const row = await transactions.step((transaction) => transaction.get('history', key))

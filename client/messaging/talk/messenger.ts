@@ -39,6 +39,7 @@ import { callDeadline, isOnline, type MessengerParts } from './state/messenger-p
 import { NameCache } from './state/name-cache.js'
 import { defaultTimings, type Timings } from './state/timings.js'
 import type { MessageMemory, Upload } from './storage/message-store.js'
+import type { TextPage, TextsOptions } from './storage/text-pages.js'
 import { type Transaction, Transactions } from './storage/transactions.js'
 import { type BringsMessages, transfersOf } from './texts/history-transfers.js'
 import { takeEnvelope } from './texts/inbox.js'
@@ -116,6 +117,8 @@ export interface Messenger extends BringsMessages {
   checkDeliveries(conversation: string): Promise<void>
   /** The newest ones, oldest first. */
   history(conversation: string, options?: HistoryOptions): Promise<readonly Message[]>
+  /** Only the texts, the newest first: for a search. */
+  texts(conversation: string, options?: TextsOptions): Promise<TextPage>
   /** @param key of a message @returns undefined: it is not here */
   message(key: string): Promise<Message | undefined>
   conversations(): readonly Conversation[]

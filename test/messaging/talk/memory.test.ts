@@ -19,6 +19,7 @@ import {
 } from '../../../client/messaging/talk/storage/message-store.js'
 import { rowsOf } from '../../../client/messaging/talk/storage/row-pages.js'
 import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
+import { type BareText, textPage } from '../../../client/messaging/talk/storage/text-pages.js'
 import { openDatabase } from '../../../client/store/database.js'
 import { openHome } from '../../../client/store/home.js'
 import { sqliteMessageMemory } from '../../../client/store/sqlite-message-memory.js'
@@ -50,6 +51,24 @@ function said(key: string, place: number, text = key): HistoryRow {
 
 function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): void {
   edges(name, make)
+  t.test(`${name}: texts are read page by page, also where rows share a place`, async (t) => {
+    const memory = await make(t)
+    const rows = Array.from({ length: 450 }, (_, i) => said(`row ${i}`, Math.floor(i / 7)))
+    const others = [{ ...said('note', 3), kind: 'note' } as const, said('deleted', 4, '')]
+    await memory.commit([...rows, ...others].map((put) => ({ table: 'history', put })))
+    const read: BareText[] = []
+    for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
+      const page = await textPage(memory, '@bob', before)
+      read.push(...page.texts)
+      before = page.from
+    }
+    const places = (all: readonly { place?: number }[]) => all.map(({ place }) => place)
+    t.same(places(read), places(rows).reverse())
+    t.same(read.map(({ text }) => text).sort(), rows.map(({ text }) => text).sort())
+    t.same(await textPage(memory, '@nobody', 9), { texts: [], from: 0 })
+    t.same(await textPage(memory, '@bob', 0), { texts: [], from: 0 })
+  })
+
   t.test(`${name}: what is put comes back, equal and not the same`, async (t) => {
     const memory = await make(t)
     const state: StateRow = { key: 'g', state: Uint8Array.of(1, 2, 3) }

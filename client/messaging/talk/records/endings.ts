@@ -195,7 +195,7 @@ export function timeOfEndings(parts: MessengerParts): { nowMs: number; isSure: b
 }
 
 /** Whether nobody is to see it any more. */
-export function isOver({ endsAtMs }: HistoryRow, nowMs: number): boolean {
+export function isOver({ endsAtMs }: Pick<HistoryRow, 'endsAtMs'>, nowMs: number): boolean {
   return endsAtMs !== undefined && endsAtMs <= nowMs
 }
 

@@ -12,6 +12,7 @@ import type { GroupEntry } from '../../content/group-door.js'
 import type { HistoryPart } from '../../content/history-content.js'
 import type { RefusalReason } from '../../content/knock.js'
 import type { TextLifetime } from '../../content/text-lifetime.js'
+import type { TextPage } from './text-pages.js'
 
 /** Rows are found by key; within a shelf they have places. */
 export interface Row {
@@ -727,6 +728,8 @@ export interface MessageMemory {
     before: number,
     limit: number,
   ): Promise<readonly Tables[T][]>
+  /** Of the history, by a memory that has a quicker way to them than its rows. `textPage` reads from any memory. */
+  texts?(conversation: string, before: number): Promise<TextPage>
   /**
    * Resolves when all of them are durable; when it rejects, all or none are.
    * @throws NothingSavedError when it is certain that none are

@@ -15,6 +15,7 @@ import {
   type Table,
   type Tables,
 } from './message-store.js'
+import { type TextPage, textPage } from './text-pages.js'
 
 /** Kept in memory whole; the others are large, and read one row at a time. */
 const mirrored = [
@@ -101,6 +102,10 @@ export class Transactions implements Reading {
   /** Of a conversation's history, newest first. */
   page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]> {
     return this.#memory.page('history', conversation, before, limit)
+  }
+
+  texts(conversation: string, before: number): Promise<TextPage> {
+    return textPage(this.#memory, conversation, before)
   }
 
   /**

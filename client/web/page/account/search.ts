@@ -16,8 +16,11 @@ const sign =
 const optionalMarks =
   /(?<!\p{Script=Cyrillic})[\u0300-\u036f]|(?<=[ЕеҐґ])[\u0300-\u036f]|[\u0591-\u05c7\u064b-\u065f\u0670]/gu
 
+const ascii = /^\p{ASCII}*$/u
+
 /** As people compare words: whatever their letter case and accents. */
 export function folded(text: string): string {
+  if (ascii.test(text)) return text.toLowerCase()
   const plain = text.normalize('NFKD').replace(optionalMarks, '')
   // By way of capitals: ß is ss then, and the σ at the end of a word is σ.
   return plain.toUpperCase().toLowerCase().replaceAll('ς', 'σ').normalize('NFC')

@@ -1,6 +1,6 @@
 /**
- * Finds words in everything that was said. The home keeps each text sealed by itself, and to open them is what takes time:
- * so texts are read once, the newest first, and stay here until the page closes. Nothing of it is on disk.
+ * Finds words in everything that was said. Texts are read once, the newest first, and stay here until the page closes.
+ * client/library/page/text-index.ts makes that reading quick.
  */
 import { ClientError } from '../../../core/errors.js'
 import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
@@ -8,9 +8,6 @@ import type { Message } from '../../../messaging/talk/events.js'
 import type { Account } from './account.js'
 import { folded } from './search.js'
 
-const pageLength = 200
-/** Of the first page: most conversations are not searched any further when there is much to find. */
-const firstLength = 50
 /** What was found is shown this often while the search goes on. */
 const showEveryMs = 150
 
@@ -20,13 +17,13 @@ interface KnownText {
 }
 
 /** Texts by the keys of their messages. */
-type TextPage = Map<string, KnownText>
+type KnownPage = Map<string, KnownText>
 
 /** What was read of a conversation. */
 interface KnownChat {
   readonly key: string
   /** The newest first. */
-  readonly pages: TextPage[]
+  readonly pages: KnownPage[]
   /** All from here on are known; 0: all. */
   from: number
   reading: Promise<void> | undefined
@@ -140,13 +137,11 @@ export class TextSearch {
   }
 
   async #readPage(rookery: Rookery, chat: KnownChat): Promise<void> {
-    const limit = chat.pages.length === 0 ? firstLength : pageLength
-    const isFirst = chat.from === Number.MAX_SAFE_INTEGER
-    const read = await rookery.history(chat.key, { limit, ...(!isFirst && { before: chat.from }) })
-    const page: TextPage = new Map()
-    for (const message of read.toReversed()) takeInto(page, message)
+    const { texts, from } = await rookery.texts(chat.key, { before: chat.from })
+    const page: KnownPage = new Map()
+    for (const { key, place, text } of texts) page.set(key, { place, folded: folded(text) })
     chat.pages.push(page)
-    chat.from = read.length < limit ? 0 : (read[0]?.place ?? 0)
+    chat.from = from
   }
 
   #follow(event: RookeryEvent): void {
@@ -180,7 +175,7 @@ export class TextSearch {
   }
 }
 
-function takeInto(page: TextPage, { key, kind, text, place }: Message): void {
+function takeInto(page: KnownPage, { key, kind, text, place }: Message): void {
   if (kind === 'text' && text !== '') page.set(key, { place, folded: folded(text) })
 }
 
