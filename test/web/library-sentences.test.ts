@@ -41,3 +41,12 @@ t.test('names and numbers move into the translation', async (t) => {
   )
   t.equal(say('You are not in this group. Or are you?'), undefined)
 })
+
+t.test('a rare refusal is named in German, with its English reason', async (t) => {
+  t.equal(
+    german.otherProblem('refused', 'The shelf is full.'),
+    'Das wurde abgelehnt. Der Grund auf Englisch: The shelf is full.',
+  )
+  t.equal(german.otherProblem('', 'Die Seite ist nicht sicher.'), 'Die Seite ist nicht sicher.')
+  t.equal(english.otherProblem('refused', 'The shelf is full.'), 'The shelf is full.')
+})

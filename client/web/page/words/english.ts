@@ -629,6 +629,8 @@ export const english = {
     'no-quorum': 'Too few nodes answered. Try again later.',
     clock: 'Check the date and time of this device. They may be wrong.',
   } as Readonly<Record<string, string>>,
+  /** For a reason that neither `problems` nor `sentences` has. */
+  otherProblem: (_code: string, reason: string) => reason,
   /** Reasons of the library that the page says in other words. */
   sentences: {
     'This invitation was already used. Each works for one name. Ask for another one.':

@@ -3,8 +3,13 @@ import type { ClientErrorCode } from '../../../core/errors.js'
 import type { Who, Words } from './english.js'
 import { germanSentences } from './german-sentences.js'
 
-/** Each stands for many reasons: `germanSentences` has them one by one. */
-type ManyReasons = 'refused' | 'invalid-input' | 'unknown-name'
+/** Each stands for many reasons: `germanSentences` has the usual ones. */
+const kindsOfReasons = {
+  refused: 'Das wurde abgelehnt.',
+  'invalid-input': 'Diese Eingabe ist ungültig.',
+  'unknown-name': 'Dieser Name oder Chat ist unbekannt.',
+}
+type ManyReasons = keyof typeof kindsOfReasons
 
 const did = (who: Who) => (who === undefined ? 'Du hast' : `${who} hat`)
 
@@ -649,5 +654,9 @@ export const german: Words = {
     aborted: 'Abgebrochen.',
     closed: 'Die Verbindung wurde beendet. Lade die Seite neu.',
   } satisfies Record<Exclude<ClientErrorCode, ManyReasons>, string> & Words['problems'],
+  otherProblem(code, reason) {
+    const kind = Object.entries(kindsOfReasons).find(([one]) => one === code)
+    return kind === undefined ? reason : `${kind[1]} Der Grund auf Englisch: ${reason}`
+  },
   sentences: germanSentences,
 }

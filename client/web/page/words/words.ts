@@ -55,7 +55,8 @@ export function problemText(error: unknown): string {
   if (isNoRoom(error)) return words.value.diskFull.problem
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const message = error instanceof Error ? error.message : String(error)
-  return reworded(message, words.value.sentences) ?? words.value.problems[code] ?? message
+  const { sentences, problems, otherProblem } = words.value
+  return reworded(message, sentences) ?? problems[code] ?? otherProblem(code, message)
 }
 
 /** Reasons that are in the user's language already. There are few different ones. */
