@@ -100,8 +100,8 @@ export class Turn {
 
   /**
    * Undefined when there is nothing to write. What is only certificates may be lost, as whoever cast the votes in
-   * them has these on disk: docs/protocol/README.md, "Promises". So may pages ahead of a CLOSE, and vouchers for which
-   * nobody has voted yet.
+   * them has these or their lock on disk: docs/protocol/README.md, "Promises". So may pages ahead of a CLOSE, and vouchers
+   * for which nobody has voted yet.
    * @param takeRisen gives the batch numbers that have risen since the last commit, once
    */
   writes(takeRisen: () => readonly BatchNumber[]): Writes | undefined {

@@ -111,6 +111,28 @@ t.test('a text that is removed while its block is made stays off the disk', asyn
   }
 })
 
+t.test('on a full disk the index makes room for a message', async (t) => {
+  const { memory, texts, blocks } = await openHome(t)
+  await memory.commit(many(2))
+  await texts()
+  const { put: save, clear } = IDBObjectStore.prototype
+  t.teardown(() => Object.assign(IDBObjectStore.prototype, { put: save, clear }))
+  let isFull = true
+  IDBObjectStore.prototype.put = function (...given) {
+    if (isFull) throw new DOMException('No room.', 'QuotaExceededError')
+    return save.apply(this, given)
+  }
+  IDBObjectStore.prototype.clear = function () {
+    isFull = false
+    return clear.apply(this)
+  }
+  await memory.commit([put('new', 9)])
+  t.same(await blocks(), [])
+  isFull = true
+  await t.rejects(memory.commit([put('newer', 10)]), { name: 'NothingSavedError' })
+  t.same(await texts(), ['new', 'text 1', 'text 0'])
+})
+
 t.test('a damaged block is made again', async (t) => {
   const { database, memory, texts, blocks, onDisk } = await openHome(t)
   await memory.commit(many(2))

@@ -56,7 +56,9 @@ async function connected(
     if (facts === undefined) return transaction.abort()
     try {
       if (oldVersion === 0) makeStores(request.result, facts)
-      request.result.createObjectStore('texts', { keyPath: ['space', 'shelf', 'first', 'last'] })
+      if (oldVersion < 3) {
+        request.result.createObjectStore('texts', { keyPath: ['space', 'shelf', 'first', 'last'] })
+      }
     } catch (error) {
       problem = error
       transaction.abort()

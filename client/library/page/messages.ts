@@ -13,9 +13,10 @@ import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'
 import { type MessageRow, type PageDatabase, read, type WritableStore, write } from './database.js'
+import { isNoRoom } from './disk-room.js'
 import type { PageVault } from './sealing.js'
 import { lastRows, placesOf, type Shelf } from './shelves.js'
-import { type ChangedRows, forgetTexts, indexedTexts } from './text-index.js'
+import { type ChangedRows, clearIndex, forgetTexts, indexedTexts } from './text-index.js'
 
 interface Prepared {
   readonly table: Table
@@ -136,11 +137,17 @@ export function pageMessages(
     async commit(changes) {
       const all = changes.map(prepared)
       const changed = all.flatMap((one) => (one.table === 'history' ? one.changed : []))
-      const written = write(database, ['messages', 'texts'], (store, transaction) => {
-        // One after the other: a later one may put what an earlier one removes.
-        const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
-        forgetTexts(transaction, changed)
-        from(0)
+      const save = () =>
+        write(database, ['messages', 'texts'], (store, transaction) => {
+          // One after the other: a later one may put what an earlier one removes.
+          const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
+          forgetTexts(transaction, changed)
+          from(0)
+        })
+      const written = save().catch(async (error: unknown) => {
+        // Messages go first: the index can be made again.
+        if (!isNoRoom(error) || !(await clearIndex(database))) throw error
+        await save()
       })
       await written.catch((cause: unknown) => {
         // IndexedDB takes back what it does not finish.

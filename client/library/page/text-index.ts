@@ -119,10 +119,26 @@ function saveBlock(
       const blocks = transaction.objectStore('texts')
       dropBlocks(blocks, block, first, last, () => blocks.put(block))
     }
-    return new Promise((resolve, reject) => {
-      transaction.oncomplete = () => resolve()
-      transaction.onabort = () => reject(transaction.error)
-    })
+    return completed(transaction)
+  })
+}
+
+/** Makes room on a full disk. @returns whether that has freed any */
+export function clearIndex(database: PageDatabase): Promise<boolean> {
+  const clearing = database.use(async (connection) => {
+    const transaction = connection.transaction('texts', 'readwrite')
+    const count = transaction.objectStore('texts').count()
+    transaction.objectStore('texts').clear()
+    await completed(transaction)
+    return count.result > 0
+  })
+  return clearing.catch(() => false)
+}
+
+function completed(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve()
+    transaction.onabort = () => reject(transaction.error)
   })
 }
 
