@@ -46,6 +46,7 @@ export type {
 export type { LinkChange } from '../messaging/talk/groups/group-link.js'
 export type { HistoryOptions, Messenger, WriteOptions } from '../messaging/talk/messenger.js'
 export type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
+export type { BareText, TextPage, TextsOptions } from '../messaging/talk/storage/bare-texts.js'
 export type {
   Delivery,
   DeliveryState,
@@ -54,7 +55,6 @@ export type {
   Standing,
   Upload,
 } from '../messaging/talk/storage/message-store.js'
-export type { BareText, TextPage, TextsOptions } from '../messaging/talk/storage/text-pages.js'
 export type { ScryptCost } from '../store/cipher.js'
 export { HomeError, type HomeErrorCode } from '../store/errors.js'
 export type { NewDevice } from '../store/restoring.js'

@@ -21,8 +21,17 @@ interface StoredBlock {
 
 function put(key: string, place: number, text = key, conversation = '@bob'): Change {
   const row: HistoryRow = {
-    ...{ key, shelf: conversation, place, conversation, text, id: Uint8Array.of(1) },
-    ...{ kind: 'text', direction: 'in', sender: 'bob', sentAtMs: 1, arrivedAtMs: 2 },
+    key,
+    shelf: conversation,
+    place,
+    conversation,
+    text,
+    id: Uint8Array.of(1),
+    kind: 'text',
+    direction: 'in',
+    sender: 'bob',
+    sentAtMs: 1,
+    arrivedAtMs: 2,
   }
   return { table: 'history', put: row }
 }

@@ -94,7 +94,7 @@ async function microsecondsToStore(count: number): Promise<number> {
   try {
     const path = join(folder.path, 'names.sqlite')
     const { federationId, nodeKey } = openWithGenesis(path)
-    fill(path, federationId, nodeKey, count)
+    await fill(path, federationId, nodeKey, count)
     const make = syntheticCertificates(federationId, nodeKey)
     const store = openStore(path, { nodeKey })
     store.namesRoot()

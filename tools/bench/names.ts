@@ -4,6 +4,7 @@ import { randomFillSync } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
+import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { WrittenCertificate } from '../../cluster/ports.js'
 import { openStore } from '../../node/store/store.js'
@@ -23,15 +24,15 @@ import { mixed, nameOf, openWithGenesis } from './synthetic-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const namesMost = 1_000_000
-/** More than a node ever does at once: what is measured is what it holds in the end. */
-const perCommit = 20_000
+/** More than a node does at once, and few enough for its write-ahead log to stay small. */
+const perCommit = 2_000
 
 export async function benchNames(): Promise<Row[]> {
   const folder = temporaryFolder()
   try {
     const path = join(folder.path, 'names.sqlite')
     const { federationId, nodeKey } = openWithGenesis(path)
-    const written = fill(path, federationId, nodeKey)
+    const written = await fill(path, federationId, nodeKey)
     const bytes = statSync(path).size
     const figures = await inProcess<Figures>('names-process.js', path, String(namesMost))
     const change = await inProcess<EpochFigures>('epoch-process.js', path)
@@ -76,12 +77,12 @@ async function inProcess<Result>(file: string, ...given: readonly string[]): Pro
 }
 
 /** Names come in no order, as they do. @returns certificates per second, in large commits */
-export function fill(
+export async function fill(
   path: string,
   federationId: Uint8Array,
   nodeKey: Uint8Array,
   count = namesMost,
-): number {
+): Promise<number> {
   const store = openStore(path, { nodeKey })
   const make = syntheticCertificates(federationId, nodeKey)
   const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
@@ -95,6 +96,8 @@ export function fill(
       const started = performance.now()
       store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
       ms += performance.now() - started
+      // As in a node: the store has to hear when a thread has emptied its log.
+      await setImmediate()
     }
   } finally {
     store.close()

@@ -9,6 +9,7 @@ import { openPageDatabase } from '../../../client/library/page/database.js'
 import { pageMessages } from '../../../client/library/page/messages.js'
 import { pageVault } from '../../../client/library/page/sealing.js'
 import { open, seal } from '../../../client/messaging/envelope/envelope.js'
+import type { BareText } from '../../../client/messaging/talk/storage/bare-texts.js'
 import {
   type Change,
   type HistoryRow,
@@ -19,7 +20,7 @@ import {
 } from '../../../client/messaging/talk/storage/message-store.js'
 import { rowsOf } from '../../../client/messaging/talk/storage/row-pages.js'
 import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
-import { type BareText, textPage } from '../../../client/messaging/talk/storage/text-pages.js'
+import { textPage } from '../../../client/messaging/talk/storage/text-pages.js'
 import { openDatabase } from '../../../client/store/database.js'
 import { openHome } from '../../../client/store/home.js'
 import { sqliteMessageMemory } from '../../../client/store/sqlite-message-memory.js'

@@ -12,7 +12,7 @@ import type { GroupEntry } from '../../content/group-door.js'
 import type { HistoryPart } from '../../content/history-content.js'
 import type { RefusalReason } from '../../content/knock.js'
 import type { TextLifetime } from '../../content/text-lifetime.js'
-import type { TextPage } from './text-pages.js'
+import type { TextPage } from './bare-texts.js'
 
 /** Rows are found by key; within a shelf they have places. */
 export interface Row {

@@ -5,6 +5,7 @@
  */
 import { ClientError } from '../../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
+import type { TextPage } from './bare-texts.js'
 import {
   type Change,
   type EndingRow,
@@ -15,7 +16,7 @@ import {
   type Table,
   type Tables,
 } from './message-store.js'
-import { type TextPage, textPage } from './text-pages.js'
+import { textPage } from './text-pages.js'
 
 /** Kept in memory whole; the others are large, and read one row at a time. */
 const mirrored = [
