@@ -1,6 +1,7 @@
 /** Whom a user accepts, deletes or blocks on one device is accepted, deleted or blocked on the others. */
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/talk/state/limits.js'
+import { defaultTimings } from '../../../client/messaging/talk/state/timings.js'
 import { Device, one, person, register, type World, world } from './people.js'
 
 // The machine may be busy; nothing here waits for a real clock.
@@ -141,7 +142,8 @@ t.test(
     register(place, 'bob', [phone, tablet, laptop], 2)
     await laptop.open()
     await phone.messenger.syncDevices()
-    await place.clock.pass(3 * hourMs)
+    // The phone has deleted the chat with mallory. Her program adds the laptop when it next checks its contacts.
+    await place.clock.pass(defaultTimings.contactCheckMs + hourMs)
     t.same(standings(phone, tablet, laptop), ['request', 'request', 'request'])
     t.equal(laptop.messenger.conversation(group)?.standing, 'request')
     t.match(
