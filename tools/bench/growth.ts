@@ -136,17 +136,17 @@ async function timesOfSearch(
       const { metrics } = await devTools.send('Performance.getMetrics')
       return (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN) * 1_000
     }
-    const search = async (typed: string) => {
-      // A page that has just come online has work of its own.
-      let before = await threadMs()
-      for (
-        let earlier = Number.NEGATIVE_INFINITY;
-        before - earlier > restingMs;
-        before = await threadMs()
-      ) {
-        earlier = before
+    /** A page that has just come online has work of its own. */
+    const threadMsAtRest = async () => {
+      for (;;) {
+        const earlier = await threadMs()
         await page.waitForTimeout(2_000)
+        const now = await threadMs()
+        if (now - earlier <= restingMs) return now
       }
+    }
+    const search = async (typed: string) => {
+      const before = await threadMsAtRest()
       await page.getByRole('searchbox').fill(typed)
       await page.getByText('1 message found').waitFor()
       return (await threadMs()) - before

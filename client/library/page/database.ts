@@ -153,8 +153,7 @@ export async function write(
   const writing = database.use<void>((connection) => {
     const transaction = connection.transaction(names, 'readwrite', { durability: 'strict' })
     return new Promise((resolve, reject) => {
-      transaction.oncomplete = () => resolve()
-      transaction.onabort = () => reject(transaction.error ?? cutOff())
+      completed(transaction).then(resolve, reject)
       try {
         change(savingAlone(transaction.objectStore(store), added), transaction)
       } catch (error) {
@@ -203,6 +202,13 @@ function alone(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, alone(part)]))
 }
 
+export function completed(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve()
+    transaction.onabort = () => reject(transaction.error ?? cutOff())
+  })
+}
+
 /** Where a browser gives no reason. */
 function cutOff(): DOMException {
   return new DOMException('The browser has ended the transaction.', 'AbortError')
@@ -218,7 +224,7 @@ export function read<Row>(
   )
 }
 
-export function settled<Result>(request: IDBRequest<Result>): Promise<Result> {
+function settled<Result>(request: IDBRequest<Result>): Promise<Result> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)

@@ -8,9 +8,9 @@ import type { BareText, TextPage } from '../../messaging/talk/storage/bare-texts
 import type { HistoryRow } from '../../messaging/talk/storage/message-store.js'
 import { bareTexts } from '../../messaging/talk/storage/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
-import { type MessageRow, type PageDatabase, settled } from './database.js'
+import { completed, type MessageRow, type PageDatabase, read } from './database.js'
 import type { PageVault } from './sealing.js'
-import { lastRows, type Shelf } from './shelves.js'
+import { lastRows, placesOf, type Shelf } from './shelves.js'
 
 /** The texts of all rows of a shelf from the place `first` to `last`. No two overlap. */
 interface TextBlock extends Shelf {
@@ -89,15 +89,13 @@ function blocksBelow({ space, shelf }: Shelf, before: number): IDBKeyRange {
   return IDBKeyRange.bound([space, shelf], [space, shelf, before])
 }
 
-function blockBelow(
+async function blockBelow(
   database: PageDatabase,
   shelf: Shelf,
   before: number,
 ): Promise<TextBlock | undefined> {
-  return database.use(async (connection) => {
-    const blocks = connection.transaction('texts').objectStore('texts')
-    return (await settled(blocks.openCursor(blocksBelow(shelf, before), 'prev')))?.value
-  })
+  const range = blocksBelow(shelf, before)
+  return (await read(database, 'texts', (blocks) => blocks.openCursor(range, 'prev')))?.value
 }
 
 /** Saves nothing if the rows have changed since they were read. @param rows by falling place */
@@ -106,12 +104,12 @@ function saveBlock(
   block: TextBlock,
   rows: readonly MessageRow[],
 ): Promise<void> {
-  const { space, shelf, first, last } = block
+  const { first, last } = block
   const nonceOf = (row: MessageRow | undefined) =>
     row?.sealed.subarray(0, nonceBytes) ?? new Uint8Array()
   return database.use((connection) => {
     const transaction = connection.transaction(['messages', 'texts'], 'readwrite')
-    const range = IDBKeyRange.bound([space, shelf, first], [space, shelf, last])
+    const range = placesOf(block, first, last + 1)
     const request = transaction.objectStore('messages').index('places').getAll(range)
     request.onsuccess = () => {
       const now: MessageRow[] = request.result.reverse()
@@ -134,13 +132,6 @@ export function clearIndex(database: PageDatabase): Promise<boolean> {
     return count.result > 0
   })
   return clearing.catch(() => false)
-}
-
-function completed(transaction: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    transaction.oncomplete = () => resolve()
-    transaction.onabort = () => reject(transaction.error)
-  })
 }
 
 /** Deletes the blocks that have a place from `first` to `last`. */
