@@ -150,3 +150,9 @@ export function expectOurs(
   }
   return version
 }
+
+/** For tables that are made when they are first needed, and for a look at a store of an earlier schema. */
+export function hasTable(database: Database.Database, name: string): boolean {
+  const table = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?"
+  return database.prepare(table).get(name) !== undefined
+}

@@ -15,7 +15,6 @@ import type { Slot } from '../../cluster/rules/slot.js'
 import { equalBytes, hexToBytes, plainBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/closing.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
-import { hashBytes } from '../../proto/limits.js'
 import {
   type CertifiedManifest,
   decodeCertifiedManifest,
@@ -29,6 +28,7 @@ import { faulting, StoreFault } from './fault.js'
 import { type MemberState, memberState } from './member-state.js'
 import { expectOurs, migrate } from './migrations.js'
 import { type RangeDigests, rangeDigests } from './range-digests.js'
+import { pairsOf } from './range-hashes.js'
 import type { OwnPlace } from './undecided-slots.js'
 import { WriteAheadLog } from './write-ahead-log.js'
 
@@ -39,6 +39,8 @@ export interface StoreOptions {
   readonly cachedNamesMax?: number
   /** Certificates after which digests of ranges are written anew; for tests. */
   readonly freshSlotsMax?: number
+  /** Names in a bucket of slots, on average, before buckets are split; for tests. */
+  readonly bucketNamesMax?: number
   /** For a look without a lock: nothing is written, and the database must be there already. */
   readonly readonly?: boolean
 }
@@ -102,12 +104,11 @@ export function openStore(path: string, options: StoreOptions = {}): Store {
 
 class SqliteStore implements Store {
   readonly #database: Database.Database
-  readonly #nodeKey: Uint8Array | undefined
   readonly #statements: ReturnType<typeof prepare>
   readonly #newest: RecentEntries<string, StoredCertificate>
   /** A cache of its own, so that asking for nobody pushes nobody out of the other. */
   readonly #absent = new RecentEntries<string, true>(absentNamesMax)
-  readonly #freshSlotsMax: number | undefined
+  readonly #options: StoreOptions
   #digests: RangeDigests | undefined
   readonly #commit: (writes: Writes) => readonly WrittenCertificate[]
   readonly #namesRoot: () => Uint8Array
@@ -117,13 +118,11 @@ class SqliteStore implements Store {
   readonly #log: WriteAheadLog
 
   constructor(database: Database.Database, options: StoreOptions) {
-    const { nodeKey, cachedNamesMax } = options
-    this.#freshSlotsMax = options.freshSlotsMax
+    this.#options = options
     this.#database = database
     this.#log = new WriteAheadLog(database)
-    this.#nodeKey = nodeKey
     this.#statements = prepare(database)
-    this.#newest = new RecentEntries(cachedNamesMax ?? cachedNamesDefault)
+    this.#newest = new RecentEntries(options.cachedNamesMax ?? cachedNamesDefault)
     this.#commit = database.transaction((writes: Writes) => this.#write(writes))
     this.#namesRoot = database.transaction(() => this.#ranges.summary('').digest)
   }
@@ -137,7 +136,7 @@ class SqliteStore implements Store {
   /** Likewise. */
   get #ranges(): RangeDigests {
     this.#digests ??= faulting('Digests cannot be read', () =>
-      rangeDigests(this.#database, this.#freshSlotsMax),
+      rangeDigests(this.#database, this.#options.freshSlotsMax, this.#options.bucketNamesMax),
     )
     return this.#digests
   }
@@ -273,6 +272,7 @@ class SqliteStore implements Store {
       return faulting(what, change)
     } catch (fault) {
       this.#manifests = before
+      this.#digests = undefined
       throw fault
     }
   }
@@ -354,7 +354,7 @@ class SqliteStore implements Store {
 
   #placeIn(epoch: number): OwnPlace {
     const manifest = this.manifests()[epoch]?.manifest
-    const nodeKey = this.#nodeKey
+    const { nodeKey } = this.#options
     if (manifest === undefined)
       throw new StoreFault(`A slot of epoch ${epoch}, which is not stored.`)
     if (nodeKey === undefined) throw new Error('A store that keeps slots is told the node key')
@@ -388,6 +388,11 @@ class SqliteStore implements Store {
   }
 
   close(): void {
+    try {
+      if (!this.#database.readonly) this.#digests?.leave()
+    } catch {
+      // A full disk, for one. All that was committed is there; the next start reads some names again.
+    }
     this.#log.close()
     this.#database.close()
   }
@@ -435,15 +440,6 @@ function prepare(database: Database.Database) {
       'SELECT bytes FROM certificates ORDER BY name, sequence',
     ),
   }
-}
-
-/** Slots and ids one after another, as views of these bytes. */
-function pairsOf({ buffer, byteOffset, length }: Buffer): CertifiedSlot[] {
-  return Array.from({ length: length / (2 * hashBytes) }, (_, i) => {
-    const at = byteOffset + i * 2 * hashBytes
-    const slot = new Uint8Array(buffer, at, hashBytes)
-    return { slot, id: new Uint8Array(buffer, at + hashBytes, hashBytes) }
-  })
 }
 
 function open(row: CertificateRow | undefined): StoredCertificate | undefined {

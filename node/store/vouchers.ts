@@ -6,6 +6,7 @@ import type Database from 'better-sqlite3'
 import type { Writes } from '../../cluster/ports.js'
 import { plainBytes } from '../../proto/basics/bytes.js'
 import { decodeVoucher, encodeVoucher, type Voucher } from '../../proto/members/voucher.js'
+import { hasTable } from './migrations.js'
 
 /** Of a number that was used twice there are two. */
 const table = `CREATE TABLE IF NOT EXISTS vouchers (
@@ -23,11 +24,9 @@ export interface KeptVouchers {
 }
 
 export function keptVouchers(database: Database.Database): KeptVouchers {
-  const isThere = () =>
-    database.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'vouchers'`).get() !== undefined
   return {
     all() {
-      if (!isThere()) return []
+      if (!hasTable(database, 'vouchers')) return []
       const rows = database.prepare<[], { bytes: Uint8Array }>('SELECT bytes FROM vouchers').all()
       return rows.map(({ bytes }) => decodeVoucher(plainBytes(bytes)))
     },

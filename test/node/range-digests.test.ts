@@ -1,18 +1,21 @@
 import Database from 'better-sqlite3'
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { rangeSetOf } from '../../cluster/rules/range-set.js'
-import { migrate } from '../../node/store/migrations.js'
-import { rangeDigests } from '../../node/store/range-digests.js'
+import { hasTable, migrate } from '../../node/store/migrations.js'
+import { type RangeDigests, rangeDigests } from '../../node/store/range-digests.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
-import { crowded } from '../cluster/certified-pairs.js'
+import { crowded, pairs } from '../cluster/certified-pairs.js'
 
 /** As in a store of 250 million names: a bucket has this many, and its range on disk 64 times as many. */
 const crowdOfRange = 4_096
 const crowdOfBucket = crowdOfRange / 64
 
-/** Digests of a database, and how many rows were read for them. */
-function counted(database: Database.Database) {
+/**
+ * Digests of a database, and how many rows were read for them.
+ * @param bucketNamesMax by default so few that buckets are split as often as they can be
+ */
+function counted(database: Database.Database, bucketNamesMax = 1e-4) {
   let rows = 0
   const prepare = database.prepare.bind(database)
   const watched = Object.assign(Object.create(database) as Database.Database, {
@@ -28,8 +31,7 @@ function counted(database: Database.Database) {
       })
     },
   })
-  // So few to a bucket that it is split as often as it can be.
-  const digests = rangeDigests(watched, 1_000, 1e-4)
+  const digests = rangeDigests(watched, 1_000, bucketNamesMax)
   const rowsReadFor = (work: () => void): number => {
     const before = rows
     work()
@@ -38,16 +40,21 @@ function counted(database: Database.Database) {
   return { digests, rowsReadFor }
 }
 
-t.test('a name costs a bucket, however many others its range on disk has', async (t) => {
+function newDatabase(t: Test) {
   const database = new Database(':memory:')
   t.teardown(() => database.close())
   migrate(database)
   const insert = database.prepare(`INSERT INTO certificates VALUES (?, 0, ?, ?, x'00', 0)`)
-  const crowd = Array.from({ length: crowdOfRange + 20 }, (_, i) => crowded('abcd', `${i}`))
-  const add = (to: ReturnType<typeof rangeDigests>, pairs: readonly CertifiedSlot[]) => {
+  const add = (to: RangeDigests, pairs: readonly CertifiedSlot[]) => {
     for (const { slot, id } of pairs) insert.run(bytesToHex(slot), slot, id)
     to.add(pairs.map(({ slot }) => slot))
   }
+  return { database, add }
+}
+
+t.test('a name costs a bucket, however many others its range on disk has', async (t) => {
+  const { database, add } = newDatabase(t)
+  const crowd = Array.from({ length: crowdOfRange + 30 }, (_, i) => crowded('abcd', `${i}`))
   let here = crowdOfRange
   /** One after the other, as they come to a node. @returns rows read for each */
   const rowsOfFurther = ({ digests, rowsReadFor }: ReturnType<typeof counted>, count: number) =>
@@ -69,9 +76,61 @@ t.test('a name costs a bucket, however many others its range on disk has', async
   const each = rowsOfFurther(writer, 10)
   t.ok(Math.max(...each) < 2 * crowdOfBucket, `${each.join(', ')} rows`)
 
-  // A program that starts knows the range as a whole, and reads its buckets once.
+  // After a crash a program knows the range as a whole, and reads its buckets once.
   const next = counted(database)
   const [first = 0, ...later] = rowsOfFurther(next, 10)
   t.equal(first, here - later.length)
   t.ok(Math.max(...later) < 2 * crowdOfBucket, `${later.join(', ')} rows`)
+
+  // After a stop it reads nothing to start, and then no more than if it had gone on.
+  next.digests.leave()
+  const last = counted(database)
+  const atStart = last.rowsReadFor(() => last.digests.summary(''))
+  t.equal(atStart, 0)
+  const afterStop = rowsOfFurther(last, 10)
+  t.ok(Math.max(...afterStop) < 2 * crowdOfBucket, `${afterStop.join(', ')} rows`)
+})
+
+t.test(
+  'digests are right after stops and crashes in any order, while buckets are split',
+  async (t) => {
+    const { database, add } = newDatabase(t)
+    const all: CertifiedSlot[] = []
+    // With some 700 names a run, every other one writes the digests of ranges before it ends.
+    const ends = 'stop stop crash stop crash crash stop crash crash crash stop stop'.split(' ')
+    for (const [run, end] of ends.entries()) {
+      // Split at 1,311, 2,622 and 5,243 names.
+      const { digests } = counted(database, 0.02)
+      for (let step = 0; step < 7; step++) {
+        // Most ranges get names in some runs only.
+        const prefixes = ['0000', 'ffff', `ab0${run % 3}`, `ab1${run % 4}`]
+        const more = prefixes.flatMap((prefix) =>
+          Array.from({ length: 25 }, (_, i) => crowded(prefix, `${prefix} ${run} ${step} ${i}`)),
+        )
+        // One name leaves the other buckets of its range as they were loaded.
+        more.push(crowded(`cd0${step}`, `one ${run} ${step}`))
+        add(digests, more)
+        all.push(...more)
+        if (step % 3 === 1) digests.advance(256)
+      }
+      if (end === 'stop') digests.leave()
+      t.equal(digests.count, all.length)
+      t.same(digests.summary(''), rangeSetOf(all).summary(''), `run ${run}`)
+    }
+    t.ok(hasTable(database, 'bucket_digests'))
+
+    database.exec("UPDATE bucket_digests SET digests = x'000100' WHERE first_byte = 0")
+    const { digests } = counted(database, 0.02)
+    const more = [crowded('0000', 'last')]
+    add(digests, more)
+    t.same(digests.summary(''), rangeSetOf([...all, ...more]).summary(''), 'with a damaged row')
+  },
+)
+
+t.test('a store whose buckets were never split gets no new table', async (t) => {
+  const { database, add } = newDatabase(t)
+  const digests = rangeDigests(database)
+  add(digests, pairs(100, 'few'))
+  digests.leave()
+  t.notOk(hasTable(database, 'bucket_digests'))
 })

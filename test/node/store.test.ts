@@ -187,6 +187,44 @@ t.test(
   },
 )
 
+t.test(
+  'a store that closes leaves the digests of its buckets, unless a commit has failed',
+  async (t) => {
+    const path = join(temporaryDirectory(t), 'names.sqlite')
+    const open = () => openStore(path, { bucketNamesMax: 1e-4, freshSlotsMax: 8 })
+    const certificates = Array.from({ length: 30 }, (_, i) => lineage(`name${i}`, 1)).flat()
+    const stored = certificates.slice(0, 20)
+    const first = open()
+    commit(first, 1, stored)
+    first.close()
+    const database = new Database(path)
+    t.teardown(() => database.close())
+    t.ok(Number(database.prepare('SELECT count(*) FROM bucket_digests').pluck().get()) > 0)
+
+    // It fails when the digests in memory have the names already.
+    database.exec(
+      `CREATE TRIGGER fails BEFORE DELETE ON fresh_slots BEGIN SELECT RAISE(ABORT, 'full'); END`,
+    )
+    const second = open()
+    t.throws(() => commit(second, 2, certificates.slice(20)), { name: 'StoreFault' })
+    database.exec('DROP TRIGGER fails')
+    second.close()
+    const third = open()
+    const expected = rangeSetOf(stored.map(({ registration }) => registration))
+    t.same(third.namesRoot(), expected.summary('').digest)
+
+    commit(third, 2, certificates.slice(20, 21))
+    database.exec(
+      `CREATE TRIGGER fails BEFORE INSERT ON bucket_digests BEGIN SELECT RAISE(ABORT, 'full'); END`,
+    )
+    t.doesNotThrow(() => third.close(), 'a full disk does not hinder a stop')
+    const last = openStore(path, { readonly: true })
+    t.teardown(() => last.close())
+    const more = rangeSetOf(certificates.slice(0, 21).map(({ registration }) => registration))
+    t.same(last.namesRoot(), more.summary('').digest)
+  },
+)
+
 t.test('slots that crowd one bucket are told apart', async (t) => {
   const { store } = newStore(t)
   const [one] = lineage('ada', 1)

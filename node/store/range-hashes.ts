@@ -1,0 +1,68 @@
+/** Digests as cluster/rules/range-set.ts defines them, five times as fast. The stores' conformance suite compares the two. */
+import { hash } from 'node:crypto'
+import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
+import type { CertifiedSlot } from '../../proto/decisions/closing.js'
+import { hashBytes } from '../../proto/limits.js'
+import { domainBytes } from '../../proto/signatures/signing.js'
+import { StoreFault } from './fault.js'
+
+/** A slot, and the id of what is certified in it. */
+const pairBytes = 2 * hashBytes
+
+/** A leaf is hashed in the layout that protobuf gives two fields of 32 bytes. */
+const leafStart = Buffer.concat([Buffer.of(0), domainBytes('certified-leaf'), Buffer.of(0x0a, 32)])
+const leaf = Buffer.concat([
+  leafStart,
+  Buffer.alloc(hashBytes),
+  Buffer.of(0x12, 32),
+  Buffer.alloc(hashBytes),
+])
+const slotAt = leafStart.length
+const idAt = slotAt + hashBytes + 2
+const join = Buffer.concat([Buffer.of(1), Buffer.alloc(2 * hashBytes)])
+
+/** A string of bytes is what hashing hands over soonest. */
+const text = 'binary'
+
+export function joinInto(digests: Buffer, node: number, left: Uint8Array, right: Uint8Array): void {
+  join.set(left, 1)
+  join.set(right, 1 + hashBytes)
+  digests.write(hash('sha256', join, text), node * hashBytes, text)
+}
+
+/** Slots and ids one after another, as views of these bytes. */
+export function pairsOf({ buffer, byteOffset, length }: Buffer): CertifiedSlot[] {
+  return Array.from({ length: length / pairBytes }, (_, i) => {
+    const at = byteOffset + i * pairBytes
+    const slot = new Uint8Array(buffer, at, hashBytes)
+    return { slot, id: new Uint8Array(buffer, at + hashBytes, hashBytes) }
+  })
+}
+
+/** @param pairs by rising slot */
+export function summaryOf(pairs: readonly CertifiedSlot[]): RangeSummary {
+  if (pairs.length === 0) return emptySummary
+  const digest = Uint8Array.from(Buffer.from(digestOf(pairs, 0, pairs.length), text))
+  return { count: pairs.length, digest }
+}
+
+/** Of those from `from` up to `to`, which are joined where the bits of the first and the last slot fork. */
+function digestOf(pairs: readonly CertifiedSlot[], from: number, to: number): string {
+  const [first, last] = [pairs[from], pairs[to - 1]]
+  if (first === undefined || last === undefined) throw new RangeError('No pairs')
+  if (to - from === 1) {
+    leaf.set(first.slot, slotAt)
+    leaf.set(first.id, idAt)
+    return hash('sha256', leaf, text)
+  }
+  const at = first.slot.findIndex((byte, i) => byte !== last.slot[i])
+  if (at === -1) throw new StoreFault('A slot is certified twice.')
+  const bit = 0x80 >> (Math.clz32((first.slot[at] ?? 0) ^ (last.slot[at] ?? 0)) - 24)
+  let fork = from + 1
+  while (((pairs[fork]?.slot[at] ?? 0) & bit) === 0) fork += 1
+  const left = digestOf(pairs, from, fork)
+  const right = digestOf(pairs, fork, to)
+  join.write(left, 1, text)
+  join.write(right, 1 + hashBytes, text)
+  return hash('sha256', join, text)
+}
