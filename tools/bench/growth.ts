@@ -18,7 +18,10 @@ import { temporaryFolder } from './temporary-folder.js'
 import { openRestored } from './web.js'
 
 const nameCounts = [100_000, 1_000_000] as const
-const namesMore = 40_000
+/** A quarter of an hour, and 8 GB of disk. */
+const namesLarge = 5_000_000
+/** Three times as many as a store takes before it writes its digests. */
+const namesMore = 3 * 16_384
 /** As under load. */
 const perCommit = 64
 const textCounts = [5_000, 50_000] as const
@@ -31,8 +34,9 @@ const registrationsWarm = 20
 const registrations = 20
 const claimsAtOnce = 100
 
-export async function benchGrowth(): Promise<Row[]> {
-  const names = await each(nameCounts, (count) => `${count} names`, microsecondsToStore)
+export async function benchGrowth({ large }: { readonly large: boolean }): Promise<Row[]> {
+  const counts = large ? [...nameCounts, namesLarge] : nameCounts
+  const names = await each(counts, (count) => `${count} names`, microsecondsToStore)
   const searches = await each(textCounts, (count) => `${count} texts`, timesOfSearch)
   const groups = await each(peopleCounts, (count) => `${count} people`, millisecondsOfText)
   const members = await each(memberCounts, (count) => `${count} members`, costOfRegistration)
@@ -88,7 +92,7 @@ function cpuMs(): number {
   return (user + system) / 1_000
 }
 
-/** With the digests that nodes compare, which are written now and then. */
+/** Just after a start, with the digests that nodes compare, which are written now and then. */
 async function microsecondsToStore(count: number): Promise<number> {
   const folder = temporaryFolder()
   try {

@@ -56,6 +56,11 @@ const options = await yargs(hideBin(process.argv))
     describe: 'Also write the figures to this file',
     requiresArg: true,
   })
+  .option('large', {
+    type: 'boolean',
+    default: false,
+    describe: 'In growth, also store five million names: 15 minutes more, and 8 GB of disk',
+  })
   .strictOptions()
   .version(false)
   .parseAsync()
@@ -80,7 +85,7 @@ const rows: Row[] = []
 for (const name of names) {
   if (chosen.length > 0 && !chosen.includes(name)) continue
   process.stderr.write(`measuring ${name} …\n`)
-  rows.push(...(await sections[name]()))
+  rows.push(...(await sections[name](options)))
 }
 const ofGrowth = rows.filter(({ sizes }) => sizes !== undefined)
 const others = rows.filter(({ sizes }) => sizes === undefined)

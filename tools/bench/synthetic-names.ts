@@ -18,7 +18,7 @@ export function nameOf(index: number): string {
   return `name-${index.toString().padStart(7, '0')}`
 }
 
-/** Each index below a million once, in no order. */
+/** Each index below a round count once, in no order. */
 export function mixed(index: number, count: number): number {
   return (index * 618_033) % count
 }
