@@ -1,10 +1,12 @@
 /** The package as others install it: packed, and put into an empty folder. */
 import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import {
   copyFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
@@ -12,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -40,7 +42,9 @@ export function npm(args: readonly string[], cwd: string, node = process.execPat
   return run(command, [...first, ...args], { cwd, env, maxBuffer: 2 ** 26 })
 }
 
-const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+export const { version }: { version: string } = JSON.parse(
+  readFileSync(join(root, 'package.json'), 'utf8'),
+)
 
 /** To build it takes longer than to install it: one test file does, for all. */
 const kept = join(root, 'node_modules/.cache/rookery-tested.tgz')
@@ -74,6 +78,18 @@ export async function install(source: string, app: string, node?: string): Promi
   mkdirSync(app)
   writeFileSync(join(app, 'package.json'), '{ "private": true, "type": "module" }')
   await npm(['install', source], app, node)
+}
+
+/** Of the installed files. A release leaves out of package.json what only builders need. */
+export function sumsOf(app: string): readonly string[] {
+  const place = join(app, 'node_modules/rookery')
+  const files = readdirSync(place, { recursive: true, withFileTypes: true })
+    .filter((one) => one.isFile() && one.name !== 'package.json')
+    .map(({ parentPath, name }) => join(parentPath, name))
+  return files.sort().map((file) => {
+    const sum = createHash('sha256').update(readFileSync(file)).digest('hex')
+    return `${sum}  ${relative(place, file)}`
+  })
 }
 
 /** Writes a program whose users talk on a cluster of its own. It prints what arrived: {@link talked}. */

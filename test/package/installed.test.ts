@@ -16,7 +16,18 @@ import { basename, join } from 'node:path'
 import process from 'node:process'
 import { setTimeout } from 'node:timers/promises'
 import t, { type Test } from 'tap'
-import { emptyFolder, install, npm, release, root, run, talked, writeTalk } from './install.js'
+import {
+  emptyFolder,
+  install,
+  npm,
+  release,
+  root,
+  run,
+  sumsOf,
+  talked,
+  version,
+  writeTalk,
+} from './install.js'
 
 t.setTimeout(900_000)
 
@@ -100,6 +111,21 @@ t.test('an empty folder takes it, with the crypto that is tested here', async (t
   t.strictSame(found, wanted)
 })
 
+t.test('its git tag installs the same files, and npm has nothing to build', async (t) => {
+  const host = join(folder, 'host.git')
+  const tag = `built-${version}`
+  await run('git', ['clone', '--quiet', '--bare', root, host])
+  const bundle = join(released, `rookery-${version}-built.bundle`)
+  await run('git', ['fetch', '--quiet', bundle, 'tag', tag], { cwd: host })
+  const fromGit = join(folder, 'from-git')
+  await install(`git+file://${host}#${tag}`, fromGit)
+  t.strictSame(sumsOf(fromGit), sumsOf(app))
+  const manifest = readFileSync(join(fromGit, 'node_modules/rookery/package.json'), 'utf8')
+  t.equal(JSON.parse(manifest).scripts, undefined)
+  const { stdout } = await run(join(fromGit, 'node_modules/.bin/rookery'), ['--version'])
+  t.match(stdout, version)
+})
+
 t.test('little is installed', async (t) => {
   const lock = JSON.parse(readFileSync(join(app, 'node_modules/.package-lock.json'), 'utf8'))
   const packages = Object.keys(lock.packages)
@@ -127,7 +153,6 @@ t.test('it holds what runs', async (t) => {
 })
 
 t.test('its programs run there, and say which version they are', async (t) => {
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   for (const program of ['rookery', 'rookery-node', 'rookery-cluster']) {
     const { stdout } = await run(join(app, 'node_modules/.bin', program), ['--version'], {
       cwd: app,

@@ -2,10 +2,9 @@
  * A short round on the other versions of Node.js that we promise, which npm provides: only where
  * ROOKERY_TEST_NODES=fetch allows to fetch them, as CI does.
  */
-import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { delimiter, dirname, join, relative } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import process from 'node:process'
 import t, { type Test } from 'tap'
 import {
@@ -16,6 +15,7 @@ import {
   packed,
   root,
   run,
+  sumsOf,
   talked,
   writeTalk,
 } from './install.js'
@@ -83,18 +83,6 @@ t.test('from git comes the same to the byte as in a release', { skip }, async (t
   t.ok((packed?.length ?? 0) > 1_000)
   t.strictSame(built, packed)
 })
-
-/** Of the installed files. A release leaves out of package.json what only builders need. */
-function sumsOf(app: string): readonly string[] {
-  const place = join(app, 'node_modules/rookery')
-  const files = readdirSync(place, { recursive: true, withFileTypes: true })
-    .filter((one) => one.isFile() && one.name !== 'package.json')
-    .map(({ parentPath, name }) => join(parentPath, name))
-  return files.sort().map((file) => {
-    const sum = createHash('sha256').update(readFileSync(file)).digest('hex')
-    return `${sum}  ${relative(place, file)}`
-  })
-}
 
 t.test(`Node.js ${oldest}, whose programs run on a newer one`, { skip }, async (t) => {
   const node = await nodeOf(oldest)

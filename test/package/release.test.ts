@@ -1,13 +1,15 @@
 /** What `npm run release` refuses, and what it takes from the changelog. */
 import { createHash } from 'node:crypto'
-import { mkdirSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import process from 'node:process'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import t from 'tap'
 import tar from 'tar-stream'
 import { archiveOf } from '../../tools/release/archive.js'
 import { billOfMaterials } from '../../tools/release/bill-of-materials.js'
+import { bundleBuiltTag } from '../../tools/release/built-tag.js'
 import { changesOf } from '../../tools/release/changelog.js'
 import { withTimes } from '../../tools/release/image.js'
 import { publishable } from '../../tools/release/publishable.js'
@@ -78,6 +80,26 @@ t.test('archives and lists of packages are the same whenever they are made', asy
   const names = components.map(({ name }) => name)
   t.ok(names.includes('ws') && names.includes('preact'), 'fetched, and bundled')
   t.notOk(names.includes('typescript'))
+})
+
+t.test('the git tag is the same, whatever settings its maker has', async (t) => {
+  const content = temporaryDirectory(t)
+  writeFileSync(join(content, 'index.js'), 'one\r\ntwo\r\n')
+  const packageFile = join(temporaryDirectory(t), 'package.tgz')
+  writeFileSync(packageFile, await archiveOf(content, 'package', 1_700_000_000))
+  const bundleAt = async (home: string) => {
+    t.intercept(process, 'env', { value: { PATH: process.env.PATH, HOME: home } })
+    const [folder, file] = [join(home, 'work'), join(home, 'bundle')]
+    await bundleBuiltTag({ packageFile, version, seconds: 1_700_000_000, folder, file })
+    return readFileSync(file)
+  }
+  const plain = await bundleAt(temporaryDirectory(t))
+  const home = temporaryDirectory(t)
+  writeFileSync(join(home, '.gitconfig'), '[core]\nautocrlf = input\n[commit]\ngpgSign = true\n')
+  mkdirSync(join(home, '.config/git'), { recursive: true })
+  writeFileSync(join(home, '.config/git/ignore'), '*.js\n')
+  t.ok(plain.equals(await bundleAt(home)))
+  t.match(plain.toString('latin1'), / refs\/tags\/built-1\.2\.3\n/)
 })
 
 t.test('the changes are those of the version', async (t) => {
