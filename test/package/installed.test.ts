@@ -114,7 +114,8 @@ t.test('an empty folder takes it, with the crypto that is tested here', async (t
 t.test('its git tag installs the same files, and npm has nothing to build', async (t) => {
   const host = join(folder, 'host.git')
   const tag = `built-${version}`
-  await run('git', ['clone', '--quiet', '--bare', root, host])
+  // Once this version is published, the repository has a tag of that name.
+  await run('git', ['clone', '--quiet', '--bare', '--no-tags', root, host])
   const bundle = join(released, `rookery-${version}-built.bundle`)
   await run('git', ['fetch', '--quiet', bundle, 'tag', tag], { cwd: host })
   const fromGit = join(folder, 'from-git')
