@@ -1,6 +1,6 @@
 /** The schema of the mailboxes, as numbered steps (store/migrations.ts). */
 import type Database from 'better-sqlite3'
-import { migrate } from '../store/migrations.js'
+import { hasTable, migrate } from '../store/migrations.js'
 import {
   messageKey,
   monthMs,
@@ -246,8 +246,7 @@ export function migrateMailboxes(
   }
   for (const [name, run] of Object.entries(functions)) database.function(name, run)
   migrate(database, migrations, applicationId, () => {
-    const isThere = database.prepare('SELECT 1 FROM sqlite_schema WHERE name = ?').pluck()
-    const tables = ['messages', 'at_rest'].filter((table) => isThere.get(table) === 1)
+    const tables = ['messages', 'at_rest'].filter((table) => hasTable(database, table))
     const counts = tables.map((table) =>
       Number(database.prepare(`SELECT count(*) FROM ${table}`).pluck().get()),
     )

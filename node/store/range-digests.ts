@@ -32,7 +32,7 @@ const rangeBytes = 2
 /** Names in a bucket, on average, before all are split in two. Fewer would be read sooner, and take more memory. */
 const bucketNamesDefault = 12
 /** Certified since the digests were written, after which they are written again: once in so many. */
-const freshDefault = 16_384
+export const freshDefault = 16_384
 
 export interface RangeDigests extends RangeSet {
   /** Within the transaction that certifies these slots, which were not certified before. */
@@ -164,7 +164,8 @@ function keptDigests(database: Database.Database) {
 }
 
 function leftBuckets(database: Database.Database): Iterable<Buffer> {
-  if (!hasTable(database, 'bucket_digests')) return []
+  // They serve only a program that adds names.
+  if (database.readonly || !hasTable(database, 'bucket_digests')) return []
   return database.prepare<[], Buffer>('SELECT digests FROM bucket_digests').pluck().iterate()
 }
 

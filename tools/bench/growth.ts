@@ -5,6 +5,7 @@ import { chromium } from 'playwright-core'
 import type { Rookery } from '../../client/library/index.js'
 import { serveSite } from '../../client/web/serve-site.js'
 import { readSite } from '../../client/web/site-files.js'
+import { freshDefault } from '../../node/store/range-digests.js'
 import { openStore } from '../../node/store/store.js'
 import { startCluster } from '../testing/index.js'
 import { openUsers } from '../testing/open-together.js'
@@ -21,7 +22,7 @@ const nameCounts = [100_000, 1_000_000] as const
 /** A quarter of an hour, and 8 GB of disk. */
 const namesLarge = 5_000_000
 /** Three times as many as a store takes before it writes its digests. */
-const namesMore = 3 * 16_384
+const namesMore = 3 * freshDefault
 /** As under load. */
 const perCommit = 64
 const textCounts = [5_000, 50_000] as const
