@@ -1,8 +1,5 @@
-/**
- * Opens what is sealed for a key of ours, where its private part is kept. The suite of RFC 9180 that P-256
- * keys of registrations are used with: DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-128-GCM.
- */
-import { Aes128Gcm, CipherSuite, DhkemP256HkdfSha256, HkdfSha256 } from '@hpke/core'
+/** Decrypts with HPKE where a private key is kept. hpke-suite.ts has the cipher suite. */
+import type { CipherSuite } from '@hpke/core'
 
 /**
  * Opens what was sealed for one key, in base mode.
@@ -16,26 +13,21 @@ export type Opener = (
   info: Uint8Array,
 ) => Promise<Uint8Array | undefined>
 
-/** A new one each time, since it has no state but what it looks up. */
-export function sealingSuite(): CipherSuite {
-  return new CipherSuite({
-    kem: new DhkemP256HkdfSha256(),
-    kdf: new HkdfSha256(),
-    aead: new Aes128Gcm(),
-  })
-}
-
 /**
  * @param privateKey the secret scalar, 32 bytes big-endian; a copy of it lives as long as the opener
  * @returns an opener that throws, once it is used, for a scalar outside [1, n-1]
  */
 export function hpkeOpener(privateKey: Uint8Array): Opener {
-  const suite = sealingSuite()
   const privateBytes = exactBuffer(privateKey)
-  let importing: Promise<CryptoKey> | undefined
+  let loading: Promise<{ suite: CipherSuite; recipientKey: CryptoKey }> | undefined
+  const load = async () => {
+    // Loaded on demand: most commands hold a key, but decrypt nothing.
+    const suite = (await import('./hpke-suite.js')).sealingSuite()
+    return { suite, recipientKey: await suite.kem.importKey('raw', privateBytes, false) }
+  }
   return async (encapsulated, sealed, info) => {
-    importing ??= suite.kem.importKey('raw', privateBytes, false)
-    const recipientKey = await importing
+    loading ??= load()
+    const { suite, recipientKey } = await loading
     try {
       const opened = await suite.open(
         { recipientKey, enc: exactBuffer(encapsulated), info: exactBuffer(info) },

@@ -3,7 +3,6 @@ import { brief, quoted } from '../../proto/basics/brief.js'
 import { gatewayOf } from './address.js'
 import { type Answerer, CarrierError, type CarrierEvents, type IdentityStore } from './carrier.js'
 import { bestGateway } from './gateway-choice.js'
-import { openNymClientCarrier } from './nym-client-carrier.js'
 import { type NymWasmCarrierOptions, openNymWasmCarrier } from './nym-wasm-carrier.js'
 import {
   ackPatienceLocalMs,
@@ -101,6 +100,8 @@ export async function openCarrier(
 ): Promise<Answerer> {
   checkCarrierConfiguration(configuration)
   if (configuration.kind === 'nym-client') {
+    // Loaded on demand, so that commands start without the WebSocket library.
+    const { openNymClientCarrier } = await import('./nym-client-carrier.js')
     return openNymClientCarrier(
       { ...configuration, url: configuration.url ?? nymClientUrlDefault },
       events,

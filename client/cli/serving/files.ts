@@ -19,7 +19,7 @@ import { saveFile } from '../../library/chats/save-file.js'
 import { type PictureToSend, pictureToSend } from '../../library/chats/small-picture.js'
 import type { CallOptions } from '../../library/index.js'
 import type { FileContent, Rookery, SendFileOptions } from '../../library/rookery.js'
-import { expectSize } from '../../messaging/files/file-transfers.js'
+import { expectSize } from '../../messaging/files/file-size.js'
 
 /**
  * Looks before anybody is asked. What comes from a pipe or a device is no file: its end may never come.

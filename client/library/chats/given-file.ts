@@ -1,7 +1,7 @@
 /** A file as programs and pages have it: bytes, a Blob or File, or a stream. */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
-import { expectSize } from '../../messaging/files/file-transfers.js'
+import { expectSize } from '../../messaging/files/file-size.js'
 import type { FileContent } from '../rookery.js'
 
 export interface ReadFile {

@@ -13,7 +13,8 @@ import { asciiBytes, concatBytes, uint32Bytes } from '../../../proto/basics/byte
 import { expectLength } from '../../../proto/codec.js'
 import { devicesMax, envelopeBuckets, hashBytes, ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
-import { exactBuffer, type Opener, sealingSuite } from '../../core/hpke.js'
+import { exactBuffer, type Opener } from '../../core/hpke.js'
+import { sealingSuite } from '../../core/hpke-suite.js'
 import type { RandomBytes } from '../../core/ports.js'
 import { uncompressedKey } from '../mls/device-signatures.js'
 

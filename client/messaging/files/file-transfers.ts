@@ -18,6 +18,7 @@ import { sentenceOf, textKey } from '../talk/state/messenger-parts.js'
 import { backoffMs } from '../talk/state/timings.js'
 import type { MessageMemory, Upload } from '../talk/storage/message-store.js'
 import { roomOwner } from './file-homes.js'
+import { expectSize } from './file-size.js'
 import { inOrder } from './in-order.js'
 import { KeptFiles, orMemoryError } from './kept-files.js'
 import { mediaTypeOf } from './media-type.js'
@@ -498,17 +499,6 @@ export class FileTransfers {
     this.#tasks.add(task)
     return task
   }
-}
-
-/** @throws ClientError `invalid-input` */
-export function expectSize(size: number): void {
-  if (size <= fileSizeMax) return
-  const sentence = `This file is too large: ${megabytes(size)} MB, the limit is ${megabytes(fileSizeMax)} MB.`
-  throw new ClientError('invalid-input', sentence)
-}
-
-function megabytes(bytes: number): string {
-  return (Math.ceil(bytes / 104_857.6) / 10).toLocaleString('en')
 }
 
 /** What others say of a file may be anything. @throws ClientError `refused` */

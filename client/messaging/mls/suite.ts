@@ -7,7 +7,8 @@ import type { CiphersuiteImpl, CiphersuiteName } from 'ts-mls'
 import { makeHashImpl } from 'ts-mls/crypto/implementation/default/makeHashImpl.js'
 import { makeKdfImpl } from 'ts-mls/crypto/implementation/default/makeKdfImpl.js'
 import { makeGenericHpke } from 'ts-mls/crypto/implementation/hpke.js'
-import { exactBuffer, sealingSuite } from '../../core/hpke.js'
+import { exactBuffer } from '../../core/hpke.js'
+import { sealingSuite } from '../../core/hpke-suite.js'
 
 export const suiteName = 'MLS_128_DHKEMP256_AES128GCM_SHA256_P256' satisfies CiphersuiteName
 
