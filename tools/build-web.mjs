@@ -1,9 +1,10 @@
 // Bundles the chat page, client/web/page, as dist/client/web/site: what `rookery web` serves, but for the Nym SDK's own worker.
 import { createHash } from 'node:crypto'
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { build } from 'esbuild'
+import { bundledPackages, licensesOf } from './bundled-licenses.mjs'
 import { oneFirstLoad } from './one-first-load.mjs'
 import { shortMessages } from './short-messages.mjs'
 
@@ -71,5 +72,9 @@ export async function buildWeb(root) {
   const worker = compiled('mixnet/browser-worker.js')
   await buildWholeWorker(common, worker, sdkWorker, compiled('web/whole-worker.js'))
   await bundle({ 'service-worker': compiled('web/page/service-worker.js') }, 'iife', { define })
-  return built.flatMap(({ metafile }) => Object.keys(metafile.inputs))
+  const inputs = built.flatMap(({ metafile }) => Object.keys(metafile.inputs))
+  inputs.push('node_modules/@nymproject/sdk/web-worker-0.js')
+  // This file is written last, so that the service worker does not download it.
+  writeFileSync(join(site, 'LICENSES.txt'), licensesOf(root, bundledPackages(root, inputs)))
+  return inputs
 }

@@ -1,5 +1,5 @@
-// Which packages are inside of what we bundle, and their licenses: whoever passes on a package passes on its license.
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+// Lists the packages that the web pages bundle, and collects their licenses, which must be distributed with the bundles.
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
@@ -18,12 +18,35 @@ export function bundledPackages(root, inputs) {
   return [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one)
 }
 
-export function licensesOf(packages) {
-  const texts = packages.map(({ name, version, license, place }) => {
-    const file = readdirSync(place).find((one) => /^licen[cs]e/i.test(one))
-    const text =
-      file && existsSync(join(place, file)) ? readFileSync(join(place, file), 'utf8') : ''
-    return `${name} ${version} (${license})\n\n${text.trim()}\n`
+/** Files that a redistribution has to include: licenses, and notices about included works. */
+const legalFile = /licen[cs]e|^notice/i
+const licenseFile = /^licen[cs]e/i
+
+/** Packages that are published without their license's text, with a file in the repository that has the same text. */
+const missingLicenses = {
+  '@nymproject/sdk': 'LICENSE',
+  '@zxcvbn-ts/language-common': 'node_modules/@zxcvbn-ts/core/LICENSE.txt',
+}
+
+/**
+ * Returns the text of LICENSES.txt: Rookery's license, then the licenses and notices of the packages.
+ * @throws Error if the license text of a package is unknown
+ */
+export function licensesOf(root, packages) {
+  const entry = (title, files) =>
+    `${title}\n\n${files.map((file) => readFileSync(file, 'utf8').trim()).join('\n\n')}\n`
+  const entries = packages.map(({ name, version, license, place }) => {
+    const names = readdirSync(place)
+      .filter((one) => legalFile.test(one))
+      .sort()
+    const files = names.map((one) => join(place, one))
+    if (!names.some((one) => licenseFile.test(one))) {
+      if (!(name in missingLicenses)) {
+        throw new Error(`${name} has no license file. Add it to tools/bundled-licenses.mjs.`)
+      }
+      files.unshift(join(root, missingLicenses[name]))
+    }
+    return entry(`${name} ${version} (${license})`, files)
   })
-  return texts.join('\n----\n\n')
+  return [entry('Rookery (Apache-2.0)', [join(root, 'LICENSE')]), ...entries].join('\n----\n\n')
 }

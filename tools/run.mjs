@@ -1,9 +1,9 @@
 // Runs one of package.json's commands after making sure that all it needs is there:
-//   node tools/run.mjs start|demo|demo-newcomers|demo-community|demo-nymchat|demo-vote|test|bench|soak|chaos|year|observe|simulate|mutants|fuzz|release|build|packages [arguments]
+//   node tools/run.mjs COMMAND [arguments]
 import process from 'node:process'
 import { become, isCurrent, runOnCurrentNode } from './current-node.mjs'
 import { watchNpm } from './npm-parent.mjs'
-import { ensureBuilt, ensureDevelopmentInstalled, ensureInstalled, root } from './setup.mjs'
+import { ensureBuilt, ensureInstalled, root } from './setup.mjs'
 
 const programs = new Map([
   ['start', ['dist/tools/start/main.js']],
@@ -12,7 +12,8 @@ const programs = new Map([
   ['demo-community', ['dist/tools/demo/community.js']],
   ['demo-nymchat', ['dist/tools/demo/nymchat.js']],
   ['demo-vote', ['dist/tools/demo/vote.js']],
-  ['test', ['tools/test.mjs']],
+  ['test', ['dist/tools/test-runner/main.js']],
+  ['check', ['dist/tools/test-runner/main.js', '--tier', 'checks']],
   ['bench', ['--expose-gc', 'dist/tools/bench/main.js']],
   ['soak', ['dist/tools/soak/main.js']],
   ['chaos', ['dist/tools/chaos/main.js']],
@@ -37,9 +38,7 @@ else runOnCurrentNode(isLeft)
 
 function run(program) {
   ensureInstalled()
-  // People try it first. It needs neither tests nor types checked.
-  const isStart = command === 'start'
-  if (!isStart) ensureDevelopmentInstalled()
-  if (command !== 'packages') ensureBuilt(isStart ? 'programs' : 'whole')
+  // `npm start` is a newcomer's first command, and needs neither the tests nor a type check.
+  if (command !== 'packages') ensureBuilt(command === 'start' ? 'programs' : 'whole')
   if (program !== undefined) become(process.execPath, [...program, ...args], { cwd: root }, isLeft)
 }

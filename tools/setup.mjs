@@ -1,16 +1,8 @@
 // What every command of package.json needs before it can run: the packages of package-lock.json, and a fresh build. Plain
 // JavaScript without dependencies, since nothing is there yet.
 import { spawnSync } from 'node:child_process'
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-} from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { fail, runNpm, say } from './current-node.mjs'
@@ -23,7 +15,7 @@ export const root = fileURLToPath(new URL('..', import.meta.url))
  */
 export function ensureInstalled(options = []) {
   if (isInstalled()) return
-  say('Installing packages (about half a minute the first time) …')
+  say('Installing packages (about a minute the first time) …')
   // npm runs `prepare` after it, and would build what the caller may not want.
   process.env.ROOKERY_SETUP = 'running'
   const { status } = runNpm(['ci', '--no-fund', '--no-audit', ...options], { cwd: root })
@@ -41,51 +33,6 @@ function isInstalled() {
     )
   } catch {
     return false
-  }
-}
-
-/** What only tests and checks need. It has a package.json of its own: npm fetches all of ours for whoever installs from git. */
-const development = 'tools/development'
-
-/** Links the packages into node_modules, where programs and compilers look. */
-export function ensureDevelopmentInstalled() {
-  const { devDependencies } = read(`${development}/package.json`)
-  const missing = Object.entries(devDependencies).filter(([name, version]) => {
-    // `npm:` and another name may stand before a version.
-    return versionOf(join('node_modules', name)) !== version.split('@').at(-1)
-  })
-  if (missing.length === 0) return
-  const isThere = missing.every(
-    ([name, version]) =>
-      versionOf(join(development, 'node_modules', name)) === version.split('@').at(-1),
-  )
-  if (!isThere) {
-    say('Installing packages for development …')
-    const { status } = runNpm(['ci', '--no-fund', '--no-audit', '--ignore-scripts'], {
-      cwd: join(root, development),
-    })
-    if (status !== 0) fail('Installing failed; see the messages above.')
-  }
-  for (const [name] of missing) link(name)
-  for (const name of readdirSync(join(root, development, 'node_modules/.bin'))) {
-    const program = join('.bin', name)
-    if (!existsSync(join(root, 'node_modules', program))) link(program)
-  }
-}
-
-function link(path) {
-  const place = join(root, 'node_modules', path)
-  rmSync(place, { recursive: true, force: true })
-  mkdirSync(dirname(place), { recursive: true })
-  const target = join(root, development, 'node_modules', path)
-  symlinkSync(relative(dirname(place), target), place, 'junction')
-}
-
-function versionOf(folder) {
-  try {
-    return read(join(folder, 'package.json')).version
-  } catch {
-    return undefined
   }
 }
 

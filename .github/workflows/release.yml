@@ -2,8 +2,8 @@
 #
 # What a maintainer sets up once, in the repository's settings:
 #   Actions > General > Workflow permissions: workflows may have write access, which this one asks for below.
-#   Rules > Rulesets: only maintainers may make tags that begin with `v` or `built-`. Whoever makes one makes a release.
-# There are no secrets. Publishing the draft, the package, its git tag and the images is left to a person.
+#   Rules > Rulesets: only maintainers may make tags that begin with `v`. Whoever makes one makes a release.
+# There are no secrets. Publishing the draft, the package and the images is left to a person.
 name: release
 on:
   push:

@@ -1,4 +1,4 @@
 #!/usr/bin/env node
 import { startProgram } from '../start-program.mjs'
 
-await startProgram('programs/rookery-cluster.js')
+await startProgram('tools/cluster/main.js')

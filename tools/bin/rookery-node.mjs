@@ -1,4 +1,4 @@
 #!/usr/bin/env -S node --no-parallel-scavenge --min-semi-space-size=16 --max-semi-space-size=16
 import { startProgram } from '../start-program.mjs'
 
-await startProgram('programs/rookery-node.js')
+await startProgram('node/main.js')

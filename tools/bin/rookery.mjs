@@ -1,4 +1,4 @@
 #!/usr/bin/env node
 import { startProgram } from '../start-program.mjs'
 
-await startProgram('programs/rookery.js')
+await startProgram('client/cli/main.js')

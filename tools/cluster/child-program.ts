@@ -7,23 +7,17 @@ import { fileURLToPath } from 'node:url'
 import { v8Options } from '../../node/v8-options.js'
 import { handedOn } from './handed-on.js'
 
-/** The file of a program that users start: a bundle, since its many files take twice as long to load. */
-export function bundled(program: string): string {
-  return fileURLToPath(new URL(`../../programs/${program}.js`, import.meta.url))
-}
+const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-/** With the options of Node.js that their first lines name. */
+/** The entry point of `rookery-cluster`. */
+export const clusterProgram: string = fileOf('main.js')
+
+/** The arguments of Node.js for each program, including the V8 options of its shebang line. */
 const programs = {
-  'rookery-cluster': [bundled('rookery-cluster')],
-  'rookery-node': [...v8Options, bundled('rookery-node')],
-  'watched-node': [
-    ...v8Options,
-    fileURLToPath(new URL('../observe/watched-node.js', import.meta.url)),
-  ],
-  'dishonest-node': [
-    ...v8Options,
-    fileURLToPath(new URL('../demo/dishonest-node.js', import.meta.url)),
-  ],
+  'rookery-cluster': [clusterProgram],
+  'rookery-node': [...v8Options, fileOf('../../node/main.js')],
+  'watched-node': [...v8Options, fileOf('../observe/watched-node.js')],
+  'dishonest-node': [...v8Options, fileOf('../demo/dishonest-node.js')],
 } as const
 const withParent = new URL('../../../tools/with-parent.mjs', import.meta.url).href
 

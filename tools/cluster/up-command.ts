@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { outliveReaders } from '../../node/cli/readers.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
-import { bundled } from './child-program.js'
+import { clusterProgram } from './child-program.js'
 import { Cluster } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
 import { type ClusterPaths, shownPath } from './cluster-plan.js'
@@ -176,9 +176,8 @@ async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> 
   mkdirSync(dirname(paths.log('cluster')), { recursive: true, mode: 0o700 })
   const log = openSync(paths.log('cluster'), 'a', 0o600)
   const from = statSync(paths.log('cluster')).size
-  const program = bundled('rookery-cluster')
   const { args: words, stdio, give } = handedOn(argumentsOf(args))
-  const child = spawn(process.execPath, [program, 'up', '--json', ...words], {
+  const child = spawn(process.execPath, [clusterProgram, 'up', '--json', ...words], {
     stdio: ['ignore', 'pipe', log, ...stdio],
     detached: true,
   })

@@ -16,7 +16,7 @@ const root = fileURLToPath(new URL('../../../', import.meta.url))
 const options = await yargs(hideBin(process.argv))
   .scriptName('npm run release --')
   .usage(
-    '$0 <version> [options]\n\nMakes a folder with everything that a release has: the npm package, a git tag of it, container images, the chat ' +
+    '$0 <version> [options]\n\nMakes a folder with everything that a release has: the npm package, container images, the chat ' +
       'page, release notes, a list of the included packages, and checksums. The same commit gives the same bytes. Publishes nothing.',
   )
   .example('$0 0.2.0', 'Write to release/0.2.0')

@@ -15,7 +15,6 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { archiveOf } from './archive.js'
 import { billOfMaterials } from './bill-of-materials.js'
-import { bundleBuiltTag } from './built-tag.js'
 import { changesOf } from './changelog.js'
 import { npmIn, runIn } from './commands.js'
 import { type Architecture, architectures, engineArchitecture, makeImage } from './image.js'
@@ -72,15 +71,7 @@ export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<stri
       await archiveOf(await pageOf(source), page, seconds),
     )
     tell('packs the package')
-    const packageFile = await packInto(made, source, order.name)
-    tell('makes the git tag of the built package')
-    await bundleBuiltTag({
-      packageFile,
-      version,
-      seconds,
-      folder: join(source, 'tagged'),
-      file: join(made, `rookery-${version}-built.bundle`),
-    })
+    await packInto(made, source, order.name)
     writeFileSync(join(made, 'SHA256SUMS'), sumsOf(made))
     mkdirSync(folder, { recursive: true })
     for (const file of readdirSync(made)) copyFileSync(join(made, file), join(folder, file))
@@ -131,15 +122,11 @@ async function pageOf(source: string): Promise<string> {
   return folder
 }
 
-/** @returns the package's file */
-async function packInto(made: string, source: string, name: string): Promise<string> {
+async function packInto(made: string, source: string, name: string): Promise<void> {
   const file = join(source, 'package.json')
   const manifest = publishable(JSON.parse(readFileSync(file, 'utf8')), name)
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`)
   await npmIn(source, ['pack', '--ignore-scripts', '--pack-destination', made])
-  const packed = readdirSync(made).find((one) => one.endsWith('.tgz'))
-  if (packed === undefined) throw new ReleaseError('npm pack has made no file.')
-  return join(made, packed)
 }
 
 /** As `sha256sum --check` reads them. */

@@ -6,7 +6,7 @@ interface Manifest {
 }
 
 /** What only whoever has the sources needs. */
-const ofSources = ['private', 'scripts', 'devDependencies', 'allowScripts', 'overrides']
+const ofSources = ['private', 'scripts', 'devDependencies', 'allowScripts', 'scarfSettings']
 
 export function publishable(manifest: Manifest, name: string): Manifest {
   const kept = Object.entries(manifest).filter(([key]) => !ofSources.includes(key))

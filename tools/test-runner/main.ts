@@ -1,0 +1,97 @@
+/** `npm test`, `npm run test:slow` and `npm run check`. The last line of the output is `N passed, N failed`. */
+import { readdirSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import process from 'node:process'
+import yargs from 'yargs'
+import { hideBin } from 'yargs/helpers'
+import { checks, runCheck } from './checks.js'
+import { formatTotals, type Result } from './results.js'
+import { root } from './root.js'
+import { isSlow, selectFiles, tiers } from './selection.js'
+import { TestProcess } from './test-process.js'
+
+const options = await yargs(hideBin(process.argv))
+  .scriptName('npm test --')
+  .usage(
+    '$0 [path ...] [options]\n\nRuns the linter, the type checks and the fast tests. With paths, runs only the test files ' +
+      'whose path below test/ begins with one of them, whether they are fast or slow.',
+  )
+  .example('$0 proto node/store', 'Run test/proto/ and test/node/store*')
+  .option('tier', { choices: tiers, requiresArg: true, describe: 'Run only this tier' })
+  .option('jobs', {
+    type: 'number',
+    requiresArg: true,
+    // Most tests wait for timers or other processes for about half of their time.
+    default: Math.min(8, 2 * availableParallelism()),
+    describe: 'Number of test files that run at the same time',
+  })
+  .check(({ jobs }) => (Number.isInteger(jobs) && jobs > 0) || '--jobs must be a positive integer.')
+  .version(false)
+  .strictOptions()
+  .parseAsync()
+
+const paths = options._.map(String)
+const tier = options.tier ?? (paths.length === 0 ? 'fast' : undefined)
+const compiled = readdirSync(join(root, 'dist/test'), { recursive: true, encoding: 'utf8' })
+const { files, unmatched } = selectFiles(compiled, tier, paths)
+if (unmatched.length > 0) {
+  process.stderr.write(`No ${tier ? `${tier} ` : ''}tests match ${unmatched.join(', ')}.\n`)
+  process.exit(2)
+}
+const pendingChecks = paths.length === 0 && tier !== 'slow' ? [...checks] : []
+const total = pendingChecks.length + files.length
+const results: Result[] = []
+const startedMs = performance.now()
+
+let isInterrupted = false
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+  process.on(signal, () => {
+    isInterrupted = true
+    TestProcess.killAll(signal)
+  })
+}
+
+await Promise.all(Array.from({ length: options.jobs }, runJobs))
+
+const failures = results.filter(({ counts }) => counts.fail > 0)
+for (const { name } of failures) print(`Failed: ${name}`)
+if (isInterrupted) print(`Interrupted after ${results.length} of ${total} files and checks.`)
+print(`Finished in ${Math.round((performance.now() - startedMs) / 1_000)} s.`)
+print(formatTotals(results))
+process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
+
+/** Takes jobs from the queues until they are empty. Fast files share a process, and each slow file gets its own. */
+async function runJobs(): Promise<void> {
+  let shared: TestProcess | undefined
+  while (!isInterrupted) {
+    const check = pendingChecks.shift()
+    if (check !== undefined) {
+      report(await runCheck(check))
+      continue
+    }
+    const file = files.shift()
+    if (file === undefined) break
+    if (isSlow(file)) {
+      report(await new TestProcess().runLast(file))
+      continue
+    }
+    if (!shared?.isRunning) shared = new TestProcess()
+    report(await shared.run(file))
+  }
+  const failure = await shared?.close()
+  if (failure !== undefined) report(failure)
+}
+
+function report(result: Result): void {
+  results.push(result)
+  const { name, counts, lines, wallMs, cpuMs } = result
+  const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`
+  const time = seconds(wallMs) + (cpuMs === undefined ? '' : `, processor ${seconds(cpuMs)}`)
+  const progress = `[${Math.min(results.length, total)}/${total}]`
+  print([...lines, `${progress} ${counts.fail > 0 ? 'FAILED' : 'ok'} ${name} (${time})`].join('\n'))
+}
+
+function print(text: string): void {
+  process.stdout.write(`${text}\n`)
+}

@@ -1,0 +1,51 @@
+/** Decides which test files run, and in which order. */
+
+/** `checks` runs the linter and the type checks, and no tests. */
+export const tiers = ['fast', 'slow', 'checks'] as const
+export type Tier = (typeof tiers)[number]
+
+export interface Selection {
+  /** Paths below dist/test/, in the order in which they start. */
+  readonly files: string[]
+  /** Requested paths that select no file. */
+  readonly unmatched: readonly string[]
+}
+
+/** These take longest. They start first, so that the run does not end with one of them running alone. */
+const longest = /^(simulation|end-to-end|package|containers|released)\//
+
+export function isSlow(file: string): boolean {
+  return file.endsWith('.slow.test.js')
+}
+
+/**
+ * @param compiled all files below dist/test/
+ * @param tier undefined selects both tiers
+ * @param paths prefixes of paths below test/. A shell's completion, such as `test/proto/names.test.ts`, works too
+ */
+export function selectFiles(
+  compiled: readonly string[],
+  tier: Tier | undefined,
+  paths: readonly string[],
+): Selection {
+  const inTier = compiled
+    .map(withSlashes)
+    .filter((file) => file.endsWith('.test.js'))
+    .filter((file) => tier === undefined || tier === (isSlow(file) ? 'slow' : 'fast'))
+    .sort()
+  const selects = (path: string, file: string): boolean =>
+    file.startsWith(
+      withSlashes(path)
+        .replace(/^(\.\/)?(dist\/)?test\//, '')
+        .replace(/\.ts$/, '.js'),
+    )
+  const files = inTier.filter((file) => !paths.length || paths.some((path) => selects(path, file)))
+  return {
+    files: files.sort((a, b) => Number(longest.test(b)) - Number(longest.test(a))),
+    unmatched: paths.filter((path) => !inTier.some((file) => selects(path, file))),
+  }
+}
+
+function withSlashes(path: string): string {
+  return path.replaceAll('\\', '/')
+}

@@ -1,0 +1,137 @@
+/** A child process that runs test files one after another. worker.ts is its program. */
+import { type ChildProcess, fork } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import process from 'node:process'
+import { type FileReport, notableLines, type Result } from './results.js'
+import { root } from './root.js'
+
+export interface Limits {
+  /** The only time limit of a test file. It ends a test that hangs, and is far above what any file needs. */
+  readonly fileMs: number
+  /** A process that is still alive this long after its last file has leaked a timer, a socket or a child. */
+  readonly exitMs: number
+}
+
+const defaultLimits: Limits = { fileMs: 900_000, exitMs: 120_000 }
+
+/** Time that the process gets to name the test that hangs. */
+const reportMs = 5_000
+
+export class TestProcess {
+  static readonly #running = new Set<ChildProcess>()
+  static #started = 0
+
+  readonly #child: ChildProcess
+  readonly #limits: Limits
+  /** Resolves to the reason why the process ended, or to undefined after exit code 0. */
+  readonly #ended: Promise<string | undefined>
+  readonly #files: string[] = []
+  #killedBecause: string | undefined
+
+  static killAll(signal: NodeJS.Signals): void {
+    for (const child of TestProcess.#running) child.kill(signal)
+  }
+
+  constructor(limits: Limits = defaultLimits) {
+    this.#limits = limits
+    TestProcess.#started += 1
+    // tap names the directories of `t.testdir()` after the arguments, so each process gets its own.
+    const id = `${process.pid}-${TestProcess.#started}`
+    const child = fork(new URL('worker.js', import.meta.url), [id], {
+      cwd: root,
+      execArgv: ['--enable-source-maps'],
+      env: {
+        ...process.env,
+        TAP_TIMEOUT: '0',
+        // Tests start many processes, which reuse each other's compiled code.
+        NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled'),
+      },
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    })
+    this.#child = child
+    TestProcess.#running.add(child)
+    this.#ended = once(child, 'exit').then(([code, signal]) => {
+      TestProcess.#running.delete(child)
+      if (this.#killedBecause !== undefined) return this.#killedBecause
+      return code === 0 ? undefined : `the process ended with ${signal ?? `exit code ${code}`}`
+    })
+  }
+
+  get isRunning(): boolean {
+    return TestProcess.#running.has(this.#child)
+  }
+
+  /**
+   * Runs one file. A file fails if it asserts nothing, exceeds the time limit, or ends the process.
+   * @param file a path below dist/test/, or an absolute one
+   */
+  async run(file: string): Promise<Result> {
+    const startedMs = performance.now()
+    const name = file.replace(/\.js$/, '.ts')
+    this.#files.push(name)
+    const { fileMs } = this.#limits
+    const cancel = this.#killAfter(fileMs, `the file did not finish within ${fileMs / 1_000} s`)
+    this.#child.send(file, () => {})
+    const report = await Promise.race([
+      this.#nextReport(),
+      this.#ended.then((reason) => reason ?? 'the process ended before the file had finished'),
+    ])
+    cancel()
+    const wallMs = performance.now() - startedMs
+    if (typeof report === 'string') return failure(name, report, wallMs)
+    const { counts, output, cpuMs } = report
+    if (counts.pass + counts.fail + counts.skip === 0) {
+      return failure(name, 'the file has no assertions', wallMs)
+    }
+    return { name, counts, lines: notableLines(output), wallMs, cpuMs }
+  }
+
+  /** Runs one file and ends the process. */
+  async runLast(file: string): Promise<Result> {
+    const result = await this.run(file)
+    const late = await this.close()
+    if (late === undefined) return result
+    const counts = { ...result.counts, fail: result.counts.fail + 1 }
+    return { ...result, counts, lines: [...result.lines, ...late.lines] }
+  }
+
+  /** Lets the process end. Returns a failure if it does not end by itself, or fails after its last file. */
+  async close(): Promise<Result | undefined> {
+    if (!this.isRunning) return undefined
+    const startedMs = performance.now()
+    const cancel = this.#killAfter(this.#limits.exitMs, 'a test left a timer or a handle open')
+    if (this.#child.connected) this.#child.disconnect()
+    const reason = await this.#ended
+    cancel()
+    if (reason === undefined) return undefined
+    const sentence = `${reason}, after ${this.#files.join(', ')}`
+    return failure('the end of a test process', sentence, performance.now() - startedMs)
+  }
+
+  #nextReport(): Promise<FileReport> {
+    return new Promise((resolve) => {
+      const onMessage = (message: FileReport | object): void => {
+        // tap sends messages of its own on the same channel.
+        if (!('counts' in message)) return
+        this.#child.off('message', onMessage)
+        resolve(message)
+      }
+      this.#child.on('message', onMessage)
+    })
+  }
+
+  /** Returns a function that cancels the timer. */
+  #killAfter(ms: number, reason: string): () => void {
+    let timer = setTimeout(() => {
+      this.#killedBecause = reason
+      this.#child.kill('SIGALRM')
+      timer = setTimeout(() => this.#child.kill('SIGKILL'), reportMs)
+    }, ms)
+    return () => clearTimeout(timer)
+  }
+}
+
+function failure(name: string, reason: string, wallMs: number): Result {
+  return { name, counts: { pass: 0, fail: 1, skip: 0 }, lines: [`not ok - ${reason}`], wallMs }
+}

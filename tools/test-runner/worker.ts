@@ -1,0 +1,82 @@
+/**
+ * The program of a test process. It imports each file that its parent names, waits for the file's tests, and sends a
+ * report. Files of one process share the loaded modules, which saves most of a second for each.
+ */
+import asyncHooks from 'node:async_hooks'
+import { readFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+import { resolve } from 'node:path'
+import process from 'node:process'
+import { pathToFileURL } from 'node:url'
+import { type FileReport, notableLines } from './results.js'
+import { root } from './root.js'
+
+const t = await importTapWithoutAsyncHooks()
+
+/** The TAP output of the current file. */
+let output = ''
+t.pipe({
+  write(chunk: string) {
+    output += chunk
+    return true
+  },
+  end() {},
+  on() {},
+  emit() {},
+  removeListener() {},
+} as unknown as NodeJS.WritableStream)
+
+// The root test serves all files, so a file's top-level teardown must not wait for the root's end.
+const teardowns: (() => unknown)[] = []
+t.teardown = (teardown) => void teardowns.push(teardown)
+
+process.on('message', (file: string) => void runFile(file))
+// The parent sends this signal at the time limit.
+process.once('SIGALRM', () => {
+  process.stderr.write(`Still open: ${process.getActiveResourcesInfo().join(', ')}\n`)
+  process.exit(1)
+})
+process.once('exit', () => {
+  if (output === '') return
+  // A file ended the process, or a test made an assertion after its file had finished.
+  const unreported = new Set([...notableLines(output), ...output.trimEnd().split('\n').slice(-5)])
+  process.stderr.write(`The last output of a test process:\n${[...unreported].join('\n')}\n`)
+  process.exitCode ||= 1
+})
+
+async function runFile(file: string): Promise<void> {
+  const before = { ...t.counts }
+  const cpuMsBefore = cpuMs()
+  await import(pathToFileURL(resolve(root, 'dist/test', file)).href)
+  while (!t.idle) await new Promise((done) => t.once('idle', done))
+  for (const teardown of teardowns.splice(0).reverse()) await teardown()
+  const { pass, fail, skip } = t.counts
+  const report: FileReport = {
+    counts: { pass: pass - before.pass, fail: fail - before.fail, skip: skip - before.skip },
+    output,
+    cpuMs: cpuMs() - cpuMsBefore,
+  }
+  output = ''
+  process.send?.(report)
+}
+
+/**
+ * tap tracks every promise with async hooks, to attribute an uncaught error to the test that caused it. That slows down
+ * tests with many promises. Without the hooks such an error ends the process, and the parent fails the current file.
+ */
+async function importTapWithoutAsyncHooks() {
+  const { createHook } = asyncHooks
+  asyncHooks.createHook = () => createHook({})
+  syncBuiltinESMExports()
+  return (await import('tap')).default
+}
+
+/** Returns the processor time of this process. On Linux it includes the children that have ended. */
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage()
+  const ownMs = (user + system) / 1_000
+  if (process.platform !== 'linux') return ownMs
+  // In proc(5), fields 16 and 17 count hundredths of a second. Field 3 is the first after the program's name.
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)?.split(' ') ?? []
+  return ownMs + 10 * (Number(fields[13]) + Number(fields[14]))
+}
