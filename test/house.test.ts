@@ -5,6 +5,7 @@ import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import ts from 'typescript-5'
+import { matches } from './support/matches.js'
 import { repositoryFile } from './support/vectors.js'
 
 const root = fileURLToPath(repositoryFile('.'))
@@ -196,7 +197,7 @@ t.test('no file imports itself through others', async (t) => {
     ['b', ['d', 'c']],
     ['c', ['a']],
   ])
-  t.same(circleOf('a', circle), ['a', 'b', 'c', 'a'])
+  t.strictSame(circleOf('a', circle), ['a', 'b', 'c', 'a'])
   t.equal(circleOf('d', circle), undefined)
 })
 
@@ -215,9 +216,9 @@ function spreadLiterals(source: string, fileName = 'a.ts'): number[] {
 }
 
 t.test('objects have their properties written out', async (t) => {
-  t.same(spreadLiterals('f({\n  ...{ a, b },\n  ...(c && { c }),\n  ...d,\n})'), [2])
+  t.strictSame(spreadLiterals('f({\n  ...{ a, b },\n  ...(c && { c }),\n  ...d,\n})'), [2])
   for (const file of tracked.filter((one) => /\.tsx?$/.test(one))) {
-    t.same(spreadLiterals(readFileSync(join(root, file), 'utf8'), file), [], file)
+    t.strictSame(spreadLiterals(readFileSync(join(root, file), 'utf8'), file), [], file)
   }
 })
 
@@ -226,21 +227,36 @@ const openers =
   /\b(openHome|openSqlite|waysInto|openCarrier|openMessenger|openMailbox|createNymchatClient|openNym\w+Carrier)\(|\bconnect\(\{/
 
 t.test('commands leave it to the library to open stores, connections and messengers', async (t) => {
-  t.match('const home = openHome({ folder })', openers)
+  matches(t, 'const home = openHome({ folder })', openers)
   for (const file of tracked.filter((one) => /^client\/cli\/.*\.ts$/.test(one))) {
     t.notMatch(readFileSync(join(root, file), 'utf8'), openers, file)
   }
 })
 
-t.test('lock files name no registry, and versions are exact', async (t) => {
-  for (const folder of [root, join(root, 'tools/development')]) {
-    t.notMatch(readFileSync(join(folder, 'package-lock.json'), 'utf8'), /"resolved"/)
-    const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-    const versions = Object.entries({ ...manifest.dependencies, ...manifest.devDependencies })
-    for (const [name, version] of versions) {
-      t.match(version, /^(npm:.+@)?\d+\.\d+\.\d+$/, `${name} is pinned`)
-    }
+const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+
+t.test('the lock file names no registry, and versions are exact', async (t) => {
+  t.notMatch(readFileSync(join(root, 'package-lock.json'), 'utf8'), /"resolved"/)
+  const versions = Object.entries({ ...manifest.dependencies, ...manifest.devDependencies })
+  for (const [name, version] of versions) {
+    t.match(version, /^(npm:.+@)?\d+\.\d+\.\d+$/, `${name} is pinned`)
   }
+})
+
+t.test('every package that installed code imports is a dependency', async (t) => {
+  const installed =
+    /^(proto|cluster|client|node|tools\/(cluster|localnet|nym-client|start|testing))\/.*\.ts$/
+  const bundled = /^(client\/web|node\/http)\/page\//
+  const imported = tracked
+    .filter((file) => installed.test(file) && !bundled.test(file))
+    .flatMap(importsOf)
+    .filter((target) => !/^(node:|(proto|cluster|client|node|tools)\/)/.test(target))
+    .map((target) => /^(@[^/]+\/)?[^/]+/.exec(target)?.[0] ?? target)
+  t.ok(imported.includes('libp2p'))
+  t.strictSame(
+    [...new Set(imported)].filter((name) => !(name in manifest.dependencies)),
+    [],
+  )
 })
 
 t.test('the top level holds only what it should', async (t) => {

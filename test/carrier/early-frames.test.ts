@@ -15,7 +15,7 @@ t.test('frames wait for the release, in order, and then pass at once', async (t)
   t.equal(inbox.frames.length, 0, 'in a later turn')
   await inbox.until(() => inbox.frames.length === 2, 'both frames')
   early.events.onFrame({ bytes: utf8('c') })
-  t.same(
+  t.strictSame(
     inbox.frames.map(({ bytes }) => bytes),
     ['a', 'b', 'c'].map(utf8),
   )
@@ -28,7 +28,7 @@ t.test('no more are held than the bounds allow; the newest are lost', async (t) 
   byCount.releaseTo(connected)
   await many.until(() => many.frames.length > 0, 'the frames')
   t.equal(many.frames.length, earlyFramesMax)
-  t.same(many.frames[0]?.bytes, utf8('0'))
+  t.strictSame(many.frames[0]?.bytes, utf8('0'))
 
   const large = new Inbox()
   const byBytes = holdEarlyFrames(large)

@@ -4,6 +4,7 @@ import { awaitGateway, type GatewayWish } from '../../client/mixnet/gateway-choi
 import { watchOutage } from '../../client/mixnet/gateway-outage.js'
 import { gatewayRoute } from '../../client/mixnet/gateway-route.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
+import { matches } from '../support/matches.js'
 import { type NymApi, startNymApi } from './nym-api.js'
 
 const nobody = () => {}
@@ -74,15 +75,15 @@ t.test('a connection of a page on https never goes without wss', async (t) => {
     const url = gatewayRoute(directory, gateway, { wish: { tls }, attempt: 0 })
     return [0, 1, 2].map(url)
   }
-  t.same(urls(true), Array(3).fill('wss://one:443/'))
-  t.same(urls(false), Array(3).fill('ws://127.0.0.1:9/'))
+  t.strictSame(urls(true), Array(3).fill('wss://one:443/'))
+  t.strictSame(urls(false), Array(3).fill('ws://127.0.0.1:9/'))
 })
 
 t.test('nym-api is asked for what is true now', async (t) => {
   const api = await startNymApi(t, ['one', 'two'])
   const directory = directoryOf(api)
   await directory.refresh()
-  t.match(api.asked, { 'cache-control': 'no-cache' }, 'no cache on the way answers')
+  matches(t, api.asked, { 'cache-control': 'no-cache' }, 'no cache on the way answers')
   api.gateways = ['two']
   await directory.refresh()
   t.equal(directory.gateway('one')?.identity, 'one', 'whoever knows it still finds it')

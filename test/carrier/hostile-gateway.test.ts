@@ -7,8 +7,6 @@ import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
 
-t.setTimeout(120_000)
-
 /** After authentication most of these end the client's listener, were they passed on. */
 const wrongTexts = [
   '{"type":"error","message":"no"}',
@@ -100,7 +98,7 @@ t.test('nothing that a gateway says makes the carrier deaf', async (t) => {
     between.say(text)
     await hears(`after ${text}`)
   }
-  t.same(inbox.states, ['connected'], 'wrong text is passed over')
+  t.strictSame(inbox.states, ['connected'], 'wrong text is passed over')
 
   const pushes = [new Uint8Array(), new Uint8Array(5), new Uint8Array(51).fill(1)]
   for (const push of pushes) {

@@ -10,6 +10,7 @@ import {
 } from '../../client/mixnet/identity-content.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { containing, matches } from '../support/matches.js'
 import { refusal } from './conformance.js'
 import { Inbox, utf8 } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
@@ -36,11 +37,9 @@ const content: DatabaseContent = {
   ],
 }
 
-t.setTimeout(600_000)
-
 t.test('an identity is encoded without loss; what is none is refused', async (t) => {
   const identity = encodeIdentity(content)
-  t.same(decodeIdentity(identity), content)
+  t.strictSame(decodeIdentity(identity), content)
   for (const length of [0, 1, 50, identity.length - 1]) {
     t.throws(() => decodeIdentity(identity.subarray(0, length)), { code: 'identity' })
   }
@@ -59,19 +58,19 @@ t.test('a file keeps it: private, replaced as a whole, refused when corrupt', as
   t.equal(await store.load(), undefined)
   const identity = encodeIdentity(content)
   await store.save(identity)
-  t.same(await store.load(), identity)
+  t.strictSame(await store.load(), identity)
   t.equal((await stat(path)).mode & 0o777, 0o600)
   t.equal((await stat(join(folder, 'node'))).mode & 0o777, 0o700)
   const other = encodeIdentity({ ...content, version: 3 })
   await store.save(other)
-  t.same(await store.load(), other)
-  t.same(await readdir(join(folder, 'node')), ['identity'], 'no temporary file stays')
+  t.strictSame(await store.load(), other)
+  t.strictSame(await readdir(join(folder, 'node')), ['identity'], 'no temporary file stays')
   await chmod(path, 0o644)
   await store.load()
   t.equal((await stat(path)).mode & 0o777, 0o600, 'what was open to all is closed')
 
   await t.rejects(store.save(new Uint8Array(64 * 1024)), { code: 'identity' })
-  t.same(await store.load(), other, 'what is too large replaced nothing')
+  t.strictSame(await store.load(), other, 'what is too large replaced nothing')
   const whole = await readFile(path)
   for (let index = 0; index < whole.length; index += 7) {
     const damaged = Uint8Array.from(whole)
@@ -129,9 +128,13 @@ t.test('an identity waits for its gateway, and is kept when that does not come',
   const stranger = await startTestNetwork({ gateways: 1 })
   const error = await refusal(open(stranger.apiUrl, 2_000), 'disconnected')
   const gateway = address.replace(/.*@/, '')
-  t.match(error.message, `the gateway ${gateway} is not in the network's list at the moment`)
+  matches(
+    t,
+    error.message,
+    containing(`the gateway ${gateway} is not in the network's list at the moment`),
+  )
   t.notMatch(error.message, /remove|delete/, 'others may have this address')
-  t.same(await identityStore.load(), saved, 'nothing was overwritten')
+  t.strictSame(await identityStore.load(), saved, 'nothing was overwritten')
   const after = await open(network.apiUrl)
   t.equal(after.address, address, 'with the right network it works again')
   await after.close()
@@ -152,6 +155,6 @@ t.test('an identity that cannot be saved stops the carrier', async (t) => {
   await t.rejects(openNymWasmCarrier({ ...options, identityStore: full }, inbox), {
     message: 'the disk is full',
   })
-  t.same(inbox.states, ['closed'])
+  t.strictSame(inbox.states, ['closed'])
   await network.close()
 })

@@ -2,6 +2,7 @@ import t from 'tap'
 import type { Answerer } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { messageBytesMaxDefault } from '../../client/mixnet/settings.js'
+import { matches } from '../support/matches.js'
 import { answererCases, askerCases, refusal } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
@@ -56,7 +57,7 @@ t.test('mischief is seeded: lost, repeated and reordered alike in two runs', asy
     return inbox.frames.map(({ bytes }) => new TextDecoder().decode(bytes))
   }
   const first = await run()
-  t.same(await run(), first)
+  t.strictSame(await run(), first)
   t.notSame(
     first,
     [...first].sort((left, right) => Number(left) - Number(right)),
@@ -77,7 +78,7 @@ t.test('an interrupted network: sends wait, then fail loudly, or go when it is b
   network.restore()
   await waiting
   await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('in time')), 'the message that waited')
-  t.same(senderInbox.states, ['connected', 'reconnecting', 'connected'])
+  t.strictSame(senderInbox.states, ['connected', 'reconnecting', 'connected'])
   t.equal(inbox.frames.length, 1)
   await Promise.all([sender.close(), receiver.close()])
 })
@@ -150,10 +151,10 @@ t.test('a bounded rate: sends wait their turn, in order', async (t) => {
   t.ok(accepted < 5, 'not all at once')
   await Promise.all(sends)
   await inbox.until(() => inbox.frames.length === 5, 'all')
-  t.same(
+  t.strictSame(
     inbox.frames.map(({ bytes }) => bytes[0]),
     [0, 1, 2, 3, 4],
   )
-  t.match([sender.traffic?.sentBytes, receiver.traffic?.receivedBytes], [5, 5])
+  matches(t, [sender.traffic?.sentBytes, receiver.traffic?.receivedBytes], [5, 5])
   await Promise.all([sender.close(), receiver.close()])
 })

@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { openNodeSocket } from '../../client/mixnet/node-socket.js'
+import { until } from '../support/until.js'
 
 const heartbeatMs = 200
 
@@ -36,10 +37,6 @@ function watched(url: string, everyMs: number) {
   const socket = openNodeSocket(url, everyMs)
   socket.watch?.()
   return socket
-}
-
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await pause(5)
 }
 
 t.test('an idle socket stays open for as long as its gateway answers', async (t) => {

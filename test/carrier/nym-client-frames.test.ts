@@ -65,7 +65,7 @@ t.test('what is encoded decodes to the same', async (t) => {
     { kind: 'closedConnection', connectionId: 7n },
     { kind: 'laneQueueLength', connectionId: 0n },
   ]
-  for (const request of requests) t.same(decodeRequest(encodeRequest(request)), request)
+  for (const request of requests) t.strictSame(decodeRequest(encodeRequest(request)), request)
   const responses: NymClientResponse[] = [
     { kind: 'received', message, senderTag },
     { kind: 'received', message },
@@ -73,7 +73,7 @@ t.test('what is encoded decodes to the same', async (t) => {
     { kind: 'laneQueueLength', lane: 3n, queueLength: 4n },
     { kind: 'error', code: 4, message: 'wrong' },
   ]
-  for (const response of responses) t.same(decodeResponse(encodeResponse(response)), response)
+  for (const response of responses) t.strictSame(decodeResponse(encodeResponse(response)), response)
 })
 
 t.test('damaged frames are refused with the native codes', async (t) => {
@@ -107,7 +107,7 @@ t.test('the recorded text frames of nymCHAT are read and written alike', async (
     if (direction === 'app->nym') {
       const request = parseTextRequest(raw)
       t.equal(request.kind, fields.type)
-      if ('message' in request) t.same(request.message, utf8(fields.message))
+      if ('message' in request) t.strictSame(request.message, utf8(fields.message))
       read += 1
     } else if (fields.type === 'received') {
       const response = {
@@ -115,11 +115,11 @@ t.test('the recorded text frames of nymCHAT are read and written alike', async (
         message: utf8(fields.message),
         ...(fields.senderTag !== null && { senderTag: fields.senderTag }),
       } as const
-      t.same(JSON.parse(formatTextResponse(response)), fields)
+      t.strictSame(JSON.parse(formatTextResponse(response)), fields)
       written += 1
     } else if (fields.type === 'selfAddress') {
       const response = { kind: 'selfAddress', address: fields.address } as const
-      t.same(JSON.parse(formatTextResponse(response)), fields)
+      t.strictSame(JSON.parse(formatTextResponse(response)), fields)
       written += 1
     }
   }
@@ -150,5 +150,5 @@ t.test('text that is no request is refused precisely', async (t) => {
     t.throws(() => parseTextRequest(text), new NymClientFrameError(4, ''), text)
     t.throws(() => parseTextRequest(text), { message: fault })
   }
-  t.same(parseTextRequest('{"type":"selfAddress","more":1}'), { kind: 'selfAddress' })
+  t.strictSame(parseTextRequest('{"type":"selfAddress","more":1}'), { kind: 'selfAddress' })
 })

@@ -1,6 +1,7 @@
 /** What a run of chaos would find: names and texts that are lost, changed or there twice. */
 import t from 'tap'
 import { type Decided, Ledger } from '../../tools/chaos/ledger.js'
+import { matches } from '../support/matches.js'
 
 const zoe: Decided = { name: 'zoe', sequence: 0, id: 'aa' }
 const retired: Decided = { name: 'zoe', sequence: 1, id: 'bb' }
@@ -17,7 +18,7 @@ t.test('everything that is there passes', (t) => {
     ['node-1', [zoe, retired]],
     ['node-2', [retired, zoe, { ...zoe, name: 'later' }]],
   ])
-  t.same(ledger.judge(stores), { passed: 5, faults: [] })
+  t.strictSame(ledger.judge(stores), { passed: 5, faults: [] })
   t.end()
 })
 
@@ -44,7 +45,7 @@ t.test('each loss is told', (t) => {
     happens(ledger)
     const { faults } = ledger.judge(new Map([['node-1', store]]))
     t.equal(faults.length, 1, what)
-    t.match(faults[0], fault)
+    matches(t, faults[0], fault)
   }
   t.end()
 })

@@ -9,6 +9,7 @@ import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import { signPresence } from '../../proto/members/presence.js'
 import { encodeResponse } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { claim, hasty, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
@@ -19,11 +20,12 @@ t.test('a request is repeated under one id and with the same bytes', async (t) =
   const before = node.heardBytes.length
   const told = events.length
   node.ignoreNext(2)
-  t.match(await client.lookup('alice'), { status: 'held' })
+  matches(t, await client.lookup('alice'), { status: 'held' })
   const lookups = node.heardBytes.slice(before).map((bytes) => bytesToHex(bytes))
   t.ok(lookups.length >= 3)
   t.equal(new Set(lookups).size, 1)
-  t.match(
+  matches(
+    t,
     events
       .slice(told)
       .filter(({ kind }) => kind === 'repeat')
@@ -60,12 +62,12 @@ t.test('late, repeated, foreign and broken frames change nothing', async (t) => 
   ]
   for (const bytes of noise) await stranger.send(client.address, bytes, 0)
   await stranger.send(client.address, filled(1, 40), 5)
-  t.match(await lookup, { status: 'absent' })
+  matches(t, await lookup, { status: 'absent' })
   const last = node.heard.at(-1)
   if (last === undefined) throw new Error('nothing was heard')
   const late = encodeResponse({ requestId: last.id, body: { kind: 'logout' } })
   await stranger.send(client.address, late, 0)
-  t.match(await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
 t.test('a silent node is given up for the next one, which then comes first', async (t) => {
@@ -73,8 +75,9 @@ t.test('a silent node is given up for the next one, which then comes first', asy
   const second = await made.another({})
   const addresses = [made.node.address, second.address]
   const client = await made.connect({ addresses, nodeShareMs: 150 })
-  t.match(await client.lookup('alice'), { status: 'absent', node: second.address })
-  t.match(
+  matches(t, await client.lookup('alice'), { status: 'absent', node: second.address })
+  matches(
+    t,
     made.events.find(({ kind }) => kind === 'next-node'),
     {
       node: made.node.address,
@@ -93,7 +96,7 @@ t.test('where all nodes are slow, each gets longer in the next round', async (t)
   const addresses = [made.node.address, second.address]
   // Within a share of the first round a request is sent three times.
   const client = await made.connect({ addresses, nodeShareMs: 150 })
-  t.match(await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
 t.test('a network that has become slower keeps no node out', async (t) => {
@@ -134,8 +137,9 @@ t.test('a liar is given up for good, and told of', async (t) => {
   })
   const honest = await made.another({ member: 1 })
   const client = await made.connect({ addresses: [made.node.address, honest.address] })
-  t.match(await client.lookup('alice'), { status: 'absent', node: honest.address })
-  t.match(
+  matches(t, await client.lookup('alice'), { status: 'absent', node: honest.address })
+  matches(
+    t,
     made.events.find(({ kind }) => kind === 'misbehaviour'),
     {
       node: made.node.address,
@@ -143,14 +147,14 @@ t.test('a liar is given up for good, and told of', async (t) => {
     },
   )
   const heard = made.node.heard.length
-  t.match(await client.lookup('bob'), { status: 'absent', node: honest.address })
+  matches(t, await client.lookup('bob'), { status: 'absent', node: honest.address })
   t.equal(made.node.heard.length, heard)
 })
 
 t.test('an address that is none is skipped', async (t) => {
   const made = await rig(t)
   const client = await made.connect({ addresses: ['nowhere', made.node.address] })
-  t.match(await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
 t.test('nobody answers: a time-out, in time', async (t) => {
@@ -164,7 +168,7 @@ t.test('the mixnet is out of reach', async (t) => {
   made.network.interrupt()
   await t.rejects(client.lookup('alice'), { code: 'unreachable' })
   made.network.restore()
-  t.match(await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
 t.test('closing ends what is under way', async (t) => {
@@ -188,7 +192,7 @@ t.test('an abort ends a call and no other', async (t) => {
   setImmediate(() => stop.abort())
   await t.rejects(lookup, { code: 'aborted' })
   isSilent = false
-  t.match(await client.lookup('bob'), { status: 'absent' })
+  matches(t, await client.lookup('bob'), { status: 'absent' })
 })
 
 t.test('a refusal that a repeat can mend is repeated under another id', async (t) => {
@@ -200,7 +204,7 @@ t.test('a refusal that a repeat can mend is repeated under another id', async (t
     },
   })
   const client = await made.connect()
-  t.match(await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
   const lookups = made.node.heard.filter(({ body }) => body.kind === 'lookup')
   t.equal(new Set(lookups.map(({ id }) => bytesToHex(id))).size, 2)
 })
@@ -228,7 +232,7 @@ t.test(
     })
     const other = await made.another({})
     const client = await made.connect({ addresses: [made.node.address, other.address] })
-    t.match(await client.lookup('alice'), { status: 'absent', node: other.address })
+    matches(t, await client.lookup('alice'), { status: 'absent', node: other.address })
   },
 )
 
@@ -239,7 +243,7 @@ t.test('manifests come in pages, and are remembered', async (t) => {
   const hellos = () => made.node.asked().filter(({ body }) => body.kind === 'hello')
   t.equal(hellos().length, 4)
   await made.connect()
-  t.match(hellos().slice(4), [{ body: { kind: 'hello', knownEpoch: 3 } }])
+  matches(t, hellos().slice(4), [{ body: { kind: 'hello', knownEpoch: 3 } }])
 })
 
 t.test('an unknown epoch is fetched, then the answer is verified again', async (t) => {
@@ -249,13 +253,13 @@ t.test('an unknown epoch is fetched, then the answer is verified again', async (
   t.equal(client.manifests.length, 1)
   options.epochs = 2
   made.node.names.set('alice', made.federation.certify(claim(made.federation, 'alice'), 1))
-  t.match(await client.lookup('alice'), { status: 'held', certificate: { epoch: 1 } })
+  matches(t, await client.lookup('alice'), { status: 'held', certificate: { epoch: 1 } })
   t.equal(client.manifests.length, 2)
   options.epochs = 1
   const newcomer = await made.connect({ memory: forgetfulMemory() })
   t.equal(newcomer.manifests.length, 1)
   options.epochs = 2
-  t.match(await newcomer.lookup('bob'), { status: 'absent', absence: { epoch: 1 } })
+  matches(t, await newcomer.lookup('bob'), { status: 'absent', absence: { epoch: 1 } })
 })
 
 t.test('what is remembered must fit the invite', async (t) => {
@@ -286,14 +290,14 @@ t.test('nodes: what holds is listed and asked when others are gone', async (t) =
   const second = await made.another({ member: 1 })
   const client = await made.connect({ nodeShareMs: 150 })
   const nodes = await client.nodes()
-  t.same(
+  t.strictSame(
     nodes.map(({ mixnetAddress }) => mixnetAddress),
     [made.node.address, second.address],
   )
   await made.node.close()
-  t.match(await client.lookup('alice'), { status: 'absent', node: second.address })
+  matches(t, await client.lookup('alice'), { status: 'absent', node: second.address })
   const later = await made.connect({ nodeShareMs: 150 })
-  t.match(await later.lookup('alice'), { status: 'absent', node: second.address })
+  matches(t, await later.lookup('alice'), { status: 'absent', node: second.address })
 })
 
 t.test('nodes: page by page, and a list without an end is a lie', async (t) => {
@@ -315,7 +319,7 @@ t.test('nodes: page by page, and a list without an end is a lie', async (t) => {
   })
   const client = await made.connect()
   const nodes = await client.nodes()
-  t.same(
+  t.strictSame(
     nodes.map(({ mixnetAddress }) => mixnetAddress).sort(),
     [made.node.address, 'n1', 'n2'].sort(),
   )
@@ -340,11 +344,12 @@ t.test('a node whose time is more than a day away: nothing is signed for it', as
   const clock = { ...systemClock, nowMs: () => nodeMs - 172_800_000 }
   const made = await rig(t, { federation: { members: 4 }, nowMs: () => nodeMs })
   const alone = await made.connect({ clock })
-  t.match(
+  matches(
+    t,
     made.events.find(({ kind }) => kind === 'clock-skew'),
     { isSigned: false },
   )
-  t.match(await alone.lookup('alice'), { status: 'absent' })
+  matches(t, await alone.lookup('alice'), { status: 'absent' })
   const message = /computer says 2023-11-12T22:13:20\S+Z, node \S+ says 2023-11-14T22:13:20/
   await t.rejects(alone.register('alice'), { code: 'clock', message })
   t.equal(await made.memory.loadDraft('alice'), undefined)
@@ -383,5 +388,5 @@ t.test('mirrors that one node makes up push no member out of memory', async (t) 
   t.equal(addresses.length, 64)
   t.notOk(addresses.includes('mirror99'))
   await made.node.close()
-  t.match(await client.lookup('alice'), { status: 'absent', node: second.address })
+  matches(t, await client.lookup('alice'), { status: 'absent', node: second.address })
 })

@@ -8,6 +8,7 @@ import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/
 import { readBackup, sealBackup } from '../../client/store/backup-file.js'
 import { type Home, openHome } from '../../client/store/home.js'
 import { restore } from '../../client/store/restoring.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { liveIn, text } from './lived-in.js'
 import { claim } from './rig.js'
@@ -73,47 +74,47 @@ t.test(
     t.notOk(file.includes('alice'), 'encrypted')
     t.equal(file.subarray(0, 17).toString(), 'rookery backup 2\n')
 
-    t.same(await all(await partsOf(file)), await all(backupOf(lived, 1_795_228_759_123)))
+    t.strictSame(await all(await partsOf(file)), await all(backupOf(lived, 1_795_228_759_123)))
     const restored = home(t, join(folder, 'b'))
     const { devices, facts, messages: count } = await restore(restored, await partsOf(file))
     const [made, ...others] = devices
-    t.same([others, facts.madeAtMs, count], [[], 1_795_228_759_123, 3])
-    t.match(made, { name: 'alice', isOwned: true })
-    t.same(made?.former, [device.publicKey])
+    t.strictSame([others, facts.madeAtMs, count], [[], 1_795_228_759_123, 3])
+    matches(t, made, { name: 'alice', isOwned: true })
+    t.strictSame(made?.former, [device.publicKey])
     t.notSame(made?.publicKey, device.publicKey)
-    t.same((await restored.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
+    t.strictSame((await restored.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
     t.equal(await restored.keys.signer(device.publicKey), undefined)
     t.equal(restored.setting('invite'), 'rookery:x')
     t.equal(restored.setting('shown abc'), undefined)
     t.equal((await restored.memory.loadManifests()).length, 1)
     t.equal((await restored.memory.loadNodes()).length, 1)
-    t.same((await restored.memory.loadCertificate('bob'))?.registration.name, 'bob')
-    t.same((await restored.memory.loadDraft('alice'))?.id, registration.id)
+    t.strictSame((await restored.memory.loadCertificate('bob'))?.registration.name, 'bob')
+    t.strictSame((await restored.memory.loadDraft('alice'))?.id, registration.id)
 
     const messages = await restored.messages('alice', made?.publicKey ?? new Uint8Array())
     const rows = await messages.page('history', '@bob', 100, 100)
     const lost = { state: 'failed', reason: /device .* lost/ } as const
-    t.same(
+    t.strictSame(
       rows.map(({ key }) => key),
       history.map(({ key }) => key).reverse(),
     )
-    t.same(rows[2], history[0])
-    t.match(rows[1]?.deliveries, { bob: lost })
-    t.same(rows[0], history[2])
+    t.strictSame(rows[2], history[0])
+    matches(t, rows[1]?.deliveries, { bob: lost })
+    t.strictSame(rows[0], history[2])
     const news = await messages.page('news', '@bob', Number.MAX_SAFE_INTEGER, 10)
-    t.same(
+    t.strictSame(
       news.map(({ key }) => key),
       [history[2]?.key],
       'what was not shown there is new here',
     )
-    t.same(await messages.all('contacts'), [{ ...pin, addresses: {}, toldUntilMs: 0 }])
+    t.strictSame(await messages.all('contacts'), [{ ...pin, addresses: {}, toldUntilMs: 0 }])
     const conversations = await messages.all('conversations')
     const without = { groups: [], requestTexts: 0 }
-    t.same(
+    t.strictSame(
       conversations.find(({ key }) => key === '@bob'),
       { ...pair, ...without, nextEndMs: 0 },
     )
-    t.same(
+    t.strictSame(
       conversations.find(({ kind }) => kind === 'group'),
       {
         ...group,
@@ -123,7 +124,7 @@ t.test(
         ...without,
       },
     )
-    t.same(await messages.all('states'), [])
+    t.strictSame(await messages.all('states'), [])
   },
 )
 
@@ -144,7 +145,7 @@ t.test('names at nymCHAT servers: keys, contacts, texts', async (t) => {
     ...({ isVerified: true, isShown: true, outcome: 'accepted' } as const),
   }))
   memory.addAll(said)
-  t.same(
+  t.strictSame(
     (await lived.keys.list()).map(({ name }) => name),
     ['alice', 'alice'],
     'a name there is none of the home',
@@ -153,15 +154,15 @@ t.test('names at nymCHAT servers: keys, contacts, texts', async (t) => {
   const restored = home(t, join(folder, 'b'))
   const { devices } = await restore(restored, await partsOf(await fileOf(backupOf(lived, 1))))
   t.equal(devices.length, 1, 'no device for it')
-  t.same(await restored.nymchatServers(), ['server@gateway'])
+  t.strictSame(await restored.nymchatServers(), ['server@gateway'])
   const there = await restored.nymchat('server@gateway')
-  t.same(there.list(), [known])
+  t.strictSame(there.list(), [known])
   const remembered = there.memory('ada')
-  t.same(
+  t.strictSame(
     remembered.texts(),
     said.map((text, i) => ({ ...text, place: i + 1 })),
   )
-  t.same(remembered.contactList(), [
+  t.strictSame(remembered.contactList(), [
     { name: 'bob', key: filled(2, 33), hasHistory: false },
     { name: 'carol', key: undefined, hasHistory: true },
   ])
@@ -311,10 +312,10 @@ t.test('a backup of an earlier version is read as before', async (t) => {
   const file = createReadStream(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
   const parts = await partsOf(file, 'correct horse battery')
   const { devices, messages, facts } = await restore(restored, parts)
-  t.match(devices, [{ name: 'alice', isOwned: true }])
+  matches(t, devices, [{ name: 'alice', isOwned: true }])
   const [device] = devices
   const rows = await restored.messages('alice', device?.publicKey ?? new Uint8Array())
-  t.same([messages, facts.nymchat.length], [(await rows.all('history')).length, 0])
+  t.strictSame([messages, facts.nymchat.length], [(await rows.all('history')).length, 0])
   t.ok(messages > 0)
 })
 
@@ -351,11 +352,11 @@ t.test(
     const owner = await lived.keys.create({ name: 'alice', purpose: 'owner' })
     const first = claim(federation, 'alice', { ownerKey: owner.publicKey }, owner)
     await lived.memory.saveCertificate(federation.certify(first))
-    t.same(await deviceOf(lived, 'alice', undefined, {}), owner.publicKey)
+    t.strictSame(await deviceOf(lived, 'alice', undefined, {}), owner.publicKey)
 
     const restored = home(t, join(folder, 'b'))
     const [made] = (await restore(restored, backupOf(lived, 1))).devices
-    t.same(made?.former, [owner.publicKey])
+    t.strictSame(made?.former, [owner.publicKey])
     const device = made?.publicKey ?? new Uint8Array()
     // Both would take letters out of one mailbox, and each lose those that the other has taken.
     t.equal(await deviceOf(restored, 'alice', undefined, {}), undefined)
@@ -363,6 +364,6 @@ t.test(
     const update = { action: 'update', sequence: 1, previous: first.id, devices } as const
     const second = claim(federation, 'alice', { ...update, ownerKey: owner.publicKey }, owner)
     await restored.memory.saveCertificate(federation.certify(second))
-    t.same(await deviceOf(restored, 'alice', undefined, {}), device)
+    t.strictSame(await deviceOf(restored, 'alice', undefined, {}), device)
   },
 )

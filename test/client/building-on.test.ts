@@ -2,15 +2,13 @@
 import t from 'tap'
 import { type Client, contextOf } from '../../client/core/connect.js'
 import { forgetfulKeys } from '../../client/core/store-in-memory.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { opens } from './opens.js'
 import { rig } from './rig.js'
 import { filled } from './small-federation.js'
 
 const turn = () => new Promise((resolve) => setTimeout(resolve, 1))
-
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await turn()
-}
 
 t.test('a client has a context, and nothing else does', async (t) => {
   const { connect } = await rig(t)
@@ -29,7 +27,7 @@ t.test('what is pushed reaches who listens for its kind, until it stops', async 
   await node.push({ kind: 'expiring', sessionSeconds: 60 })
   await until(() => heard.length === 2)
   t.strictSame(heard, [3, 60])
-  t.match(events.at(-1), { kind: 'expiring', sessionSeconds: 60 })
+  matches(t, events.at(-1), { kind: 'expiring', sessionSeconds: 60 })
   stop()
   await node.push({ kind: 'arrived', waiting: 4 })
   await node.push({ kind: 'expiring', sessionSeconds: 61 })

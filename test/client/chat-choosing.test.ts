@@ -1,5 +1,6 @@
 /** One message is chosen by keys, and commands are about that one. */
 import t from 'tap'
+import { containing, matches } from '../support/matches.js'
 import { draw, drawn, said } from './drawn-chat.js'
 
 const [altUp, altDown, ctrlUp, esc] = ['\u001b[1;3A', '\u001b[1;3B', '\u001b[1;5A', '\u001b']
@@ -19,13 +20,13 @@ t.test('the chosen one is marked, stays in sight, and says what can be done with
   t.match(rows().at(-2), /^── \/edit {2}\(Esc\) ─+$/)
   await type(ctrlUp)
   t.match(rows().at(-4), /^12:28>bob message 28$/)
-  t.match(rows().at(-2), '/react 👍')
+  matches(t, rows().at(-2), containing('/react 👍'))
   for (let i = 0; i < 15; i++) await type(altUp)
   t.match(rows().join('\n'), /12:13>bob message 13/)
   await type(altDown)
   t.match(rows().join('\n'), /12:14>bob message 14/)
   await type('/react +1\r')
-  t.same([submitted.at(-1), about()?.chosen], ['/react +1', '14'])
+  t.strictSame([submitted.at(-1), about()?.chosen], ['/react +1', '14'])
   t.match(rows().join('\n'), /12:14 bob message 14/, 'it is not chosen any more, and still there')
 
   await type(`${altUp}${esc}`)
@@ -44,21 +45,21 @@ t.test('a text is changed in the editor, or left as it was', async (t) => {
   await edit()
   t.match(rows().slice(-2).join('\n'), /^── Editing: Enter saves.*\n> helo/)
   await type('\u001b[Dl\r')
-  t.same([submitted.at(-1), about()], ['hello', { chosen: undefined, edited: '0' }])
+  t.strictSame([submitted.at(-1), about()], ['hello', { chosen: undefined, edited: '0' }])
   t.match(rows().at(-1), /Write here/)
 
   await edit()
   await type(esc)
   await escaped(() => /Write here/.test(rows().at(-1) ?? ''))
   await type('new\r')
-  t.same([submitted.at(-1), about()?.edited], ['new', undefined])
+  t.strictSame([submitted.at(-1), about()?.edited], ['new', undefined])
 
   await edit()
   answer(() => Promise.reject(new RangeError('The key of bob has changed.')))
   await type('!\r')
   t.match(rows().join('\n'), /Editing: .*\nThe key of bob has changed\.\n> helo!/)
   await type('\u0003')
-  t.same(ended, [''], 'what is said already is no draft')
+  t.strictSame(ended, [''], 'what is said already is no draft')
 })
 
 t.test('a picture has the terminal to itself until a key is pressed', async (t) => {
@@ -79,7 +80,7 @@ t.test('a picture has the terminal to itself until a key is pressed', async (t) 
   const picture = new Uint8Array([1, 2, 3])
   answer(async () => ({ picture }))
   await type('/show\r')
-  t.same(shown, [picture])
+  t.strictSame(shown, [picture])
   await show({ items: [said(0, 'came meanwhile')] })
   await type('x')
   t.notMatch(rows().join(), /came meanwhile|> x/, 'nothing is drawn over it')

@@ -22,7 +22,7 @@ t.test('who it is with, what was said with its state, and what is typed', async 
   await type('g')
   t.equal(rows().at(-1)?.trimEnd(), '> good morning')
   await type('\r')
-  t.same(submitted, ['good morning'])
+  t.strictSame(submitted, ['good morning'])
   t.match(rows().at(-1), /Write here/)
 })
 
@@ -35,7 +35,7 @@ t.test('typing goes on while messages arrive', async (t) => {
   await type('!')
   t.match(rows().join('\n'), /12:20 bob the last\n─+\n> I am wr!iting$/)
   await type('\r')
-  t.same(submitted, ['I am wr!iting'])
+  t.strictSame(submitted, ['I am wr!iting'])
 })
 
 t.test(
@@ -43,24 +43,24 @@ t.test(
   async (t) => {
     const { rows, type, submitted } = draw(t)
     await type('\u001b[200~one\rtwo\r\nthree\u001b[201~')
-    t.same(submitted, [])
-    t.same(
+    t.strictSame(submitted, [])
+    t.strictSame(
       rows()
         .slice(-3)
         .map((row) => row.trimEnd()),
       ['> one', '  two', '  three'],
     )
     await type('\u001b\rfour\nfive\r')
-    t.same(submitted, ['one\ntwo\nthree\nfour\nfive'])
+    t.strictSame(submitted, ['one\ntwo\nthree\nfour\nfive'])
   },
 )
 
 t.test('a paste whose bytes come in pieces is one', async (t) => {
   const { type, submitted } = draw(t)
   for (const byte of '\u001b[200~a\rb\u001b[201~') await type(byte)
-  t.same(submitted, [])
+  t.strictSame(submitted, [])
   await type('\r')
-  t.same(submitted, ['a\nb'])
+  t.strictSame(submitted, ['a\nb'])
 })
 
 t.test('editing: by characters that a reader sees, words and lines', async (t) => {
@@ -73,7 +73,7 @@ t.test('editing: by characters that a reader sees, words and lines', async (t) =
   await type('one two three\u0017\u0017four\u0001zero \u0005!\r')
   await type('keep this\u001b[H\u001b[3~K\u001b[F.\r')
   await type('gone\u0015back\r')
-  t.same(submitted, ['ab', `-x${family}=y`, 'zero one four!', 'Keep this.', 'back'])
+  t.strictSame(submitted, ['ab', `-x${family}=y`, 'zero one four!', 'Keep this.', 'back'])
 })
 
 t.test('wide characters and emoji take the columns that they have', async (t) => {
@@ -84,7 +84,7 @@ t.test('wide characters and emoji take the columns that they have', async (t) =>
   t.equal(rows().join('').match(/漢/g)?.length, 20, 'nothing is lost')
   t.equal(rows().join('').match(/👍/gu)?.length, 30)
   await type('漢字'.repeat(20))
-  t.same(rows().slice(-3).map(widthOf), [40, 40, 5 + 1])
+  t.strictSame(rows().slice(-3).map(widthOf), [40, 40, 5 + 1])
 })
 
 t.test('the text of others moves no cursor, and forges no line', async (t) => {
@@ -110,10 +110,10 @@ t.test(
     t.match(rows().at(-2), /── 8 more below/)
     const read = rows().slice(1, -2)
     await show({ items: [...items, said(30, 'new'), said(31, 'newer')] })
-    t.same(rows().slice(1, -2), read)
+    t.strictSame(rows().slice(1, -2), read)
     t.match(rows().at(-2), /── 10 more below/)
     await show({ items: [said(-1, 'older'), ...items, said(30, 'new'), said(31, 'newer')] })
-    t.same(rows().slice(1, -2), read, 'also when older ones were loaded')
+    t.strictSame(rows().slice(1, -2), read, 'also when older ones were loaded')
     for (let i = 0; i < 10; i++) await type('\u001b[5~')
     t.match(rows()[2], /11:59 bob older/)
     t.ok(olderAsked() > 0)
@@ -164,7 +164,7 @@ t.test('what could not be sent is in the editor again, before what was typed sin
   t.match(rows().join('\n'), /The key of bob has changed\. *\n> first\n {2}second/)
   answer(async () => 'stay')
   await type('\r')
-  t.same(submitted, ['first', 'first\nsecond'])
+  t.strictSame(submitted, ['first', 'first\nsecond'])
 })
 
 t.test('what was sent quickly goes in its order, and comes back in it', async (t) => {
@@ -174,42 +174,42 @@ t.test('what was sent quickly goes in its order, and comes back in it', async (t
   await type('first\r')
   await type('second\r')
   await type('thi')
-  t.same(submitted, ['first'], 'the second waits for it')
+  t.strictSame(submitted, ['first'], 'the second waits for it')
   await type('\u0003')
-  t.same(ended, [], 'so does the end')
+  t.strictSame(ended, [], 'so does the end')
   fails[0]?.(new RangeError('The key of bob has changed.'))
   await drawn()
-  t.same(ended, ['first\nsecond\nthi'])
+  t.strictSame(ended, ['first\nsecond\nthi'])
 
   const hurried = draw(t)
   hurried.answer(() => new Promise(() => {}))
   await hurried.type('never saved\r')
   await hurried.type('\u0003\u0003')
-  t.same(hurried.ended, ['never saved'], 'whoever insists does not wait')
+  t.strictSame(hurried.ended, ['never saved'], 'whoever insists does not wait')
 })
 
 t.test('the end: Ctrl-C, /quit and an abort give back what is typed; a bug is told', async (t) => {
   const left = draw(t)
   await left.type('unfinished\u0003')
-  t.same(left.ended, ['unfinished'])
+  t.strictSame(left.ended, ['unfinished'])
 
   const quit = draw(t)
   quit.answer(async () => 'quit')
   await quit.type('/quit\r')
-  t.same(quit.ended, [''])
+  t.strictSame(quit.ended, [''])
 
   const stop = new AbortController()
   const stopped = draw(t, {}, { signal: stop.signal, firstText: 'kept' })
   await stopped.type(' on')
   stop.abort()
-  t.same(stopped.ended, ['kept on'])
+  t.strictSame(stopped.ended, ['kept on'])
 
   const bugs: unknown[] = []
   const broken = draw(t, {}, { onEnd: (text, bug) => bugs.push(text, bug) })
   const bug = new TypeError('x')
   broken.answer(() => Promise.reject(bug))
   await broken.type('hello\r')
-  t.same(bugs, ['hello', bug])
+  t.strictSame(bugs, ['hello', bug])
 })
 
 t.test('a long text shows the rows around the cursor', async (t) => {
@@ -274,7 +274,7 @@ t.test('tabs and indentation stay; lines break where Khmer words end', async (t)
       said(1, 'ab\u200b'.repeat(17), { sender: 'b' }),
     ],
   })
-  t.same(
+  t.strictSame(
     rows().slice(2, -2),
     [
       ...[
@@ -290,5 +290,5 @@ t.test('tabs and indentation stay; lines break where Khmer words end', async (t)
     ].slice(-8),
   )
   await type('\u001b[200~\tone\r\n\t\ttwo\u001b[201~\r')
-  t.same(submitted, ['\tone\n\t\ttwo'])
+  t.strictSame(submitted, ['\tone\n\t\ttwo'])
 })

@@ -9,10 +9,9 @@ import {
   openConversationView,
 } from '../../client/cli/messaging/conversation-view.js'
 import { messageTools } from '../../client/cli/messaging/message-tools.js'
+import { matches } from '../support/matches.js'
 import { callsOf } from './calls-of.js'
 import { placeForPeople } from './two-people.js'
-
-t.setTimeout(120_000)
 
 /** A pixel. */
 const png = Buffer.from(
@@ -84,10 +83,10 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await t.rejects(anns.submit('/react'), { message: /Missing emoji/ })
     await t.rejects(anns.submit('/react nice'), { code: 'invalid-input' })
     await anns.submit('/react +1')
-    t.match(await shows(annsChat, ({ text }) => text === 'hi'), { state: /👍 ann$/ })
+    matches(t, await shows(annsChat, ({ text }) => text === 'hi'), { state: /👍 ann$/ })
     const hello = await shows(bensChat, ({ text }) => text === 'hello')
     await bens.submit('/react 🎉', { chosen: hello.key })
-    t.match(await shows(bensChat, ({ text }) => text === 'hello'), { state: '🎉 ben' })
+    matches(t, await shows(bensChat, ({ text }) => text === 'hello'), { state: '🎉 ben' })
     await bens.submit('/react', { chosen: hello.key })
     t.equal((await shows(bensChat, ({ text }) => text === 'hello')).state, undefined)
   })
@@ -95,15 +94,15 @@ t.test('files, reactions, edits and deletions', async (t) => {
   await t.test('other words, in the editor or at once', async (t) => {
     const hello = await shows(annsChat, ({ text }) => text === 'hello')
     const wish = await anns.submit('/edit', { chosen: hello.key })
-    t.same(wish, { edit: hello.key, text: 'hello' })
+    t.strictSame(wish, { edit: hello.key, text: 'hello' })
     await anns.submit('/good morning', { edited: hello.key })
     const morning = await shows(bensChat, ({ text }) => text === '/good morning')
     t.equal(morning.state, 'edited')
     await bens.submit('/edit hi ann')
-    t.match(await shows(annsChat, ({ text }) => text === 'hi ann'), { state: /^edited/ })
+    matches(t, await shows(annsChat, ({ text }) => text === 'hi ann'), { state: /^edited/ })
     await t.rejects(bens.submit('/edit x', { chosen: morning.key }), { code: 'refused' })
     await anns.submit('/versions')
-    t.match(anns.view().items.at(-1), { kind: 'notice', text: 'Earlier versions:\n1. hi' })
+    matches(t, anns.view().items.at(-1), { kind: 'notice', text: 'Earlier versions:\n1. hi' })
   })
 
   await t.test('a text goes for everybody once it is marked', async (t) => {
@@ -111,7 +110,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await shows(bensChat, ({ text }) => text === 'never mind')
     const wish = await anns.submit('/delete')
     const mine = await shows(annsChat, ({ text }) => text === 'never mind')
-    t.same(wish, { choose: mine.key })
+    t.strictSame(wish, { choose: mine.key })
     await anns.submit('/delete', { chosen: mine.key })
     for (const view of [annsChat, bensChat]) {
       await shows(view, ({ text }) => text === 'ann deleted this message.')
@@ -168,7 +167,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await anns.submit('/unblock')
     await anns.submit('/pin')
     t.equal(await anns.submit('/archive'), 'quit')
-    t.match(await withBen(), { isPinned: true, isArchived: true })
+    matches(t, await withBen(), { isPinned: true, isArchived: true })
     t.equal(await anns.submit('/delete-chat'), 'stay')
     t.ok(await withBen(), 'not before it is confirmed')
     t.equal(await anns.submit('/delete-chat yes'), 'quit')

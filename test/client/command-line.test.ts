@@ -8,6 +8,7 @@ import { forHome } from '../../client/cli/next-steps.js'
 import { withQuestions } from '../../client/command-line/questions.js'
 import { shellWord } from '../../client/command-line/shell-words.js'
 import { explained, nearest } from '../../client/command-line/suggestions.js'
+import { matches } from '../support/matches.js'
 import { program, rookery } from './rookery.js'
 
 const run = promisify(execFile)
@@ -129,7 +130,7 @@ t.test('a shell completes commands and options by Tab', async (t) => {
   t.strictSame(await completed('rookery', 'group', 'cr'), ['create'])
   t.strictSame(await completed('rookery', 'lookup', '--ass'), ['--assurance'])
   for (const shell of ['zsh', 'fish']) {
-    t.match(await rookery(['completion', shell]), { exitCode: 0, stdout: /rookery/, stderr: '' })
+    matches(t, await rookery(['completion', shell]), { exitCode: 0, stdout: /rookery/, stderr: '' })
   }
-  t.match(await rookery(['completion', 'tcsh']), { exitCode: 2, stdout: '' })
+  matches(t, await rookery(['completion', 'tcsh']), { exitCode: 2, stdout: '' })
 })

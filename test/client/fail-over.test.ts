@@ -7,13 +7,11 @@ import { type Presence, signPresence } from '../../proto/members/presence.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { council, history } from './council.js'
 import type { HandMadeNode } from './hand-made-node.js'
 import { claim, type Rig } from './rig.js'
 import { filled } from './small-federation.js'
-
-// Silence has to be waited for.
-t.setTimeout(300_000)
 
 function registrationsHeard(nodes: readonly HandMadeNode[]): Registration[] {
   return nodes
@@ -43,11 +41,11 @@ t.test('all members are met after connecting, and asked in the next run', async 
   await client.close()
   await place.at(0).close()
   const later = await place.enter()
-  t.match(await later.lookup('alice'), { status: 'absent' })
+  matches(t, await later.lookup('alice'), { status: 'absent' })
   const heard = place.at(0).heard.length
   await later.close()
   const third = await place.enter()
-  t.match(await third.lookup('alice'), { status: 'absent' })
+  matches(t, await third.lookup('alice'), { status: 'absent' })
   t.equal(place.at(0).heard.length, heard, 'who helped last is asked first')
 })
 
@@ -69,17 +67,17 @@ t.test(
     place.twists.set(1, () => undefined)
     await t.rejects(first.ping({ node: silent.address, timeoutMs: 100 }), { code: 'timeout' })
     await first.close()
-    t.same(Object.keys(silences), [silent.address])
+    t.strictSame(Object.keys(silences), [silent.address])
     const heard = silent.heard.length
 
     const second = await place.enter({ memory })
     await place.at(0).close()
-    t.match(await second.lookup('alice'), { status: 'absent', node: place.at(2).address })
+    matches(t, await second.lookup('alice'), { status: 'absent', node: place.at(2).address })
     t.equal(silent.heard.length, heard)
     place.twists.delete(1)
     await second.ping({ node: silent.address })
     await second.close()
-    t.same(Object.keys(silences), [place.at(0).address])
+    t.strictSame(Object.keys(silences), [place.at(0).address])
   },
 )
 
@@ -89,7 +87,7 @@ t.test('an invite with several addresses, the first of which is dead', async (t)
   await place.at(3).close()
   const invite = formatInvite({ federationId: place.federation.id, addresses })
   const client = await place.enter({ invite })
-  t.match(await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
+  matches(t, await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
 })
 
 t.test('the answer to a registration is lost, and another node knows its outcome', async (t) => {
@@ -101,7 +99,7 @@ t.test('the answer to a registration is lost, and another node knows its outcome
     place.hold(truth.certificate)
     return undefined
   })
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
   t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
   t.equal(registrationsHeard(place.nodes.slice(1)).length, 0, 'a lookup told')
   t.equal(await place.memory.loadDraft('alice'), undefined)
@@ -121,7 +119,7 @@ t.test('pending at a node that is cut off: another one decides the same bytes', 
     if (body.kind !== 'lookup' || waiting === undefined) return truth
     return { kind: 'lookup', outcome: 'pending', id: waiting.id, epoch: 0 }
   })
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
   t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
   t.ok(registrationsHeard(place.nodes.slice(1)).length > 0)
 })
@@ -148,7 +146,7 @@ t.test('a decision that one node pushes ends the wait at another', async (t) => 
   const [registration] = registrationsHeard(place.nodes)
   if (registration === undefined) throw new Error('nothing was registered')
   await place.at(0).push({ kind: 'decided', certificate: place.federation.certify(registration) })
-  t.match(await registered, { changed: true })
+  matches(t, await registered, { changed: true })
   t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
 })
 
@@ -189,7 +187,7 @@ t.test('a rotation that was signed twice, and decided in its first signing', asy
     place.hold(certificate)
     return { kind: 'register', outcome: 'taken', certificate }
   })
-  t.match(await client.rotate('alice'), {
+  matches(t, await client.rotate('alice'), {
     changed: true,
     certificate: { epoch: 1, registration: { action: 'rotate', sequence: 1, epoch: 0 } },
   })
@@ -206,9 +204,9 @@ t.test('a node that lags is noticed, and another one asked', async (t) => {
   // The node that was asked is gone; the next one has not heard of the rotation, the others have.
   place.hold(rotated.certificate, 2, 3)
   await place.at(0).close()
-  t.match(await client.lookup('alice'), { status: 'held', holder: { sequence: 1 } })
+  matches(t, await client.lookup('alice'), { status: 'held', holder: { sequence: 1 } })
   const retired = await client.retire('alice')
-  t.match(retired.certificate.registration, { sequence: 2, action: 'retire' })
+  matches(t, retired.certificate.registration, { sequence: 2, action: 'retire' })
   t.ok(place.events.some((one) => one.kind === 'next-node' && one.reason.code === 'outdated'))
 })
 
@@ -228,14 +226,14 @@ t.test('members are replaced, one epoch after the other', async (t) => {
   if (first === undefined) throw new RangeError('no history')
   place.hold(certificate)
   // An answer from the newest epoch shows the client that there is one.
-  t.match(await client.lookup('carol'), { status: 'absent', absence: { epoch: 2 } })
+  matches(t, await client.lookup('carol'), { status: 'absent', absence: { epoch: 2 } })
   await haveMet(place, 7)
   for (const gone of [0, 1, 2, 3]) await place.at(gone).close()
-  t.match(await client.lookup('alice'), { status: 'held' })
-  t.match(await client.lookup('alice', { assurance: 'quorum' }), {
+  matches(t, await client.lookup('alice'), { status: 'held' })
+  matches(t, await client.lookup('alice', { assurance: 'quorum' }), {
     quorum: { epoch: 2, agreeing: 3, members: { length: 4 } },
   })
-  t.match(await client.rotate('alice'), {
+  matches(t, await client.rotate('alice'), {
     certificate: { registration: { epoch: 2, sequence: 1 } },
   })
 })
@@ -243,8 +241,8 @@ t.test('members are replaced, one epoch after the other', async (t) => {
 t.test('an invite to a mirror leads to members before anything is asked', async (t) => {
   const place = await council(t, { members: 4, seats: [[0, 1, 2]] })
   const client = await place.enter({ addresses: [place.at(3).address] })
-  t.match(await client.lookup('alice'), { status: 'absent' })
-  t.match(await client.lookup('alice', { assurance: 'quorum' }), { quorum: { needed: 2 } })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice', { assurance: 'quorum' }), { quorum: { needed: 2 } })
   t.notOk(place.events.some(({ kind }) => kind === 'misbehaviour'))
 })
 
@@ -257,7 +255,7 @@ t.test('a node that has no address yet is not kept in mind', async (t) => {
   })
   const client = await place.enter()
   t.equal((await client.nodes()).length, 2)
-  t.match(await place.memory.loadNodes(), [{ mixnetAddress: place.at(0).address }])
+  matches(t, await place.memory.loadNodes(), [{ mixnetAddress: place.at(0).address }])
   place.twists.clear()
   await client.nodes()
   t.equal((await place.memory.loadNodes()).length, 2)
@@ -268,7 +266,7 @@ t.test('silent about everything but Hello: the next one is asked', async (t) => 
   const client = await place.enter({ nodeShareMs: 400 })
   await haveMet(place, 4)
   place.twists.set(0, silentAbout('lookup'))
-  t.match(await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
 t.test('a mirror leaves it to members to say that nobody holds a name', async (t) => {
@@ -285,8 +283,8 @@ t.test('a mirror leaves it to members to say that nobody holds a name', async (t
   }
   const asMirror = (truth: ResponseBody) => (truth.kind === 'lookup' ? refused : truth)
   place.twists.set(0, asMirror)
-  t.match(await client.lookup('alice'), { status: 'absent' })
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.lookup('alice'), { status: 'absent' })
+  matches(t, await client.register('alice'), { changed: true })
   t.notOk(place.events.some(({ kind }) => kind === 'misbehaviour'))
   for (const member of [1, 2]) place.twists.set(member, asMirror)
   await t.rejects(client.lookup('bob', { assurance: 'quorum', timeoutMs: 6_000 }), {
@@ -304,7 +302,7 @@ t.test('nodes that never stop telling of others have told of some', async (t) =>
   const client = await place.enter()
   await haveMet(place, 2)
   await place.at(0).close()
-  t.match(await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
+  matches(t, await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
 })
 
 t.test('mirrors that a liar makes up stand behind who is in the invite', async (t) => {
@@ -318,7 +316,7 @@ t.test('mirrors that a liar makes up stand behind who is in the invite', async (
   const client = await place.enter({ addresses, nodeShareMs: 1_000 })
   await haveMet(place, 60)
   const found = await client.lookup('alice', { timeoutMs: 20_000 })
-  t.match(found, { status: 'absent', node: place.at(1).address })
+  matches(t, found, { status: 'absent', node: place.at(1).address })
   const given = place.events.flatMap((event) => (event.kind === 'next-node' ? event.node : []))
   t.strictSame(given, [place.at(0).address], 'none of them was asked')
 })

@@ -5,19 +5,18 @@ import { join } from 'node:path'
 import { PNG } from 'pngjs'
 import t from 'tap'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
+import { containing, matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { commandsOf, type Done } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
-
-t.setTimeout(300_000)
 
 const jsonOf = ({ stdout }: Done) => JSON.parse(stdout)
 
 t.test('files to a name and a group', async (t) => {
   const place = await fourMembers(t)
   const [ann, ben] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'ben')]
-  t.match(await ann.run('register', 'ann'), { exitCode: 0 })
-  t.match(await ben.run('register', 'ben'), { exitCode: 0 })
+  matches(t, await ann.run('register', 'ann'), { exitCode: 0 })
+  matches(t, await ben.run('register', 'ben'), { exitCode: 0 })
   const folder = t.testdir({ 'tea.txt': 'Green tea', 'way.txt': 'Over the bridge', saved: {} })
   const at = (name: string) => join(folder, name)
   const picture = Buffer.concat([Buffer.from('\xff\xd8\xff', 'latin1'), randomBytes(90_000)])
@@ -27,11 +26,11 @@ t.test('files to a name and a group', async (t) => {
 
   await t.test('a picture is shown, and saved by its number', async (t) => {
     const sent = await ann.run('send', 'ben', '--file', at('lake.jpg'), 'The', 'lake')
-    t.match(sent, { exitCode: 0, stdout: 'stored\n' })
+    matches(t, sent, { exitCode: 0, stdout: 'stored\n' })
     const shown = await ben.run('inbox')
     const line = /\[picture lake\.jpg, 88 kB, ([0-9a-f]{6})\] The lake/
     const [, number = ''] = line.exec(shown.stdout) ?? []
-    t.match(shown.stderr, `rookery save ann ${number}`)
+    matches(t, shown.stderr, containing(`rookery save ann ${number}`))
     const saved = await ben.run('save', 'ann', number, '--to', at('saved'), '--json')
     const [{ path }] = jsonOf(saved).files
     t.ok(picture.equals(readFileSync(path)))
@@ -42,7 +41,7 @@ t.test('files to a name and a group', async (t) => {
     writeFileSync(at('photo.webp'), photo)
     const got = async (...options: string[]) => {
       const words = ['send', 'ben', '--file', at('photo.webp'), ...options]
-      t.match(await ann.run(...words), { exitCode: 0 })
+      matches(t, await ann.run(...words), { exitCode: 0 })
       await ben.run('login')
       const saved = await ben.run('save', 'ann', '--to', at('saved'))
       return readFileSync(saved.stdout.trim())
@@ -51,7 +50,7 @@ t.test('files to a name and a group', async (t) => {
     t.ok(photo.equals(await got('--keep-details')))
     writeFileSync(at('broken.webp'), photo.subarray(0, -1))
     const broken = await ann.run('send', 'ben', '--file', at('broken.webp'))
-    t.match(broken, { exitCode: 2, stderr: /cannot remove its location.*--keep-details/ })
+    matches(t, broken, { exitCode: 2, stderr: /cannot remove its location.*--keep-details/ })
   })
 
   await t.test('a large picture leaves small, unless somebody wants the original', async (t) => {
@@ -62,36 +61,36 @@ t.test('files to a name and a group', async (t) => {
     const sent = async (...options: string[]) =>
       jsonOf(await ann.run('send', 'ben', '--file', at('noise.png'), '--json', ...options)).file
     const small = await sent()
-    t.match(small, { name: 'noise.jpg', type: 'image/jpeg', width: 1_600, height: 80 })
+    matches(t, small, { name: 'noise.jpg', type: 'image/jpeg', width: 1_600, height: 80 })
     t.ok(small.size <= 300_000 && small.preview.length > 0)
     const whole = { name: 'noise.png', size: large.length, width: 2_000, preview: small.preview }
-    t.match(await sent('--original'), whole)
+    matches(t, await sent('--original'), whole)
   })
 
   await t.test('several at once, and the newest one', async (t) => {
     const several = ['--file', at('tea.txt'), '--file', at('way.txt')]
     const two = await ann.run('send', 'ben', 'Two of them', ...several, '--json')
-    t.match(jsonOf(two), {
+    matches(t, jsonOf(two), {
       ok: true,
       messages: [
         { text: 'Two of them', state: /stored|delivered/, file: { name: 'tea.txt', size: 9 } },
         { text: '', file: { name: 'way.txt', type: 'text/plain' } },
       ],
     })
-    t.match(await ben.run('login'), { exitCode: 0 })
-    t.match(await ben.run('save', 'ann', '--to', at('saved')), { stdout: /way\.txt\n$/ })
+    matches(t, await ben.run('login'), { exitCode: 0 })
+    matches(t, await ben.run('save', 'ann', '--to', at('saved')), { stdout: /way\.txt\n$/ })
     const named = await ben.run('save', 'ann', 'TEA.txt', 'way.txt', '--to', at('saved'))
     t.match(named.stdout, /saved\/tea\.txt\n.*saved\/way \(2\)\.txt\n$/)
     t.equal(readFileSync(at('saved/tea.txt'), 'utf8'), 'Green tea')
-    t.match(await ben.run('inbox', '--json'), { stdout: /"name":"tea.txt"/ })
+    matches(t, await ben.run('inbox', '--json'), { stdout: /"name":"tea.txt"/ })
   })
 
   await t.test('in a group', async (t) => {
-    t.match(await ann.run('group', 'create', 'Walks', 'ben'), { exitCode: 0 })
+    matches(t, await ann.run('group', 'create', 'Walks', 'ben'), { exitCode: 0 })
     const sent = await ann.run('send', '--group', 'Walks', '--file', at('way.txt'))
-    t.match(sent, { exitCode: 0 })
+    matches(t, sent, { exitCode: 0 })
     const shown = await ben.run('inbox', '--group', 'Walks')
-    t.match(shown, { stdout: /\[file way\.txt/, stderr: /rookery save --group [0-9a-f]{8} / })
+    matches(t, shown, { stdout: /\[file way\.txt/, stderr: /rookery save --group [0-9a-f]{8} / })
     const saved = await ben.run('save', '--group', 'Walks', '--to', at('group.txt'))
     t.equal(saved.stdout, `${at('group.txt')}\n`)
   })
@@ -99,20 +98,23 @@ t.test('files to a name and a group', async (t) => {
   await t.test('nothing is written over, unless somebody says so', async (t) => {
     const before = readFileSync(at('tea.txt'), 'utf8')
     const onto = ['save', 'ann', 'way.txt', '--to', at('tea.txt')]
-    t.match(await ben.run(...onto), {
+    matches(t, await ben.run(...onto), {
       exitCode: 2,
       stderr: /already exists\. To overwrite it, add --force/,
     })
     t.equal(readFileSync(at('tea.txt'), 'utf8'), before)
-    t.match(await ben.run(...onto, '--force'), { exitCode: 0, stdout: `${at('tea.txt')}\n` })
+    matches(t, await ben.run(...onto, '--force'), { exitCode: 0, stdout: `${at('tea.txt')}\n` })
     t.equal(readFileSync(at('tea.txt'), 'utf8'), 'Over the bridge')
-    t.match(await ben.run('save', 'ann', '--to', at('none/')), {
+    matches(t, await ben.run('save', 'ann', '--to', at('none/')), {
       exitCode: 2,
       stderr: /does not exist/,
     })
-    t.match(await ben.run('save', 'ann', 'gone.txt'), { exitCode: 3, stderr: /No file 'gone.txt'/ })
-    t.match(await ann.run('save', 'ben'), { exitCode: 3, stderr: /There are no files/ })
-    t.match(await ann.run('save'), { exitCode: 2, stderr: /Missing name/ })
+    matches(t, await ben.run('save', 'ann', 'gone.txt'), {
+      exitCode: 3,
+      stderr: /No file 'gone.txt'/,
+    })
+    matches(t, await ann.run('save', 'ben'), { exitCode: 3, stderr: /There are no files/ })
+    matches(t, await ann.run('save'), { exitCode: 2, stderr: /Missing name/ })
     t.notOk(readdirSync(folder).some((name) => name.endsWith('.part')))
   })
 
@@ -128,14 +130,18 @@ t.test('files to a name and a group', async (t) => {
       [['--file', at('tea.txt'), 'x'.repeat(15_001)], /the limit with a file is 15,000/],
     ]
     for (const [words, stderr] of refused) {
-      t.match(await ann.run('send', 'ben', ...words), { exitCode: 2, stderr, asked: { length: 0 } })
+      matches(t, await ann.run('send', 'ben', ...words), {
+        exitCode: 2,
+        stderr,
+        asked: { length: 0 },
+      })
     }
   })
 
   await t.test('names and content of any kind', async (t) => {
     const strange = 'a\u001b[31m\nb\u202egpj.txt'
     writeFileSync(at(strange), '')
-    t.match(await ann.run('send', 'ben', '--file', at(strange)), { exitCode: 0 })
+    matches(t, await ann.run('send', 'ben', '--file', at(strange)), { exitCode: 0 })
     const { stdout } = await ben.run('inbox')
     t.match(stdout, /\[file a_\[31m_bgpj\.txt, 0 kB, /)
     const saved = await ben.run('save', 'ann', '--to', at('saved'))
@@ -143,26 +149,26 @@ t.test('files to a name and a group', async (t) => {
     t.equal(readFileSync(saved.stdout.trim(), 'utf8'), '')
   })
 
-  for (const stop of stops) t.match(await stop(), { exitCode: 0 })
+  for (const stop of stops) matches(t, await stop(), { exitCode: 0 })
   await t.test('by commands that open the home themselves', async (t) => {
     const sent = await ann.run('send', 'ben', '--file', at('way.txt'))
-    t.match(sent, { exitCode: 0, stdout: 'stored\n' })
+    matches(t, sent, { exitCode: 0, stdout: 'stored\n' })
   })
 })
 
 t.test('out of reach a file waits, and login sends it', async (t) => {
   const place = await fourMembers(t)
   const [ann, ben] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'ben')]
-  t.match(await ann.run('register', 'ann'), { exitCode: 0 })
-  t.match(await ben.run('register', 'ben'), { exitCode: 0 })
+  matches(t, await ann.run('register', 'ann'), { exitCode: 0 })
+  matches(t, await ben.run('register', 'ben'), { exitCode: 0 })
   const path = join(t.testdir({ 'tea.txt': 'Green tea' }), 'tea.txt')
-  t.match(await ann.run('send', 'ben', 'hello'), { exitCode: 0 })
+  matches(t, await ann.run('send', 'ben', 'hello'), { exitCode: 0 })
   ann.losing(() => true)
   const waiting = await ann.run('send', 'ben', '--file', path, '--timeout', '3')
-  t.match(waiting, { exitCode: 7, stdout: /^waiting/, stderr: /will be sent later/ })
+  matches(t, waiting, { exitCode: 7, stdout: /^waiting/, stderr: /will be sent later/ })
   ann.losing(() => false)
-  t.match(await ann.run('login'), { exitCode: 0 })
-  t.match(await ben.run('inbox'), { stdout: /\[file tea\.txt/ })
+  matches(t, await ann.run('login'), { exitCode: 0 })
+  matches(t, await ben.run('inbox'), { stdout: /\[file tea\.txt/ })
   const saved = await ben.run('save', 'ann', '--to', `${path}.copy`)
   t.equal(readFileSync(saved.stdout.trim(), 'utf8'), 'Green tea')
 })

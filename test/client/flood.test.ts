@@ -4,9 +4,8 @@ import t from 'tap'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { Caller, refusal } from '../node/support/node.js'
+import { matches } from '../support/matches.js'
 import { placeForPeople } from './two-people.js'
-
-t.setTimeout(120_000)
 
 t.test('a friend gets through while strangers do not', async (t) => {
   const messagesPerName = 40
@@ -39,9 +38,9 @@ t.test('a friend gets through while strangers do not', async (t) => {
     }
   }
   const half = messagesPerName / 2
-  t.match(await flood(), { count: half, code: 'mailbox-full' }, 'half of the room is theirs')
-  t.match(await ann.send('ben', 'At five'), { state: 'stored' })
-  t.match(await flood(), { count: 0, code: 'mailbox-full' })
+  matches(t, await flood(), { count: half, code: 'mailbox-full' }, 'half of the room is theirs')
+  matches(t, await ann.send('ben', 'At five'), { state: 'stored' })
+  matches(t, await flood(), { count: 0, code: 'mailbox-full' })
 
   const again = await open('ben', place)
   await again.fetch()

@@ -16,12 +16,10 @@ import type { HomeState } from '../../client/messaging/mail/mail.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
+import { containing, matches } from '../support/matches.js'
 import { fourMembers } from './four-members.js'
 import { temporaryFolder } from './local-federation.js'
 import { hasty } from './rig.js'
-
-// Silence has to be waited for.
-t.setTimeout(300_000)
 
 type Place = Awaited<ReturnType<typeof fourMembers>>
 
@@ -135,13 +133,13 @@ t.test('registered is reachable, at three home nodes', async (t) => {
     [jon, 'jon'],
   ] as const) {
     const registered = await one.run(register(name))
-    t.match(registered, { exitCode: 0, answer: { ok: true, homeNodes: { length: 3 } } })
-    t.match(registered.stderr, `'${name}' can receive messages now.`)
+    matches(t, registered, { exitCode: 0, answer: { ok: true, homeNodes: { length: 3 } } })
+    matches(t, registered.stderr, containing(`'${name}' can receive messages now.`))
   }
-  t.match(await ann.run(say('jon', 'hello')), { exitCode: 0, answer: { state: 'stored' } })
-  t.same(textsOf(await jon.run(look)), ['hello'])
-  t.match(await jon.run(say('ann', 'hello ann')), { exitCode: 0 })
-  t.same(textsOf(await ann.run(look)), ['hello ann'])
+  matches(t, await ann.run(say('jon', 'hello')), { exitCode: 0, answer: { state: 'stored' } })
+  t.strictSame(textsOf(await jon.run(look)), ['hello'])
+  matches(t, await jon.run(say('ann', 'hello ann')), { exitCode: 0 })
+  t.strictSame(textsOf(await ann.run(look)), ['hello ann'])
 })
 
 t.test('home: shown, added, left and moved; nothing is lost on the way', async (t) => {
@@ -150,7 +148,10 @@ t.test('home: shown, added, left and moved; nothing is lost on the way', async (
   await ann.run(register('ann'))
   await jon.run(register('jon'))
   const shown = await jon.run((running) => showHomes(running, mine))
-  t.match(shown, { exitCode: 0, answer: { name: 'jon', homes: [{ answers: true }] } })
+  matches(t, shown, {
+    exitCode: 0,
+    answer: { name: 'jon', homes: Array(3).fill({ answers: true }) },
+  })
   const [first = '', second = '', third = ''] = nodesOf(shown)
   const all = [0, 1, 2, 3].map((i) => bytesToHex(place.at(i).nodeKey))
   const other = all.find((key) => !nodesOf(shown).includes(key)) ?? ''
@@ -164,37 +165,41 @@ t.test('home: shown, added, left and moved; nothing is lost on the way', async (
     [(running) => moveHome(running, first, 'nowhere', mine), /No node 'nowhere' found/],
   ]
   for (const [command, stderr] of refused) {
-    t.match(await jon.run(command), { exitCode: 2, stderr })
+    matches(t, await jon.run(command), { exitCode: 2, stderr })
   }
-  t.same(nodesOf(await jon.run((running) => showHomes(running, mine))), [first, second, third])
+  t.strictSame(nodesOf(await jon.run((running) => showHomes(running, mine))), [
+    first,
+    second,
+    third,
+  ])
 
   // It waits at the first home node, which is left.
-  t.match(await ann.run(say('jon', 'before')), { exitCode: 0, answer: { state: 'stored' } })
+  matches(t, await ann.run(say('jon', 'before')), { exitCode: 0, answer: { state: 'stored' } })
   const short = `${first.slice(0, 16)}…`
-  t.match(await jon.run((running) => removeHome(running, short, mine)), {
+  matches(t, await jon.run((running) => removeHome(running, short, mine)), {
     exitCode: 0,
     answer: { changed: true },
   })
-  t.same(textsOf(await jon.run(look)), ['before'])
+  t.strictSame(textsOf(await jon.run(look)), ['before'])
   const added = await jon.run((running) => addHomes(running, [other], mine))
-  t.same(nodesOf(added), [second, third, other])
+  t.strictSame(nodesOf(added), [second, third, other])
   const moved = await jon.run((running) => moveHome(running, second, undefined, mine))
-  t.same(nodesOf(moved), [first, third, other], 'the only one that is left was drawn')
-  t.match(await ann.run(say('jon', 'after')), { exitCode: 0 })
-  t.same(textsOf(await jon.run(look)), ['after'])
+  t.strictSame(nodesOf(moved), [first, third, other], 'the only one that is left was drawn')
+  matches(t, await ann.run(say('jon', 'after')), { exitCode: 0 })
+  t.strictSame(textsOf(await jon.run(look)), ['after'])
 
   const [address = ''] = parseInvite(place.at(all.indexOf(third)).invite).addresses
   for (const node of [`${all.indexOf(first)}`, address]) {
-    t.match(await jon.run((running) => removeHome(running, node, mine)), { exitCode: 0 })
+    matches(t, await jon.run((running) => removeHome(running, node, mine)), { exitCode: 0 })
   }
-  t.match(await jon.run((running) => removeHome(running, other, mine)), {
+  matches(t, await jon.run((running) => removeHome(running, other, mine)), {
     exitCode: 2,
     stderr: /your only home node\. Add another one first: rookery home add/,
   })
   const again = await jon.run((running) => addHomes(running, [], mine))
   t.equal(nodesOf(again).length, 3, 'as many as there may be')
-  t.match(await ann.run(say('jon', 'in the end')), { exitCode: 0 })
-  t.same(textsOf(await jon.run(look)), ['in the end'])
+  matches(t, await ann.run(say('jon', 'in the end')), { exitCode: 0 })
+  t.strictSame(textsOf(await jon.run(look)), ['in the end'])
 })
 
 t.test('homeNodes of a program: the same care', async (t) => {
@@ -212,7 +217,7 @@ t.test('homeNodes of a program: the same care', async (t) => {
   await t.rejects(homeNodes.list(), { code: 'no-name' })
   await jon.register('jon')
   const listed = await homeNodes.list()
-  t.match(listed, [{ answers: true }, { answers: true }, { answers: true }])
+  matches(t, listed, [{ answers: true }, { answers: true }, { answers: true }])
   const [first, second, third] = listed.map(({ node }) => node)
   const other = [0, 1, 2, 3]
     .map((i) => place.at(i).nodeKey)
@@ -227,23 +232,23 @@ t.test('homeNodes of a program: the same care', async (t) => {
   const stranger = new Uint8Array(32)
   await t.rejects(homeNodes.move(first, { to: stranger }), { ...invalid, message: /not a member/ })
   const live = { state: 'live', isSupplied: true }
-  t.match(await homeNodes.remove(first), [live, live])
-  t.match(await homeNodes.add({ nodes: [other] }), [live, live, live])
-  t.same(await nodesNow(), [second, third, other])
-  t.match(await homeNodes.move(second), [live, live, live])
-  t.same(await nodesNow(), [first, third, other], 'the only one that is left was drawn')
+  matches(t, await homeNodes.remove(first), [live, live])
+  matches(t, await homeNodes.add({ nodes: [other] }), [live, live, live])
+  t.strictSame(await nodesNow(), [second, third, other])
+  matches(t, await homeNodes.move(second), [live, live, live])
+  t.strictSame(await nodesNow(), [first, third, other], 'the only one that is left was drawn')
 
   await [0, 1, 2, 3]
     .map(place.at)
     .find(({ nodeKey }) => equalBytes(nodeKey, third))
     ?.close()
   await t.rejects(homeNodes.remove(third), { code: 'timeout', message: /would be lost/ })
-  t.same(await nodesNow(), [first, third, other])
+  t.strictSame(await nodesNow(), [first, third, other])
   const asked: Uint8Array[] = []
   const leaveSilent = ({ node }: HomeState) => asked.push(node) > 0
-  t.match(await homeNodes.remove(third, { leaveSilent }), [live, live])
-  t.same(asked, [third])
-  t.match(await ann.run(say('jon', 'hello')), { exitCode: 0 })
+  matches(t, await homeNodes.remove(third, { leaveSilent }), [live, live])
+  t.strictSame(asked, [third])
+  matches(t, await ann.run(say('jon', 'hello')), { exitCode: 0 })
   for await (const { text } of jon.messages()) {
     t.equal(text, 'hello')
     break
@@ -261,15 +266,18 @@ t.test('one home node is dead: all goes on, and it is left when its owner says s
     .find(({ nodeKey }) => bytesToHex(nodeKey) === dead)
     ?.close()
 
-  t.match(await ann.run(say('jon', 'first')), { exitCode: 0, answer: { state: 'stored' } })
-  t.same(textsOf(await jon.run(look)), ['first'])
+  matches(t, await ann.run(say('jon', 'first')), { exitCode: 0, answer: { state: 'stored' } })
+  t.strictSame(textsOf(await jon.run(look)), ['first'])
   const shown = await jon.run((running) => showHomes(running, mine))
-  t.match(shown, { exitCode: 0, answer: { homes: [{ node: dead, answers: false }] } })
+  matches(t, shown, {
+    exitCode: 0,
+    answer: { homes: [{ node: dead, answers: false }, { answers: true }, { answers: true }] },
+  })
   const left = await jon.run((running) => removeHome(running, dead, mine))
-  t.match(left, { exitCode: 5, stderr: /would be lost\. Try again later, or .*--yes/ })
-  t.match(await jon.run((running) => removeHome(running, dead, sure)), { exitCode: 0 })
+  matches(t, left, { exitCode: 5, stderr: /would be lost\. Try again later, or .*--yes/ })
+  matches(t, await jon.run((running) => removeHome(running, dead, sure)), { exitCode: 0 })
   const again = await jon.run((running) => addHomes(running, [], mine))
   t.notOk(nodesOf(again).includes(dead), 'who does not answer is not drawn')
-  t.match(await ann.run(say('jon', 'second')), { exitCode: 0 })
-  t.same(textsOf(await jon.run(look)), ['second'])
+  matches(t, await ann.run(say('jon', 'second')), { exitCode: 0 })
+  t.strictSame(textsOf(await jon.run(look)), ['second'])
 })

@@ -9,10 +9,9 @@ import type { RunningNode } from '../../node/compose.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { withInvitationCode } from '../../proto/invites/invite.js'
 import { startTestNode, testClock } from '../node/support/node.js'
-import { until } from '../node/support/several.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { fourMembers } from './four-members.js'
-
-t.setTimeout(180_000)
 
 async function ask(node: RunningNode, what: string, given: object) {
   const answer = await askOperatorJson(node.paths.operatorSocket, what, given)
@@ -63,8 +62,8 @@ t.test('one link is enough for a name, and for one name only', async (t) => {
   const other = await linkOf(2)
   const again = await bob.register('bob', { invitation: other })
   t.equal(again.certificate.registration.name, 'bob', 'a link that came later')
-  t.match(await ann.retire('ann'), { changed: true })
-  t.match(await ann.register('ann'), { regained: true }, 'one comes back without')
+  matches(t, await ann.retire('ann'), { changed: true })
+  matches(t, await ann.register('ann'), { regained: true }, 'one comes back without')
 })
 
 t.test('whoever loses a race for a name takes another one with the same code', async (t) => {
@@ -75,7 +74,8 @@ t.test('whoever loses a race for a name takes another one with the same code', a
   ]
   const outcomes = await Promise.allSettled(racers.map((one) => one.register('star')))
   const lost = racers[outcomes.findIndex(({ status }) => status === 'rejected')]
-  t.match(
+  matches(
+    t,
     outcomes.filter(({ status }) => status === 'rejected'),
     [{ reason: { code: 'taken' } }],
   )
@@ -143,7 +143,8 @@ t.test('a name of some weeks gives a friend a link', async (t) => {
   }
   const ann = await open(node.invite)
   await ann.register('ann')
-  t.match(
+  matches(
+    t,
     await ann.inviteFriends('ann'),
     { links: [node.invite], left: undefined },
     'names are open',

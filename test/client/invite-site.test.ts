@@ -8,6 +8,7 @@ import t from 'tap'
 import { fetchInvite, inviteAddress } from '../../client/cli/invite-site.js'
 import { formatInvite, inviteFilePath } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { matches } from '../support/matches.js'
 import { rookery } from './rookery.js'
 import { filled } from './small-federation.js'
 
@@ -61,7 +62,7 @@ t.test('the file, or a page that has it somewhere', async (t) => {
   const asking = { fetch, signal: AbortSignal.timeout(60_000) }
   for (const path of ['', '/page', '/moved']) {
     const at = inviteAddress(`${host}${path}`)
-    t.same(at && (await fetchInvite(at, asking)), invite, path)
+    t.strictSame(at && (await fetchInvite(at, asking)), invite, path)
   }
 })
 
@@ -107,7 +108,7 @@ t.test('a safe address leads to no other kind', async (t) => {
   const at = inviteAddress('community.example') ?? new URL('https://x')
   const signal = AbortSignal.timeout(60_000)
   await t.rejects(fetchInvite(at, { fetch: pretended, signal }), { message: /redirects to http:/ })
-  t.same(asked, [at.href])
+  t.strictSame(asked, [at.href])
 })
 
 t.test('rookery init: the site is asked, and what it names is shown', async (t) => {
@@ -128,7 +129,7 @@ t.test('rookery init: the site is asked, and what it names is shown', async (t) 
   t.equal(asked[0], inviteFilePath)
   const before = asked.length
   const pasted = ['init', 'Join', 'us:', `‹${text}›`, 'see', 'you']
-  t.match(await rookery([...pasted, ...local, '--timeout', '2']), { exitCode: 5 })
+  matches(t, await rookery([...pasted, ...local, '--timeout', '2']), { exitCode: 5 })
   t.notOk(asked.slice(before).includes(inviteFilePath), 'an invite itself tells nobody')
-  t.match(await rookery(['init', ...local]), { exitCode: 2, stderr: /Missing invite/ })
+  matches(t, await rookery(['init', ...local]), { exitCode: 2, stderr: /Missing invite/ })
 })

@@ -5,6 +5,7 @@ import { signPresence } from '../../proto/members/presence.js'
 import { signAbsence } from '../../proto/names/absence.js'
 import { encodeResponse, type Request, type ResponseBody } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import type { HandMadeNode, Said } from './hand-made-node.js'
 import { claim, otherOwner, rig, someOwner } from './rig.js'
 import { filled, type SmallFederation, smallFederation } from './small-federation.js'
@@ -309,7 +310,7 @@ t.test('an absence signed by a mirror is none, and no lie', async (t) => {
   await t.rejects(client.lookup('alice'), refused)
   const member = await another({ member: 1 })
   const later = await connect({ addresses: [node.address, member.address] })
-  t.match(await later.lookup('alice'), { status: 'absent', node: member.address })
+  matches(t, await later.lookup('alice'), { status: 'absent', node: member.address })
   t.notOk(events.some(({ kind }) => kind === 'misbehaviour'))
 })
 
@@ -321,7 +322,7 @@ t.test('what was verified before is not taken back', async (t) => {
   const rival = federation.certify(claim(federation, 'alice', { ...update, nonce: filled(6, 16) }))
   node.names.set('alice', second)
   const client = await connect()
-  t.match(await client.lookup('alice'), { status: 'held', holder: { sequence: 1 } })
+  matches(t, await client.lookup('alice'), { status: 'held', holder: { sequence: 1 } })
   node.names.set('alice', first)
   await t.rejects(client.lookup('alice'), {
     code: 'outdated',
@@ -332,7 +333,7 @@ t.test('what was verified before is not taken back', async (t) => {
   node.names.set('alice', rival)
   await t.rejects(client.lookup('alice'), { code: 'contradiction' })
   node.names.set('alice', second)
-  t.match(await client.lookup('alice'), { status: 'held' })
+  matches(t, await client.lookup('alice'), { status: 'held' })
 })
 
 t.test('a chain other than the pinned one is refused', async (t) => {

@@ -8,9 +8,8 @@ import { createSubscriptions } from '../../client/cli/serving/subscriptions.js'
 import { openRpc } from '../../client/cli/sharing/rpc-connection.js'
 import { rpcErrorOf } from '../../client/cli/sharing/rpc-errors.js'
 import type { Rookery } from '../../client/library/rookery.js'
+import { matches } from '../support/matches.js'
 import { twoPeople } from './two-people.js'
-
-t.setTimeout(120_000)
 
 type Answer = Readonly<Record<string, unknown>>
 
@@ -66,9 +65,9 @@ t.test('a message with a file, and what becomes of it', async (t) => {
   const facts = { preview, width: 30, height: 20, durationMs: 1_000 }
   const sent = await ann.ask('sendFile', { to: 'ben', path, text: 'Our tea', ...facts })
   const file = { name: 'tea.txt', type: 'text/plain', size: 9, ...facts }
-  t.match(sent, { kind: 'text', text: 'Our tea', state: /stored|delivered/ })
+  matches(t, sent, { kind: 'text', text: 'Our tea', state: /stored|delivered/ })
   t.strictSame(sent.file, file, 'without what opens it')
-  t.same(await ann.ask('filesUnderWay', {}), { files: [] })
+  t.strictSame(await ann.ask('filesUnderWay', {}), { files: [] })
   await ann.hears(({ method, direction, state }) => {
     return method === 'file-progress' && direction === 'up' && state === 'done'
   })
@@ -77,25 +76,25 @@ t.test('a message with a file, and what becomes of it', async (t) => {
   t.strictSame(came.file, file)
   const { key } = came
   await ben.ask('contacts.accept', { name: 'ann' })
-  t.match(await ben.ask('react', { key, emoji: '👍' }), {
+  matches(t, await ben.ask('react', { key, emoji: '👍' }), {
     reactions: [{ name: 'ben', emoji: '👍' }],
   })
   t.equal(await failureOf(ben.ask('react', { key, emoji: 'nice' })), 'invalid-input')
   t.equal(await failureOf(ben.ask('edit', { key, text: 'x' })), 'refused')
   await t.rejects(ben.ask('stopFile', { key, path }), { message: /Unknown parameter 'path'/ })
-  t.same(await ben.ask('stopFile', { key }), {})
+  t.strictSame(await ben.ask('stopFile', { key }), {})
 
-  t.match(await ann.ask('edit', { key: sent.key, text: 'Your tea' }), {
+  matches(t, await ann.ask('edit', { key: sent.key, text: 'Your tea' }), {
     text: 'Your tea',
     edited: { earlier: [{ text: 'Our tea' }] },
   })
   const edited = await ben.hears(({ method, text }) => {
     return method === 'message-changed' && text === 'Your tea'
   })
-  t.match(edited, { key, place: Number, edited: { at: /^2/, earlier: [{ text: 'Our tea' }] } })
+  matches(t, edited, { key, place: Number, edited: { at: /^2/, earlier: [{ text: 'Our tea' }] } })
   await ann.ask('deleteForAll', { key: sent.key })
   await ben.hears(({ method, note }) => method === 'message-changed' && note === 'deleted')
-  t.match(await ben.ask('message', { key }), { kind: 'note', note: 'deleted', text: '' })
+  matches(t, await ben.ask('message', { key }), { kind: 'note', note: 'deleted', text: '' })
   t.equal(await failureOf(ben.ask('message', { key: 'x' })), 'unknown-name')
   const bad = { to: 'ben', path, preview: 'no base64!' }
   await t.rejects(ann.ask('sendFile', bad), { message: /'preview' must be bytes in base64/ })

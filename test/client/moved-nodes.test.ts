@@ -2,6 +2,7 @@
 import t from 'tap'
 import type { Memory } from '../../client/core/ports.js'
 import { systemClock } from '../../client/core/ports.js'
+import { matches } from '../support/matches.js'
 import { council } from './council.js'
 import type { HandMadeNode } from './hand-made-node.js'
 import { type Rig, rig } from './rig.js'
@@ -53,14 +54,14 @@ t.test('an old invite leads to the new address, in a federation of one', async (
   const { node, memory, connect, move } = await movableNode(t)
   const moved = await move(Date.now() - 60_000)
   const client = await connect()
-  t.same(await addressesIn(memory), [moved.address])
-  t.match(await client.lookup('alice'), { status: 'absent', node: moved.address })
-  t.same(kinds(node), ['hello', 'presence'])
+  t.strictSame(await addressesIn(memory), [moved.address])
+  matches(t, await client.lookup('alice'), { status: 'absent', node: moved.address })
+  t.strictSame(kinds(node), ['hello', 'presence'])
   await client.close()
   await node.close()
   const later = await connect()
-  t.match(await later.lookup('alice'), { status: 'absent' })
-  t.same(
+  matches(t, await later.lookup('alice'), { status: 'absent' })
+  t.strictSame(
     kinds(moved),
     ['hello', 'lookup', 'hello', 'lookup'],
     'nobody is asked for addresses again',
@@ -74,11 +75,11 @@ t.test('a client that does not end learns it too, before the old address ends', 
   await client.lookup('alice')
   const moved = await move(clock.nowMs())
   clock.advance(hourMs)
-  t.match(await client.lookup('alice'), { node: node.address }, 'it need not ask each time')
+  matches(t, await client.lookup('alice'), { node: node.address }, 'it need not ask each time')
   clock.advance(23 * hourMs)
-  t.match(await client.lookup('alice'), { node: node.address })
+  matches(t, await client.lookup('alice'), { node: node.address })
   await node.close()
-  t.match(await client.lookup('alice'), { node: moved.address })
+  matches(t, await client.lookup('alice'), { node: moved.address })
 })
 
 t.test('a node that does not say where it is now is asked at the old address', async (t) => {
@@ -91,7 +92,7 @@ t.test('a node that does not say where it is now is asked at the old address', a
     },
   })
   const client = await connect({ nodeShareMs: 400 })
-  t.match(await client.lookup('alice'), { status: 'absent', node: node.address })
+  matches(t, await client.lookup('alice'), { status: 'absent', node: node.address })
 })
 
 t.test('once a day the others are asked for, so that none is lost who moves', async (t) => {

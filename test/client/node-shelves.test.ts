@@ -14,6 +14,7 @@ import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { startTestNode } from '../node/support/node.js'
+import { matches } from '../support/matches.js'
 import { hasty } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
@@ -66,7 +67,7 @@ t.test('a node of an earlier version has no shelf, and both are asked once', asy
     t.equal((await answers.introduce('earlier', deadline)).hasShelf, false)
     t.equal((await answers.introduce('present', deadline)).hasShelf, true)
   }
-  t.match(asked, [{ versions: [1, 2, 3, 4, 5] }, { versions: [1, 2, 3, 4, 5] }])
+  matches(t, asked, [{ versions: [1, 2, 3, 4, 5] }, { versions: [1, 2, 3, 4, 5] }])
   t.equal(asked.length, 2, 'no Hello more than before')
 })
 
@@ -98,7 +99,7 @@ t.test('a file goes to a real node and comes back, though frames get lost', asyn
   const { federation } = contextOf(reader)
   await federation.withNode(deadlineIn(time, 60_000), async ({ address }, share) => {
     const state = await federation.ask(address, { kind: 'shelf-state', fileId }, share)
-    t.same(state.body.file?.isThere, [true, true, true])
+    t.strictSame(state.body.file?.isThere, [true, true, true])
     for (const [number, piece] of pieces.entries()) {
       const body = { fileId, number, bytesMax: piece.length }
       const taken = await federation.ask(address, { kind: 'take-piece', ...body }, share)

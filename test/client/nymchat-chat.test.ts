@@ -16,6 +16,7 @@ import { sealBody } from '../../proto/nymchat/encryption.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { NymchatClient } from '../../tools/fuzz/nymchat-client.js'
 import { openNymchatWorld, type Said } from '../../tools/fuzz/nymchat-world.js'
+import { matches } from '../support/matches.js'
 
 const secrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
 
@@ -90,7 +91,7 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
   const stop = port.onChange(() => {
     changes += 1
   })
-  t.match(port.view(), { title: 'bob', status: /alice at a nymCHAT server/, items: [] })
+  matches(t, port.view(), { title: 'bob', status: /alice at a nymCHAT server/, items: [] })
 
   t.equal(await port.submit('hello'), 'stay')
   t.equal(await port.submit('//slash'), 'stay')
@@ -101,7 +102,7 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
     if (port.view().items.length === 3) resolve()
     else port.onChange(() => port.view().items.length === 3 && resolve())
   })
-  t.match(port.view().items, [
+  matches(t, port.view().items, [
     { isOwn: true, sender: 'alice', text: 'hello', state: 'accepted', isAlarming: false },
     { isOwn: true, text: '/slash', state: 'accepted' },
     { isOwn: false, sender: 'bob', text: 'hi', isAlarming: false },
@@ -111,12 +112,12 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
 
   await t.rejects(port.submit('/bogus'), /Commands: \/help, \/quit/)
   t.equal(await port.submit('/help'), 'stay')
-  t.match(port.view().items.at(-1), { kind: 'notice', text: /\/quit/, isAlarming: false })
+  matches(t, port.view().items.at(-1), { kind: 'notice', text: /\/quit/, isAlarming: false })
   t.equal(await port.submit('/quit'), 'quit')
   view.notice('Something is odd.')
-  t.match(port.view().items.at(-1), { kind: 'notice', text: 'Something is odd.' })
+  matches(t, port.view().items.at(-1), { kind: 'notice', text: 'Something is odd.' })
   stop()
-  t.same(problems, [])
+  t.strictSame(problems, [])
 })
 
 t.test('a stranger with a similar name does not get what is for another one', async (t) => {
@@ -134,5 +135,5 @@ t.test('what the server refuses is said, and stays', async (t) => {
   const view = await openContactView(calls, 'nobody')
   const { port } = view
   await t.rejects(port.submit('hello'), { code: 'unknown-name' })
-  t.match(port.view().items, [{ text: 'hello', state: 'refused', isAlarming: true }])
+  matches(t, port.view().items, [{ text: 'hello', state: 'refused', isAlarming: true }])
 })

@@ -1,5 +1,6 @@
 /** What every opener of a key does, wherever the key is kept. */
-import { exactBuffer, type Opener, sealingSuite } from '../../client/core/hpke.js'
+import { exactBuffer, type Opener } from '../../client/core/hpke.js'
+import { sealingSuite } from '../../client/core/hpke-suite.js'
 import { uncompressedKey } from '../../client/messaging/mls/device-signatures.js'
 import { filled } from './small-federation.js'
 

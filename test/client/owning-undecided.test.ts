@@ -3,6 +3,7 @@ import t from 'tap'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import type { HandMadeNode } from './hand-made-node.js'
 import { hex, leapingClock, refusal, registrationsHeard } from './registrations.js'
 import { claim, rig } from './rig.js'
@@ -45,7 +46,7 @@ t.test('pending, then a pushed certificate', async (t) => {
   await made.node.push({ kind: 'decided', certificate: forged })
   slot.decide()
   await made.node.push({ kind: 'decided', certificate })
-  t.match(await registered, { changed: true, certificate: { registration: { name: 'alice' } } })
+  matches(t, await registered, { changed: true, certificate: { registration: { name: 'alice' } } })
 })
 
 t.test('pending, and the push is lost: asking again tells', async (t) => {
@@ -55,7 +56,7 @@ t.test('pending, and the push is lost: asking again tells', async (t) => {
   const registered = client.register('alice')
   while (slot.waiting.length === 0) await new Promise((resolve) => setTimeout(resolve, 5))
   slot.decide()
-  t.match(await registered, { changed: true })
+  matches(t, await registered, { changed: true })
 })
 
 t.test('pending until the time is up; a later run finds it decided', async (t) => {
@@ -71,9 +72,9 @@ t.test('pending until the time is up; a later run finds it decided', async (t) =
   }
   clock.leap()
   await t.rejects(registered, { code: 'pending' })
-  t.match(await client.lookup('alice'), { status: 'pending' })
+  matches(t, await client.lookup('alice'), { status: 'pending' })
   slot.decide()
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
 })
 
 t.test('an own claim that was decided before counts', async (t) => {
@@ -92,7 +93,7 @@ t.test('an own claim that was decided before counts', async (t) => {
   })
   const client = await racing.connect({ keys: made.keys })
   const result = await client.register('alice')
-  t.match(result, { changed: false, certificate: { registration: { id: mine.id } } })
+  matches(t, result, { changed: false, certificate: { registration: { id: mine.id } } })
 })
 
 t.test('too old: signed again under the same key', async (t) => {
@@ -109,9 +110,9 @@ t.test('too old: signed again under the same key', async (t) => {
     },
   })
   const client = await made.connect()
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
   const [first, second] = registrationsHeard(made.node)
-  t.match([first, second], [{ epoch: 0 }, { epoch: 2 }])
+  matches(t, [first, second], [{ epoch: 0 }, { epoch: 2 }])
   t.strictSame(first?.ownerKey, second?.ownerKey)
   t.ok(made.events.some(({ kind }) => kind === 'signing-again'))
 })
@@ -152,7 +153,7 @@ for (const code of finalCodes) {
     })
     const honest = await made.another({ member: 1 })
     const client = await made.connect({ addresses: [made.node.address, honest.address] })
-    t.match(await client.register('alice'), { changed: true })
+    matches(t, await client.register('alice'), { changed: true })
     const all = [...registrationsHeard(made.node), ...registrationsHeard(honest)]
     t.equal(new Set(all.map(hex)).size, 1)
     t.notOk(made.events.some(({ kind }) => kind === 'signing-again'))
@@ -175,7 +176,7 @@ t.test('refused by all: the draft is kept, and no rival of it is ever signed', a
   await t.rejects(client.register('alice'), error)
   t.ok(await made.memory.loadDraft('alice'))
   isRefusing = false
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
   t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
 })
 
@@ -195,7 +196,7 @@ t.test('a challenge that has run out is asked for again', async (t) => {
     },
   })
   const client = await made.connect()
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
   t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
   const challenges = made.node.asked().filter(({ body }) => body.kind === 'challenge')
   t.equal(challenges.length, 2)

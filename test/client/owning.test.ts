@@ -3,6 +3,7 @@ import t from 'tap'
 import { workBits } from '../../proto/names/proof-of-work.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { hex, leapingClock, registrationsHeard } from './registrations.js'
 import { claim, otherOwner, rig } from './rig.js'
 import { filled } from './small-federation.js'
@@ -13,7 +14,7 @@ t.test('a claim: normal form, work, challenge, a key of its own', async (t) => {
   const { certificate, changed } = await client.register('Alice')
   t.equal(changed, true)
   const { registration } = certificate
-  t.match(registration, { name: 'alice', sequence: 0, action: 'claim', epoch: 0 })
+  matches(t, registration, { name: 'alice', sequence: 0, action: 'claim', epoch: 0 })
   t.ok(workBits(registration, registration.admissionCounter) >= 8)
   const [homeNode] = registration.homeNodes
   t.strictSame(homeNode, made.federation.nodeKeys[0]?.publicKey)
@@ -30,7 +31,7 @@ t.test('a claim: normal form, work, challenge, a key of its own', async (t) => {
   const signed = registerSigningBytes(made.federation.id, nodeKey, body.challenge, registration.id)
   t.ok(portableSignatures.verifyP256(registration.ownerKey, signed, body.signature))
   t.equal(await made.memory.loadDraft('alice'), undefined, 'the draft is done with')
-  t.match(await client.register('alice'), { changed: false }, 'once more is no news')
+  matches(t, await client.register('alice'), { changed: false }, 'once more is no news')
   await client.register('bob')
   t.equal((await made.keys.list()).length, 4, 'names share no key')
 })
@@ -92,25 +93,25 @@ t.test('a life: claim, update, rotate, retire, claim again', async (t) => {
   const first = await client.register('alice')
   const device = otherOwner.publicKey
   const updated = await client.update('alice', { devices: [device] })
-  t.match(updated.certificate.registration, { sequence: 1, action: 'update' })
-  t.match(await client.update('alice', { devices: [device] }), { changed: false })
+  matches(t, updated.certificate.registration, { sequence: 1, action: 'update' })
+  matches(t, await client.update('alice', { devices: [device] }), { changed: false })
   const rotated = await client.rotate('alice')
-  t.match(rotated.certificate.registration, { sequence: 2, action: 'rotate', devices: [device] })
+  matches(t, rotated.certificate.registration, { sequence: 2, action: 'rotate', devices: [device] })
   t.notSame(rotated.certificate.registration.ownerKey, first.certificate.registration.ownerKey)
   t.ok(rotated.certificate.registration.previousSignature)
   const found = await client.lookup('alice')
-  t.match(found, { status: 'held', formerHolder: undefined, holder: { sequence: 2 } })
+  matches(t, found, { status: 'held', formerHolder: undefined, holder: { sequence: 2 } })
   const retired = await client.retire('alice')
-  t.match(retired.certificate.registration, { sequence: 3, action: 'retire' })
-  t.match(await client.retire('alice'), { changed: false })
-  t.match(await client.lookup('alice'), { status: 'retired' })
+  matches(t, retired.certificate.registration, { sequence: 3, action: 'retire' })
+  matches(t, await client.retire('alice'), { changed: false })
+  matches(t, await client.lookup('alice'), { status: 'retired' })
   await t.rejects(client.rotate('alice'), { code: 'unknown-name', message: /was retired on/ })
   const again = await client.register('alice')
-  t.match(again, {
+  matches(t, again, {
     regained: true,
     certificate: { registration: { sequence: 4, action: 'claim' } },
   })
-  t.same(again.certificate.registration.ownerKey, rotated.certificate.registration.ownerKey)
+  t.strictSame(again.certificate.registration.ownerKey, rotated.certificate.registration.ownerKey)
 })
 
 t.test('a contact whose key changed is told of', async (t) => {
@@ -118,11 +119,11 @@ t.test('a contact whose key changed is told of', async (t) => {
   const before = claim(made.federation, 'alice')
   made.node.names.set('alice', made.federation.certify(before))
   const client = await made.connect()
-  t.match(await client.lookup('alice'), { status: 'held', formerHolder: undefined })
+  matches(t, await client.lookup('alice'), { status: 'held', formerHolder: undefined })
   const content = { sequence: 2, previous: filled(7) }
   const after = claim(made.federation, 'alice', content, otherOwner)
   made.node.names.set('alice', made.federation.certify(after))
-  t.match(await client.lookup('alice'), {
+  matches(t, await client.lookup('alice'), {
     holder: { ownerKey: after.ownerKey },
     formerHolder: { ownerKey: before.ownerKey, sequence: 0 },
   })
@@ -140,7 +141,7 @@ t.test('a change of key is told by whatever call sees it first', async (t) => {
   await t.rejects(client.register('alice'), { code: 'taken' })
   await client.lookup('alice')
   const told = made.events.filter(({ kind }) => kind === 'key-changed')
-  t.match(told, [
+  matches(t, told, [
     {
       name: 'alice',
       formerHolder: { ownerKey: before.ownerKey, sequence: 0 },
@@ -174,7 +175,7 @@ t.test('a quarantined name: nothing is worked on, signed or sent', async (t) => 
   const longAgoMs = Date.now() - quarantineMs
   const over = claim(hopeful.federation, 'alice', { ...retired, issuedAtMs: longAgoMs })
   hopeful.node.names.set('alice', hopeful.federation.certify(over))
-  t.match(await (await hopeful.connect()).register('alice'), { changed: true })
+  matches(t, await (await hopeful.connect()).register('alice'), { changed: true })
 })
 
 t.test(
@@ -220,7 +221,7 @@ t.test('no answer to a registration: the next run sends the very same bytes', as
   isSilent = false
   const second = await made.connect()
   // The node has decided meanwhile: what it was silent about was done.
-  t.match(await second.register('alice'), { changed: true })
+  matches(t, await second.register('alice'), { changed: true })
   t.ok(registrationsHeard(made.node).every((one) => hex(one) === hex(draft)))
   t.equal((await made.keys.list()).length, 2)
   t.equal(await made.memory.loadDraft('alice'), undefined)
@@ -246,15 +247,16 @@ t.test('a rotation that got lost is carried on, not rotated twice', async (t) =>
   await t.rejects(lost.rotate('alice'), { message: 'the power fails' })
   made.memory.saveDraft = saveDraft
   const draft = await made.memory.loadDraft('alice')
-  t.match(draft, { action: 'rotate', sequence: 1 })
+  matches(t, draft, { action: 'rotate', sequence: 1 })
   const retired = await client.retire('alice')
-  t.match(retired.certificate.registration, { sequence: 2, action: 'retire' })
+  matches(t, retired.certificate.registration, { sequence: 2, action: 'retire' })
   t.strictSame(
     registrationsHeard(made.node).map(({ action }) => action),
     ['claim', 'rotate', 'retire'],
   )
   t.equal(hex(registrationsHeard(made.node)[1]), hex(draft))
-  t.match(
+  matches(
+    t,
     made.events.find(({ kind }) => kind === 'resuming'),
     { action: 'rotate' },
   )
@@ -264,10 +266,10 @@ t.test('asked twice at once, it is said once', async (t) => {
   const made = await rig(t)
   const client = await made.connect()
   const both = await Promise.all([client.register('alice'), client.register('ALICE')])
-  t.match(both, [{ changed: true }, { changed: false }])
+  matches(t, both, [{ changed: true }, { changed: false }])
   t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
   const rotations = await Promise.all([client.rotate('alice'), client.rotate('alice')])
-  t.match(rotations, [
+  matches(t, rotations, [
     { certificate: { registration: { sequence: 1 } } },
     { certificate: { registration: { sequence: 2 } } },
   ])
@@ -281,7 +283,7 @@ t.test('fail-over takes the same bytes along', async (t) => {
   const second = await made.another({ member: 1 })
   const addresses = [made.node.address, second.address]
   const client = await made.connect({ addresses, nodeShareMs: 250 })
-  t.match(await client.register('alice'), { changed: true })
+  matches(t, await client.register('alice'), { changed: true })
   const all = [...registrationsHeard(made.node), ...registrationsHeard(second)]
   t.equal(new Set(all.map(hex)).size, 1)
   t.ok(registrationsHeard(second).length > 0)
@@ -297,7 +299,8 @@ t.test('work tells how far it is, and can be stopped', async (t) => {
   }
   stop.abort()
   await t.rejects(registered, { code: 'aborted' })
-  t.match(
+  matches(
+    t,
     made.events.find(({ kind }) => kind === 'working'),
     { expected: 2 ** 40 },
   )
@@ -310,8 +313,8 @@ t.test('sessions: log in, ping, log out', async (t) => {
   await t.rejects(client.login('alice'), { code: 'unknown-name' })
   await client.register('alice')
   const session = await client.login('alice')
-  t.match(session, { name: 'alice', node: made.node.address, waiting: 0 })
-  t.match(await client.ping(), { node: made.node.address })
+  matches(t, session, { name: 'alice', node: made.node.address, waiting: 0 })
+  matches(t, await client.ping(), { node: made.node.address })
   await client.logout(session)
   const other = await rig(t)
   other.node.names.set('alice', other.federation.certify(claim(other.federation, 'alice')))

@@ -6,6 +6,7 @@ import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
 import { openHome } from '../../client/store/home.js'
 import type { PassphraseSource } from '../../client/store/sealed-keys.js'
+import { matches } from '../support/matches.js'
 
 const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
@@ -29,7 +30,7 @@ async function opens(folder: string, passphrase: PassphraseSource): Promise<bool
     await home.keys.unlock()
     return true
   } catch (error) {
-    t.match(error, { code: 'passphrase' })
+    matches(t, error, { code: 'passphrase' })
     return false
   } finally {
     home.close()

@@ -4,6 +4,7 @@ import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
 import { showPicture } from '../../client/cli/chat/picture-screen.js'
+import { containing, matches } from '../support/matches.js'
 
 /** @param answer what the terminal says to what is written */
 function terminalOf(answer: (written: string) => string | undefined) {
@@ -44,9 +45,12 @@ t.test('iTerm2 and its like get any picture, until a key is pressed', async (t) 
   const { ends, input, written } = named('iTerm2 3.5.1')
   const showing = showPicture(ends, jpeg)
   while (!written().includes('Press any key')) await new Promise((resolve) => setImmediate(resolve))
-  t.match(
+  matches(
+    t,
     written(),
-    `]1337;File=inline=1;size=103;width=80;height=22;preserveAspectRatio=1:${jpeg.toString('base64')}\u0007`,
+    containing(
+      `]1337;File=inline=1;size=103;width=80;height=22;preserveAspectRatio=1:${jpeg.toString('base64')}\u0007`,
+    ),
   )
   input.write('x')
   await showing

@@ -20,10 +20,11 @@ const heads = [
 t.test('each kind, whole or cut off', (t) => {
   for (const [kind, base64] of heads) {
     const head = Buffer.from(base64, 'base64')
-    t.same(pictureSize(head), { width: 300, height: 200 }, kind)
+    t.strictSame(pictureSize(head), { width: 300, height: 200 }, kind)
     for (let end = 0; end < head.length; end++) {
       const size = pictureSize(head.subarray(0, end))
-      if (size !== undefined) t.same(size, { width: 300, height: 200 }, `${kind}, ${end} bytes`)
+      if (size !== undefined)
+        t.strictSame(size, { width: 300, height: 200 }, `${kind}, ${end} bytes`)
     }
   }
   t.end()

@@ -18,6 +18,7 @@ import { expandedPath, homeFolder } from '../../client/files/folders.js'
 import { fetchReason } from '../../client/mixnet/fetch-reason.js'
 import { hasHome, makeHomeWhole, openHome } from '../../client/store/home.js'
 import { openSqlite } from '../../client/store/sqlite.js'
+import { containing, matches } from '../support/matches.js'
 import { program, rookery } from './rookery.js'
 
 const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
@@ -37,7 +38,10 @@ t.test('a whole home: in a new folder, an empty one, behind a link, or none at a
     const place = join(folder, name)
     await make(place)
     t.ok(hasHome(place), name)
-    t.same(readdirSync(place).sort(), [...(name === 'volume' ? ['lost+found'] : []), 'rookery.db'])
+    t.strictSame(readdirSync(place).sort(), [
+      ...(name === 'volume' ? ['lost+found'] : []),
+      'rookery.db',
+    ])
   }
   for (const place of [join(folder, 'never'), join(folder, 'link')]) {
     const before = hasHome(place) && readFileSync(join(place, 'rookery.db'))
@@ -47,7 +51,7 @@ t.test('a whole home: in a new folder, an empty one, behind a link, or none at a
       throw new Error('interrupted')
     })
     await t.rejects(failing, { message: 'interrupted' })
-    t.same(hasHome(place) && readFileSync(join(place, 'rookery.db')), before)
+    t.strictSame(hasHome(place) && readFileSync(join(place, 'rookery.db')), before)
   }
   t.notOk(readdirSync(folder).includes('never'))
 })
@@ -63,7 +67,7 @@ t.test('a home that somebody makes there meanwhile is not replaced', async (t) =
   const home = openHome({ folder, create: false, passphrase: async () => 'x' })
   t.equal(home.setting('mixnet'), '{}')
   home.close()
-  t.same(readdirSync(folder), ['rookery.db'])
+  t.strictSame(readdirSync(folder), ['rookery.db'])
 })
 
 const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt']).status === 0
@@ -91,8 +95,12 @@ t.test('a mounted volume, until it is full', { skip: !mounts && 'no mounts here'
   const node = [process.execPath, '--input-type=module', '-e', onVolume(place)]
   const { stdout, stderr } = spawnSync('unshare', ['-m', ...node], { encoding: 'utf8' })
   t.equal(stderr, '')
-  t.match(stdout, `ENOSPC The disk that ${place} is on is full. Make room there, and try again.\n`)
-  t.match(stdout, `SQLITE_FULL The disk that ${place} is on is full.`)
+  matches(
+    t,
+    stdout,
+    containing(`ENOSPC The disk that ${place} is on is full. Make room there, and try again.\n`),
+  )
+  matches(t, stdout, containing(`SQLITE_FULL The disk that ${place} is on is full.`))
 })
 
 t.test('a backup that its disk has no room for is not taken for a whole one', async (t) => {
@@ -114,7 +122,7 @@ t.test('a backup that its disk has no room for is not taken for a whole one', as
     encoding: 'utf8',
     env: { ...process.env, OUT: join(folder, 'out') },
   })
-  t.match(ended, { status: 1, stderr: /The output could not be written: EFBIG/ })
+  matches(t, ended, { status: 1, stderr: /The output could not be written: EFBIG/ })
 })
 
 t.test('a full disk and a home of another, in words', async (t) => {
@@ -189,7 +197,7 @@ t.test('variables: empty ones, those of Windows, and those of others', async (t)
     OTHER: 'x',
     R_F: undefined,
   }
-  t.same(settingsIn(given, 'R_'), { R_C: 'x', R_D: '/a b', R_E: "'" })
+  t.strictSame(settingsIn(given, 'R_'), { R_C: 'x', R_D: '/a b', R_E: "'" })
   // As Kubernetes sets them for services `rookery-node` and `rookery-node-1`.
   const ofServices = [
     ...['SERVICE_HOST', 'SERVICE_PORT', 'SERVICE_PORT_PEERS', 'PORT', 'PORT_7470_TCP'],
@@ -205,18 +213,21 @@ t.test('variables: empty ones, those of Windows, and those of others', async (t)
 t.test('keys never come into the current folder by mistake', async (t) => {
   const folder = t.testdir()
   const inHome = { HOME: folder, ROOKERY_HOME: '' }
-  t.match(await rookery(['whoami'], inHome), { exitCode: 2, stderr: join(folder, '.rookery') })
+  matches(t, await rookery(['whoami'], inHome), {
+    exitCode: 2,
+    stderr: containing(join(folder, '.rookery')),
+  })
   const tilde = await rookery(['whoami', '--home=~/elsewhere'], { HOME: folder })
-  t.match(tilde, { exitCode: 2, stderr: join(folder, 'elsewhere') })
-  t.match(await rookery(['whoami', '--home='], { HOME: folder }), {
+  matches(t, tilde, { exitCode: 2, stderr: containing(join(folder, 'elsewhere')) })
+  matches(t, await rookery(['whoami', '--home='], { HOME: folder }), {
     exitCode: 2,
     stderr: /--home is empty/,
   })
-  t.match(await rookery(['whoami'], { ROOKERY_TLS: 'maybe' }), {
+  matches(t, await rookery(['whoami'], { ROOKERY_TLS: 'maybe' }), {
     exitCode: 2,
     stderr: /ROOKERY_TLS must be true or false, not maybe/,
   })
-  t.match(await rookery(['whoami'], { ROOKERY_TLS: '' }), {
+  matches(t, await rookery(['whoami'], { ROOKERY_TLS: '' }), {
     exitCode: 2,
     stderr: /There is no home/,
   })

@@ -9,11 +9,10 @@ import { formatServiceFile } from '../../client/library/polls/service-file.js'
 import { dayOf } from '../../proto/basics/days.js'
 import { formatPass } from '../../proto/polls/pass.js'
 import { testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { testPoll, testTicket } from '../support/polls.js'
 import { commandsOf, type Done } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
-
-t.setTimeout(600_000)
 
 const json = ({ stdout }: Done) => JSON.parse(stdout)
 /** The day that is so many days ahead, in UTC. */
@@ -26,7 +25,7 @@ t.test('a poll is made, voted in and counted', async (t) => {
   const [ann, ben, cat] = ['ann', 'ben', 'cat'].map((name) => commandsOf(t, place, name))
   if (!ann || !ben || !cat) return
   for (const [i, one] of [ann, ben, cat].entries()) {
-    t.match(await one.run('register', ['ann', 'ben', 'cat'][i] ?? ''), { exitCode: 0 })
+    matches(t, await one.run('register', ['ann', 'ben', 'cat'][i] ?? ''), { exitCode: 0 })
   }
 
   const lastDay = dayIn(1)
@@ -41,79 +40,79 @@ t.test('a poll is made, voted in and counted', async (t) => {
     [['poll', 'show', 'rookery-poll:abc'], /cut off/],
     [['poll'], /rookery poll show/],
   ] as const) {
-    t.match(await ann.run(...words), { exitCode: 2, stderr, stdout: '' }, words.join(' '))
+    matches(t, await ann.run(...words), { exitCode: 2, stderr, stdout: '' }, words.join(' '))
   }
 
   const stop = await ann.stay('login', '--stay')
   const made = await ann.run(...create, lastDay, ...choices, '--json')
   const shown = { question: 'Where to?', choices: ['At the lake', '2027'], organiser: 'ann' }
-  t.match(json(made), { ok: true, ...shown, ageDays: 0, isOver: false })
+  matches(t, json(made), { ok: true, ...shown, ageDays: 0, isOver: false })
   t.match(made.stderr, new RegExp(`until the end of ${lastDay}`))
   const { link, endsAt } = json(made)
 
-  t.match(await ben.run('poll', 'show', '--json'), { exitCode: 0, stdout: /"polls":\[\]/ })
-  t.match(await ben.run('poll', 'show', `Look: ${link} !`), {
+  matches(t, await ben.run('poll', 'show', '--json'), { exitCode: 0, stdout: /"polls":\[\]/ })
+  matches(t, await ben.run('poll', 'show', `Look: ${link} !`), {
     exitCode: 0,
     stdout:
       /^Where to\?\n {2}1 {2}At the lake\n {2}2 {2}2027\ncreated by +ann\n.*\nTo vote, run: /s,
   })
-  t.match(json(await ben.run('poll', 'show', '--json')), { polls: [{ link, ...shown }] })
+  matches(t, json(await ben.run('poll', 'show', '--json')), { polls: [{ link, ...shown }] })
 
-  t.match(await ben.run('poll', 'vote', link, '3'), {
+  matches(t, await ben.run('poll', 'vote', link, '3'), {
     exitCode: 2,
     stderr: /1 At the lake, 2 2027/,
   })
   const byWords = await ben.run('poll', 'vote', link, 'at', 'the', 'Lake', '--now', '--json')
-  t.match(json(byWords), { own: { state: 'cast', choice: 0 } })
-  t.match(await ben.run('poll', 'vote', link, '2'), { exitCode: 1 }, 'he has voted')
+  matches(t, json(byWords), { own: { state: 'cast', choice: 0 } })
+  matches(t, await ben.run('poll', 'vote', link, '2'), { exitCode: 1 }, 'he has voted')
   const later = await cat.run('poll', 'vote', link, '1')
-  t.match(later, {
+  matches(t, later, {
     exitCode: 0,
     stdout: /'At the lake' will be sent at 20.*login --stay/s,
   })
-  t.match(await ann.run('poll', 'vote', link, '2027', '--now'), {
+  matches(t, await ann.run('poll', 'vote', link, '2027', '--now'), {
     exitCode: 0,
     stdout: /'2027' is cast/,
   })
-  t.match(await ann.run('poll', 'count', link), { exitCode: 1, stderr: /is not over yet/ })
+  matches(t, await ann.run('poll', 'count', link), { exitCode: 1, stderr: /is not over yet/ })
 
-  t.match(await stop(), { exitCode: 0 })
+  matches(t, await stop(), { exitCode: 0 })
 
   const [waiting] = json(await cat.run('poll', 'show', '--json')).polls
   aheadMs = Date.parse(waiting.own.leavesAt) - Date.now() + 1_000
-  t.match(await cat.run('login'), { exitCode: 0 })
+  matches(t, await cat.run('login'), { exitCode: 0 })
   const after = json(await cat.run('poll', 'show', '--json'))
-  t.match(after, { polls: [{ own: { state: 'cast', choice: 0 } }] }, 'a command brings it')
+  matches(t, after, { polls: [{ own: { state: 'cast', choice: 0 } }] }, 'a command brings it')
 
   aheadMs = Date.parse(endsAt) - Date.now() + 1_000
   const file = join(folder, 'result.json')
   const result = { votes: [2, 1], late: 0, double: 0, members: { counted: 4, all: 4 } }
   const counted = json(await ann.run('poll', 'count', link, '--save', file, '--json'))
-  t.match(counted, { ok: true, question: 'Where to?', ...result, isOwnCounted: true, file })
-  t.match(await ann.run('poll', 'count', link, '--save', file), {
+  matches(t, counted, { ok: true, question: 'Where to?', ...result, isOwnCounted: true, file })
+  matches(t, await ann.run('poll', 'count', link, '--save', file), {
     exitCode: 2,
     stderr: /To overwrite it, add --force/,
   })
 
   const offline = await ben.run('poll', 'count', file, file, '--home', join(folder, 'none'))
-  t.match(offline, { exitCode: 0, asked: { length: 0 } })
+  matches(t, offline, { exitCode: 0, asked: { length: 0 } })
   t.match(offline.stdout, /^Where to\?\n {2}2 {2}At the lake\n {2}1 {2}2027\nballots +3\n/)
   t.notOk(existsSync(join(folder, 'none')), 'no home is made')
   const text = readFileSync(file, 'utf8')
   writeFileSync(file, text.slice(0, -100))
-  t.match(await ben.run('poll', 'count', file), { exitCode: 2 })
-  t.match(await ben.run('poll', 'count', join(folder, 'lost')), { exitCode: 2, stderr: /lost/ })
+  matches(t, await ben.run('poll', 'count', file), { exitCode: 2 })
+  matches(t, await ben.run('poll', 'count', join(folder, 'lost')), { exitCode: 2, stderr: /lost/ })
 })
 
 t.test('a pass is drawn and checked', async (t) => {
   const place = await fourMembers(t)
   const folder = t.testdir()
   const [ann, ben] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'ben')]
-  t.match(await ann.run('register', 'ann'), { exitCode: 0 })
-  t.match(await ben.run('register', 'ben'), { exitCode: 0 })
-  t.match(await ann.run('pass', 'create', 'Wifi', '--days', '32'), { exitCode: 2 })
+  matches(t, await ann.run('register', 'ann'), { exitCode: 0 })
+  matches(t, await ben.run('register', 'ben'), { exitCode: 0 })
+  matches(t, await ann.run('pass', 'create', 'Wifi', '--days', '32'), { exitCode: 2 })
   const created = await ann.run('pass', 'create', 'Our', 'wifi', '--days', '2', '--age', '0')
-  t.match(created, { exitCode: 0, stderr: /everybody gets the same copy/ })
+  matches(t, created, { exitCode: 0, stderr: /everybody gets the same copy/ })
   const wifi = join(folder, 'wifi.json')
   writeFileSync(wifi, created.stdout)
 
@@ -121,27 +120,30 @@ t.test('a pass is drawn and checked', async (t) => {
   for (const how of ['alone', 'through another process'] as const) {
     const stop = how === 'alone' ? undefined : await ben.stay('login', '--stay')
     const drawn = await ben.run('pass', wifi)
-    t.match(drawn, { exitCode: 0, stdout: /^rookery-pass:[\w-]{196}\n$/ }, how)
+    matches(t, drawn, { exitCode: 0, stdout: /^rookery-pass:[\w-]{196}\n$/ }, how)
     passes.add(drawn.stdout.trim())
-    if (stop !== undefined) t.match(await stop(), { exitCode: 0 })
+    if (stop !== undefined) matches(t, await stop(), { exitCode: 0 })
   }
   t.equal(passes.size, 1, 'it is the same one again')
   const [pass = ''] = passes
   const none = ['--home', join(folder, 'none')]
   const good = await ann.run('pass', 'check', wifi, pass, ...none, '--json')
-  t.match(good, { exitCode: 0, asked: { length: 0 } })
-  t.match(json(good), { ok: true, id: /^20\d\d-\d\d-\d\d-[0-9a-f]{64}$/ })
+  matches(t, good, { exitCode: 0, asked: { length: 0 } })
+  matches(t, json(good), { ok: true, id: /^20\d\d-\d\d-\d\d-[0-9a-f]{64}$/ })
   const slip = await ann.run('pass', 'check', wifi, pass.slice(0, -1), ...none, '--json')
-  t.match(slip, { exitCode: 1, stdout: /"code":"damaged"/ })
+  matches(t, slip, { exitCode: 1, stdout: /"code":"damaged"/ })
   const tomorrow = dayIn(1)
   const next = await ben.run('pass', wifi, '--day', tomorrow)
-  t.match(next, { exitCode: 0 })
-  t.match(await ann.run('pass', 'check', wifi, next.stdout.trim()), {
+  matches(t, next, { exitCode: 0 })
+  matches(t, await ann.run('pass', 'check', wifi, next.stdout.trim()), {
     exitCode: 1,
     stderr: /Today is/,
   })
-  t.match(await ben.run('pass', wifi, '--day', '2020-01-01'), { exitCode: 2 })
-  t.match(await ben.run('pass', join(folder, 'none.json')), { exitCode: 2, stderr: /service file/ })
+  matches(t, await ben.run('pass', wifi, '--day', '2020-01-01'), { exitCode: 2 })
+  matches(t, await ben.run('pass', join(folder, 'none.json')), {
+    exitCode: 2,
+    stderr: /service file/,
+  })
 })
 
 t.test('services in other languages check passes by serve', async (t) => {
@@ -154,7 +156,7 @@ t.test('services in other languages check passes by serve', async (t) => {
   const call = { signal: new AbortController().signal, tell: () => {} }
   // It needs neither name nor home.
   const check = (params: object) => requests['passes.check'].answer(params, {} as never, call)
-  t.match(await check({ service, pass }), { id: /^20\d\d-/ })
+  matches(t, await check({ service, pass }), { id: /^20\d\d-/ })
   for (const [params, error] of [
     [
       { service, pass: pass.slice(0, -1) },
@@ -166,6 +168,6 @@ t.test('services in other languages check passes by serve', async (t) => {
     ],
     [{ service }, { code: -32_602, data: { code: 'usage' } }],
   ] as const) {
-    t.match(rpcErrorOf(await check(params).catch((fault: unknown) => fault)), error)
+    matches(t, rpcErrorOf(await check(params).catch((fault: unknown) => fault)), error)
   }
 })

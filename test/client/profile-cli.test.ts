@@ -5,13 +5,12 @@ import { PNG } from 'pngjs'
 import t from 'tap'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
+import { matches } from '../support/matches.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { claim } from './rig.js'
 import { rookery } from './rookery.js'
 import { rookeryHere } from './rookery-here.js'
 import { smallFederation } from './small-federation.js'
-
-t.setTimeout(120_000)
 
 const federation = smallFederation()
 const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
@@ -43,18 +42,18 @@ t.test('a display name and a picture are set, shown and removed', async (t) => {
   const picture = join(folder, 'me.jpg')
   writeFileSync(picture, smallJpeg(0x60, 400))
   const set = (await profile('picture', picture, '--json')).json() as { pictureBytes: number }
-  t.match(set, { ok: true, changed: true, name: 'alice', displayName: 'Alice Bell' })
+  matches(t, set, { ok: true, changed: true, name: 'alice', displayName: 'Alice Bell' })
   t.ok(set.pictureBytes > 300)
   // As it is installed: bundled with what reads pictures.
   const png = join(folder, 'me.png')
   writeFileSync(png, PNG.sync.write(new PNG({ width: 300, height: 200 })))
-  t.match((await rookery(['profile', 'picture', png, '--json'], env)).json(), { changed: true })
-  t.match((await profile('picture', png, '--json')).json(), { changed: false })
+  matches(t, (await rookery(['profile', 'picture', png, '--json'], env)).json(), { changed: true })
+  matches(t, (await profile('picture', png, '--json')).json(), { changed: false })
   t.match((await profile('name', 'bob')).stderr, /registered name of somebody else/)
   t.match((await profile('picture', env.ROOKERY_PASSPHRASE_FILE ?? '')).stderr, /not a JPEG or PNG/)
-  t.match((await profile('remove', 'picture', '--json')).json(), {
+  matches(t, (await profile('remove', 'picture', '--json')).json(), {
     displayName: 'Alice Bell',
     pictureBytes: 0,
   })
-  t.match((await profile('remove', '--json')).json(), { changed: true, displayName: '' })
+  matches(t, (await profile('remove', '--json')).json(), { changed: true, displayName: '' })
 })

@@ -2,12 +2,10 @@
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import { type Council, council, history } from './council.js'
 import { claim, otherOwner } from './rig.js'
 import { filled } from './small-federation.js'
-
-// Silence has to be waited for.
-t.setTimeout(300_000)
 
 const four = [0, 1, 2, 3]
 const quorum = { assurance: 'quorum' } as const
@@ -34,32 +32,32 @@ t.test('q members are asked, and no more while these answer', async (t) => {
   const place = await council(t)
   const client = await place.enter({ nodeShareMs: 60_000 })
   const absent = await client.lookup('alice', quorum)
-  t.match(absent, {
+  matches(t, absent, {
     status: 'absent',
     quorum: { epoch: 0, needed: 3, agreeing: 3, members: { length: 4 } },
   })
   t.strictSame(lookupsAt(place).toSorted(), [0, 1, 1, 1])
   place.hold(place.federation.certify(claim(place.federation, 'alice')))
-  t.match(await client.lookup('alice', quorum), {
+  matches(t, await client.lookup('alice', quorum), {
     status: 'held',
     settled: true,
     holder: { sequence: 0 },
     quorum: { agreeing: 3, members: { length: 4 } },
   })
-  t.match(await client.lookup('alice'), { status: 'held', quorum: undefined })
+  matches(t, await client.lookup('alice'), { status: 'held', quorum: undefined })
 })
 
 t.test('a client may ask a quorum unless told otherwise', async (t) => {
   const place = await council(t)
   const client = await place.enter(quorum)
-  t.match(await client.lookup('alice'), { quorum: { agreeing: 3 } })
-  t.match(await client.lookup('alice', { assurance: 'one' }), { quorum: undefined })
+  matches(t, await client.lookup('alice'), { quorum: { agreeing: 3 } })
+  matches(t, await client.lookup('alice', { assurance: 'one' }), { quorum: undefined })
 })
 
 t.test('a federation of one has a quorum of one', async (t) => {
   const place = await council(t, { members: 1 })
   const client = await place.enter()
-  t.match(await client.lookup('alice', quorum), { quorum: { needed: 1, agreeing: 1 } })
+  matches(t, await client.lookup('alice', quorum), { quorum: { needed: 1, agreeing: 1 } })
 })
 
 for (const liar of four) {
@@ -73,14 +71,14 @@ for (const liar of four) {
     await client.nodes()
     await place.at(dead).close()
     place.twists.set(liar, absentTwist(place, liar))
-    t.match(await client.lookup('alice', quorum), {
+    matches(t, await client.lookup('alice', quorum), {
       holder: { sequence: 1 },
       quorum: { agreeing: 3 },
     })
     const forgetful = await place.enter({ memory: emptyMemoryOf(place) })
     place.twists.delete(liar)
     place.hold(first, liar)
-    t.match(await forgetful.lookup('alice', quorum), {
+    matches(t, await forgetful.lookup('alice', quorum), {
       holder: { sequence: 1 },
       quorum: { agreeing: 3 },
     })
@@ -101,7 +99,7 @@ t.test('a forger is caught, and a spare is asked', async (t) => {
     place.hold(certificate)
     const client = await place.enter()
     const found = await client.lookup('alice', quorum)
-    t.match(found, { certificate: { registration: { id: certificate.registration.id } } })
+    matches(t, found, { certificate: { registration: { id: certificate.registration.id } } })
     const said = found.quorum?.members.map((one) => one.said)
     t.match(said?.[liar], /^(caught|not-asked)$/)
   }
@@ -124,9 +122,12 @@ t.test('too few: the error says who failed and what is known', async (t) => {
     error.message,
     /^Only 2 of 3 required members .*'alice' \(epoch 0, 4 members\): member 1 does not answer, member 2 does not answer\. The last verified registration is number 0 by key \d{5} /,
   )
-  t.match(error.details, {
+  matches(t, error.details, {
     holder: { sequence: 0 },
-    quorum: { agreeing: 2, members: [{ said: 'held' }, { said: 'silent' }] },
+    quorum: {
+      agreeing: 2,
+      members: [{ said: 'held' }, { said: 'silent' }, { said: 'silent' }, { said: 'held' }],
+    },
   })
   await t.rejects(client.lookup('bob', quorum), {
     message: /No member has a valid registration of it/,
@@ -137,11 +138,12 @@ t.test('pending: by one it is outvoted, by two it is told', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   place.twists.set(1, pendingTwist(filled(7)))
-  t.match(await client.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
+  matches(t, await client.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
   place.twists.set(2, pendingTwist(filled(7)))
   const pending = await client.lookup('alice', quorum)
-  t.match(pending, { status: 'pending', id: filled(7), quorum: { agreeing: 2 } })
-  t.match(
+  matches(t, pending, { status: 'pending', id: filled(7), quorum: { agreeing: 2 } })
+  matches(
+    t,
     pending.quorum?.members.map(({ said }) => said),
     ['absent', 'pending', 'pending', 'absent'],
   )
@@ -162,7 +164,7 @@ t.test('what is being decided is asked for again', async (t) => {
       return { kind: 'lookup', outcome: 'found', certificate, epoch: 0, settled: true }
     })
   }
-  t.match(await client.lookup('alice', quorum), { status: 'held', quorum: { agreeing: 3 } })
+  matches(t, await client.lookup('alice', quorum), { status: 'held', quorum: { agreeing: 3 } })
 })
 
 t.test('who has not settled does not count, and shows what it has', async (t) => {
@@ -174,7 +176,7 @@ t.test('who has not settled does not count, and shows what it has', async (t) =>
   place.hold(second, 2)
   place.unsettled.add(2)
   const found = await client.lookup('alice', quorum)
-  t.match(found, { quorum: { agreeing: 3 } })
+  matches(t, found, { quorum: { agreeing: 3 } })
   place.unsettled.add(3)
   await t.rejects(client.lookup('alice', { ...quorum, timeoutMs: 2_000 }), {
     code: 'no-quorum',
@@ -191,12 +193,12 @@ t.test('a later manifest is fetched, and its members are asked', async (t) => {
   const place = await council(t, { members: 5, epochs: 2, seats })
   for (const node of [0, 1, 2, 3, 4]) place.epochs.set(node, 1)
   const client = await place.enter()
-  t.match(await client.lookup('alice', quorum), { quorum: { epoch: 0, agreeing: 3 } })
+  matches(t, await client.lookup('alice', quorum), { quorum: { epoch: 0, agreeing: 3 } })
   const certificate = place.federation.certify(claim(place.federation, 'alice'), 1)
   for (const node of [0, 1, 4]) place.epochs.set(node, 2)
   place.hold(certificate, 0, 1, 4)
   const found = await client.lookup('alice', quorum)
-  t.match(found, { status: 'held', quorum: { epoch: 1, agreeing: 3 } })
+  matches(t, found, { status: 'held', quorum: { epoch: 1, agreeing: 3 } })
   t.equal(client.manifests.length, 2)
   t.equal(found.quorum?.members[3]?.node, place.at(4).address)
   t.notOk(
@@ -215,7 +217,7 @@ t.test('members of a closed epoch do not count', async (t) => {
     message: /member 2 is not up to date, member 3 is not up to date/,
   })
   place.epochs.delete(3)
-  t.match(await client.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
+  matches(t, await client.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
 })
 
 t.test('an epoch that does not exist is a lie', async (t) => {
@@ -228,7 +230,7 @@ t.test('an epoch that does not exist is a lie', async (t) => {
     )
     const client = await place.enter()
     const found = await client.lookup('alice', quorum)
-    t.match(found, { status: 'absent', quorum: { agreeing: 3, epoch: 0 } })
+    matches(t, found, { status: 'absent', quorum: { agreeing: 3, epoch: 0 } })
     t.match(found.quorum?.members[liar]?.said, /^(caught|not-asked)$/)
   }
 })
@@ -241,7 +243,7 @@ t.test('members that know less than was verified here do not count', async (t) =
   place.hold(second)
   await client.lookup('alice', quorum)
   place.hold(first, 1)
-  t.match(await client.lookup('alice', quorum), { holder: { sequence: 1 } })
+  matches(t, await client.lookup('alice', quorum), { holder: { sequence: 1 } })
   place.hold(first, 2)
   await t.rejects(client.lookup('alice', { ...quorum, timeoutMs: 2_000 }), {
     code: 'no-quorum',
@@ -283,10 +285,10 @@ t.test(
     place.unsettled.add(0)
     const client = await place.enter()
     await client.nodes()
-    t.match(await client.lookup('alice'), { holder: { sequence: 1 }, settled: true })
+    matches(t, await client.lookup('alice'), { holder: { sequence: 1 }, settled: true })
     for (const member of four) place.unsettled.add(member)
     place.hold(second, 0)
-    t.match(await client.lookup('alice'), { holder: { sequence: 1 }, settled: false })
+    matches(t, await client.lookup('alice'), { holder: { sequence: 1 }, settled: false })
     const update = client.update('alice', { homeNodes: [], timeoutMs: 2_000 })
     await t.rejects(update, { code: 'unsettled' })
   },

@@ -1,28 +1,26 @@
 /** The client against four real members in this process, over mixnet and overlay in memory. */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { matches } from '../support/matches.js'
 import { fourMembers } from './four-members.js'
-
-// Silence has to be waited for.
-t.setTimeout(180_000)
 
 const quorum = { assurance: 'quorum' } as const
 
 t.test('registered at one, agreed on by three; what one kill and two kills do', async (t) => {
   const { at, enter } = await fourMembers(t)
   const [alice, bob] = [await enter(0), await enter(1)]
-  t.match(await bob.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
+  matches(t, await bob.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
   await alice.register('alice')
-  t.match(await bob.lookup('alice', quorum), {
+  matches(t, await bob.lookup('alice', quorum), {
     status: 'held',
     settled: true,
     quorum: { needed: 3, agreeing: 3, epoch: 0 },
   })
   await at(0).close()
   const rotated = await alice.rotate('alice')
-  t.match(rotated.certificate.registration, { sequence: 1, action: 'rotate' })
+  matches(t, rotated.certificate.registration, { sequence: 1, action: 'rotate' })
   const found = await bob.lookup('alice', quorum)
-  t.match(found, { holder: { sequence: 1 }, quorum: { agreeing: 3 } })
+  matches(t, found, { holder: { sequence: 1 }, quorum: { agreeing: 3 } })
   await at(1).close()
   await t.rejects(bob.lookup('alice', quorum), {
     code: 'no-quorum',
@@ -39,7 +37,7 @@ t.test('two claims at two members: one wins, the other is told by whom', async (
   const lost = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
   t.equal(won.length, 1)
   const ownerKey = won[0]?.certificate.registration.ownerKey
-  t.match(lost, [
+  matches(t, lost, [
     { code: 'taken', details: { holder: { ownerKey } } },
     { code: 'taken', details: { holder: { ownerKey } } },
   ])
@@ -57,6 +55,6 @@ t.test(
     wire.partition()
     const bob = await enter(1)
     const seen = await bob.lookup('alice', quorum)
-    t.match(seen, { certificate: { registration: { id: certificate.registration.id } } })
+    matches(t, seen, { certificate: { registration: { id: certificate.registration.id } } })
   },
 )

@@ -11,6 +11,7 @@ import { startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
+import { matches } from '../support/matches.js'
 import { temporaryFolder } from './local-federation.js'
 import { hasty } from './rig.js'
 
@@ -51,23 +52,23 @@ async function realNode(t: Place, options: MemoryNetworkOptions = {}, quarantine
 t.test('a name’s whole life at a real node', async (t) => {
   const { client } = await realNode(t)
   const [alice, bob] = [await client(), await client()]
-  t.match(await bob.lookup('alice'), { status: 'absent', absence: { epoch: 0 } })
+  matches(t, await bob.lookup('alice'), { status: 'absent', absence: { epoch: 0 } })
   const claimed = await alice.register('alice')
-  t.match(await bob.lookup('alice'), {
+  matches(t, await bob.lookup('alice'), {
     status: 'held',
     holder: { ownerKey: claimed.certificate.registration.ownerKey },
   })
   await t.rejects(bob.register('alice'), { code: 'taken' })
-  t.match(await alice.update('alice', { homeNodes: [] }), { changed: true })
+  matches(t, await alice.update('alice', { homeNodes: [] }), { changed: true })
   const rotated = await alice.rotate('alice')
-  t.match(rotated.certificate.registration, { sequence: 2, action: 'rotate' })
-  t.match(await bob.lookup('alice'), {
+  matches(t, rotated.certificate.registration, { sequence: 2, action: 'rotate' })
+  matches(t, await bob.lookup('alice'), {
     holder: { ownerKey: rotated.certificate.registration.ownerKey },
     formerHolder: { ownerKey: claimed.certificate.registration.ownerKey },
   })
   await alice.retire('alice')
-  t.match(await bob.lookup('alice'), { status: 'retired', holder: { sequence: 3 } })
-  t.match(await bob.register('alice'), {
+  matches(t, await bob.lookup('alice'), { status: 'retired', holder: { sequence: 3 } })
+  matches(t, await bob.register('alice'), {
     changed: true,
     certificate: { registration: { sequence: 4, action: 'claim' } },
   })
@@ -85,15 +86,15 @@ t.test('the quarantine is told in the node’s words', async (t) => {
   })
   await t.test('but whoever has given it up has it back at once, with all keys', async (t) => {
     const { certificate } = await alice.register('alice')
-    t.match(await alice.register('alice'), { changed: false })
+    matches(t, await alice.register('alice'), { changed: false })
     const { registration } = certificate
-    t.match(registration, { sequence: 2, action: 'claim' })
-    t.match(await bob.lookup('alice'), { status: 'held', holder: { sequence: 2 } })
+    matches(t, registration, { sequence: 2, action: 'claim' })
+    matches(t, await bob.lookup('alice'), { status: 'held', holder: { sequence: 2 } })
     await alice.retire('alice')
     const again = await alice.register('alice')
-    t.match(again, { regained: true, changed: true })
+    matches(t, again, { regained: true, changed: true })
     const { ownerKey, devices } = again.certificate.registration
-    t.same([ownerKey, devices], [registration.ownerKey, registration.devices])
+    t.strictSame([ownerKey, devices], [registration.ownerKey, registration.devices])
   })
 })
 
@@ -101,14 +102,14 @@ t.test('sessions at a real node', async (t) => {
   const { client, node } = await realNode(t)
   const alice = await client()
   await alice.register('alice')
-  t.match(await alice.ping(), { sessionSeconds: 0 })
+  matches(t, await alice.ping(), { sessionSeconds: 0 })
   const session = await alice.login('alice')
   t.equal(session.node, node.address)
   t.ok((await alice.ping()).sessionSeconds > 0)
   await alice.logout(session)
-  t.match(await alice.ping(), { sessionSeconds: 0 })
+  matches(t, await alice.ping(), { sessionSeconds: 0 })
   const [self] = await alice.nodes()
-  t.match(self, { mixnetAddress: node.address, role: 'member', state: 'serving' })
+  matches(t, self, { mixnetAddress: node.address, role: 'member', state: 'serving' })
 })
 
 t.test('two claims race for one name: one wins, the other is told by whom', async (t) => {
@@ -119,7 +120,8 @@ t.test('two claims race for one name: one wins, the other is told by whom', asyn
   const lost = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
   t.equal(won.length, 1)
   const ownerKey = won[0]?.certificate.registration.ownerKey
-  t.match(
+  matches(
+    t,
     lost,
     Array.from({ length: 5 }, () => ({ code: 'taken', details: { holder: { ownerKey } } })),
   )

@@ -11,10 +11,9 @@ import {
   takePushAddressBack,
 } from '../../client/messaging/mail/push-address.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundSeveral, until } from '../node/support/several.js'
+import { foundSeveral } from '../node/support/several.js'
+import { until } from '../support/until.js'
 import { hasty } from './rig.js'
-
-t.setTimeout(60_000)
 
 const push = { contact: 'mailto:operator@example.org', services: ['http://127.0.0.1:1'] }
 const address = 'http://127.0.0.1:1/send/phone'
@@ -52,8 +51,12 @@ t.test('it is left, renewed and taken back by Nym clients that nobody knows', as
   }
   const left = await leavePushAddress(context, [home.nodeKey], subscribe, deadline())
   if (left === undefined) throw new Error('there is a node that rings')
-  t.same([...left.node], [...ringing.nodeKey], 'neither a home node nor one that rings nobody')
-  t.same([...ringPlaceOf(left).number].length, 32)
+  t.strictSame(
+    [...left.node],
+    [...ringing.nodeKey],
+    'neither a home node nor one that rings nobody',
+  )
+  t.strictSame([...ringPlaceOf(left).number].length, 32)
   t.equal(keys.length, 1, 'the browser is asked for one address')
   t.equal(ringing.status().rings.addresses, 1)
   t.equal(await renewPushAddress(context, left, deadline()), true)
@@ -90,7 +93,7 @@ t.test('without a Nym client of its own it leaves nothing', async (t) => {
     deadlineIn(systemClock, 30_000),
   )
   await t.rejects(leaving, { code: 'unreachable' })
-  t.same(
+  t.strictSame(
     nodes.map((node) => node.status().rings.addresses),
     [0, 0, 0],
   )

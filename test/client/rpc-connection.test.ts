@@ -6,6 +6,7 @@ import { UsageError } from '../../client/cli/exit-codes.js'
 import { openRpc, type RpcConnection } from '../../client/cli/sharing/rpc-connection.js'
 import { rpcErrorOf } from '../../client/cli/sharing/rpc-errors.js'
 import { ClientError } from '../../client/core/errors.js'
+import { containing, matches } from '../support/matches.js'
 
 const lineBytesMax = 250
 
@@ -75,10 +76,10 @@ t.test('what comes is answered, or refused with the code for it', async (t) => {
   for (const [sent, answers] of cases) {
     const found = await answersTo(sent)
     t.equal(found.length, answers.length, sent)
-    t.match(found, answers, sent)
+    matches(t, found, answers, sent)
   }
   const latin1 = await answersTo(Uint8Array.from([0x22, 0xe9, 0x22, 0x0a]))
-  t.match(latin1, [error(null, -32700, /not UTF-8/)])
+  matches(t, latin1, [error(null, -32700, /not UTF-8/)])
 })
 
 t.test('an id that is a number comes back as it was written', async (t) => {
@@ -88,8 +89,8 @@ t.test('an id that is a number comes back as it was written', async (t) => {
     `{"jsonrpc":"2.0","id":${id},"method":"${method}","params":{"of":21,"id":1}}`
   for (const id of ids) {
     t.equal(await textAnswering(request(id)), `{"jsonrpc":"2.0","id":${id},"result":42}\n`)
-    t.match(await textAnswering(request(id, 'fail')), `"id":${id},"error"`)
-    t.match(await textAnswering(`{"id":${id}}`), `"id":${id},"error"`)
+    matches(t, await textAnswering(request(id, 'fail')), containing(`"id":${id},"error"`))
+    matches(t, await textAnswering(`{"id":${id}}`), containing(`"id":${id},"error"`))
   }
   const batch = `[${request('1795228759123456789')},${request('7.0')}]`
   t.match(await textAnswering(batch), /"id":1795228759123456789,.*"id":7\.0,/)

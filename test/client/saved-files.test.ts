@@ -25,8 +25,8 @@ t.test('in its folder, whatever its sender has called it', async (t) => {
   const here = join(folder, 'here')
   const names = ['../up.txt', '/etc/passwd', '..', 'C:\\con', '']
   for (const name of names) await saveFileOf(sentFile(name, 5), { key: 'x', path: here })
-  t.same(readdirSync(folder), ['here'])
-  t.same(readdirSync(here).sort(), ['_con', 'file', 'file.txt', 'passwd', 'up.txt'])
+  t.strictSame(readdirSync(folder), ['here'])
+  t.strictSame(readdirSync(here).sort(), ['_con', 'file', 'file.txt', 'passwd', 'up.txt'])
 })
 
 t.test('a folder that is not there is not made', async (t) => {
@@ -38,7 +38,7 @@ t.test('a folder that is not there is not made', async (t) => {
       message: /The folder .*none.* does not exist/,
     })
   }
-  t.same(readdirSync(folder), [])
+  t.strictSame(readdirSync(folder), [])
 })
 
 t.test('a backup may be larger than what can be sent', async (t) => {

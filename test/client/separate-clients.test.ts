@@ -57,13 +57,13 @@ function open() {
 
 t.test('each name has its own, which serves it again while it is in use', async (t) => {
   const { serving, living, pass } = open()
-  t.same([await serving('ben'), await serving('carl'), await serving('ben')], [1, 2, 1])
+  t.strictSame([await serving('ben'), await serving('carl'), await serving('ben')], [1, 2, 1])
   await pass(20_000)
   t.equal(await serving('ben'), 1)
   await pass(20_000)
-  t.same(living(), [1], 'the idle one is closed')
+  t.strictSame(living(), [1], 'the idle one is closed')
   await pass(20_000)
-  t.same(living(), [])
+  t.strictSame(living(), [])
   t.equal(await serving('ben'), 3, 'and a new one comes after it')
 })
 
@@ -74,7 +74,7 @@ t.test('none serves a name for long', async (t) => {
     await pass(20_000)
   }
   t.equal(await serving('ben'), 2)
-  t.same(living(), [2])
+  t.strictSame(living(), [2])
 })
 
 t.test(
@@ -92,11 +92,11 @@ t.test(
     })
     await new Promise((resolve) => setImmediate(resolve))
     t.equal(fifth, undefined)
-    t.same(living(), [1, 2, 3, 4])
+    t.strictSame(living(), [1, 2, 3, 4])
     ends[1]?.()
     await waiting
     t.equal(fifth, 5)
-    t.same(living(), [1, 3, 4, 5])
+    t.strictSame(living(), [1, 3, 4, 5])
     for (const end of ends) end()
     await Promise.all(busy)
   },
@@ -111,13 +111,13 @@ t.test('one that has lost its way into the mixnet is not used again', async (t) 
     lost,
   )
   t.equal(await serving('ben'), 2)
-  t.same(living(), [2])
+  t.strictSame(living(), [2])
 })
 
 t.test('closing ends all of them, and opens none', async (t) => {
   const { clients, serving, living } = open()
   await serving('ben')
   await clients.close()
-  t.same(living(), [])
+  t.strictSame(living(), [])
   await t.rejects(serving('ben'), { code: 'closed' })
 })

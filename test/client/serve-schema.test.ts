@@ -12,8 +12,6 @@ import { makeAnswerSchemas, schemasFile } from '../support/answer-schemas.js'
 import { rookeryHere } from './rookery-here.js'
 import { expectAnswer } from './serve-schema.js'
 
-t.setTimeout(600_000)
-
 t.test('it is an OpenRPC document with all methods', async (t) => {
   const shown = (await rookeryHere(['serve', '--schema', '--json'], {})).json()
   t.strictSame(shown, JSON.parse(JSON.stringify(serviceSchema())))
@@ -49,7 +47,7 @@ t.test('a parameter that the schema allows is taken, and no other', async (t) =>
   for (const [what, { schema, take }] of kinds) {
     const check = Schema.Compile(schema)
     const isSame = (one: unknown) => (take(one) !== undefined) === check.Check(one)
-    fc.assert(fc.property(value, isSame), { numRuns: 500 })
+    fc.assert(fc.property(value, isSame), { seed: 1, numRuns: 500 })
     t.ok(true, what)
   }
 })

@@ -7,6 +7,7 @@ import {
   type LookupOutcome,
   type ResponseBody,
 } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import { council } from './council.js'
 import type { HandMadeNode, HandMadeNodeOptions } from './hand-made-node.js'
 import { claim, type Rig, rig } from './rig.js'
@@ -81,7 +82,7 @@ t.test('a lookup alone is the request that it always was', async (t) => {
   await client.lookup('b')
   t.strictSame(lookupsAt(node), [['a'], ['b']])
   const id = node.heard.at(-1)?.id ?? new Uint8Array()
-  t.same(node.heardBytes.at(-1), encodeRequest({ id, body: { kind: 'lookup', name: 'b' } }))
+  t.strictSame(node.heardBytes.at(-1), encodeRequest({ id, body: { kind: 'lookup', name: 'b' } }))
 })
 
 t.test(
@@ -96,13 +97,13 @@ t.test(
     await new Promise((resolve) => setImmediate(resolve))
     const first = client.lookup('a')
     await new Promise((resolve) => setImmediate(resolve))
-    t.match(await Promise.all([first, client.lookup('c')]), [
+    matches(t, await Promise.all([first, client.lookup('c')]), [
       { status: 'held' },
       { status: 'absent' },
     ])
     stop.abort()
     await t.rejects(lost, { code: 'aborted' })
-    t.same(lookupsAt(node).flat().toSorted(), ['a', 'c', 'lost'])
+    t.strictSame(lookupsAt(node).flat().toSorted(), ['a', 'c', 'lost'])
   },
 )
 
@@ -146,7 +147,8 @@ t.test('more outcomes than names are caught, also of a lookup alone', async (t) 
   )
   const client = await connect()
   await t.rejects(client.lookup('a'), { code: 'misbehaviour', details: { statement: 'answer' } })
-  t.match(
+  matches(
+    t,
     events.filter(({ kind }) => kind === 'misbehaviour'),
     { length: 1 },
   )
@@ -160,7 +162,7 @@ t.test('an honest node answers what a liar was asked at once', async (t) => {
   const honest = await made.another({ member: 1 })
   const client = await made.connect({ addresses: [made.node.address, honest.address] })
   t.strictSame(await lookAtOnce(client, ['a', 'b']), ['absent', 'absent'])
-  t.same(lookupsAt(honest).flat().toSorted(), ['a', 'b'])
+  t.strictSame(lookupsAt(honest).flat().toSorted(), ['a', 'b'])
 })
 
 t.test('a refusal is of the first name', async (t) => {
@@ -209,7 +211,7 @@ t.test('one who waits no longer takes nobody along', async (t) => {
   setImmediate(() => stop.abort())
   await t.rejects(aborted, { code: 'aborted' })
   await t.rejects(hasty, { code: 'timeout', details: { node: node.address } })
-  t.match(await patient, { status: 'held' })
+  matches(t, await patient, { status: 'held' })
   t.strictSame(lookupsAt(node), [['a', 'c', 'b']])
 })
 
@@ -228,7 +230,7 @@ t.test('a request that nobody waits for is not repeated', async (t) => {
   )
   await new Promise((resolve) => setTimeout(resolve, 100))
   t.notOk(events.slice(before).some(({ kind }) => kind === 'repeat'))
-  t.match(await client.lookup('a'), { status: 'held' })
+  matches(t, await client.lookup('a'), { status: 'held' })
 })
 
 function lookAtOnceWith(client: Client, asked: readonly string[], signal: AbortSignal) {

@@ -13,6 +13,7 @@ import { type MemberAnswer, type MemberView, viewOf } from '../../client/core/na
 import { showDuration, showTime } from '../../client/core/show-time.js'
 import { verifyPresence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { smallFederation } from './small-federation.js'
 
 const evil = 'ok\u001b[2K\r\n\u009b1A\u0007\u202egood\u2028x\u{e0041}'
@@ -33,7 +34,7 @@ t.test('a node cannot forge lines: of what it says about itself, or on stderr', 
   const verified = verifyPresence(presence, portableSignatures)
   const place = placeData({ presence: verified, member: undefined, answer: undefined })
   const lines = placeLines(place).map(plainLine)
-  t.match(lines, { length: 5 })
+  matches(t, lines, { length: 5 })
   t.equal(lines.at(-1), 'version  1.0�verified  yes')
   let written = ''
   const stream = { write: (text: string) => (written += text) }
@@ -92,12 +93,18 @@ t.test('a quorum: how many agree, and what the others did', (t) => {
     '3 of 5 members agree (quorum 3), epoch 7',
     'member 1 does not answer',
   ])
-  t.match(quorumData(quorum), {
+  matches(t, quorumData(quorum), {
     epoch: 7,
     members: 5,
     needed: 3,
     agreeing: 3,
-    answers: [{ member: 0, nodeKey: /^0{64}$/, said: 'held' }],
+    answers: [
+      { member: 0, nodeKey: /^0{64}$/, said: 'held' },
+      { member: 1, said: 'silent' },
+      { member: 2, said: 'absent' },
+      { member: 3, said: 'retired' },
+      { member: 4, said: 'not-asked' },
+    ],
   })
   t.end()
 })
@@ -112,7 +119,7 @@ t.test('too few for a quorum: exit code 5, and who said what', (t) => {
     reason: 'It has not answered in time.',
   }
   const quorum = viewOf(1, [member], 1)
-  t.match(failureOf(new ClientError('no-quorum', 'Too few.', { quorum })), {
+  matches(t, failureOf(new ClientError('no-quorum', 'Too few.', { quorum })), {
     exitCode: 5,
     code: 'no-quorum',
     message: 'Too few.',
@@ -142,8 +149,8 @@ t.test('what is typed into a chat: commands, and texts as they were written', (t
     [' /quit', ' /quit'],
   ]
   for (const [typed, text] of texts) t.strictSame(readTyped(typed), { kind: 'text', text }, typed)
-  t.match(readTyped('/accept bob '), { kind: 'command', word: '/accept', argument: 'bob' })
-  t.match(readTyped('/bogus'), { kind: 'command', word: '/bogus', argument: undefined })
+  matches(t, readTyped('/accept bob '), { kind: 'command', word: '/accept', argument: 'bob' })
+  matches(t, readTyped('/bogus'), { kind: 'command', word: '/bogus', argument: undefined })
   t.end()
 })
 

@@ -3,10 +3,9 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { rookery, start } from './rookery.js'
-
-t.setTimeout(300_000)
 
 /** Runs before the program: each key takes hours, and its beginning is told. */
 const endlessScrypt = `
@@ -25,7 +24,7 @@ t.test('whatever is opened', async (t) => {
   writeFileSync(join(folder, 'passphrase'), 'correct horse battery\n', { mode: 0o600 })
   const env = { ROOKERY_PASSPHRASE_FILE: join(folder, 'passphrase') }
   const homes = { made: join(folder, 'made'), other: join(folder, 'other') }
-  t.match(await rookery(['import', backup, '--home', homes.made], env), { exitCode: 0 })
+  matches(t, await rookery(['import', backup, '--home', homes.made], env), { exitCode: 0 })
   const commands = [
     ['import', backup, '--home', homes.other],
     ['export', join(folder, 'file'), '--home', homes.made],
@@ -38,7 +37,7 @@ t.test('whatever is opened', async (t) => {
     const running = start(words, { ...env, ...slow })
     await running.says('Deriving')
     running.process.kill('SIGTERM')
-    t.match(await running.ended, { signal: 'SIGINT', exitCode: null }, words.join(' '))
+    matches(t, await running.ended, { signal: 'SIGINT', exitCode: null }, words.join(' '))
   }
   t.strictSame(readdirSync(folder).sort(), ['made', 'passphrase'], 'nothing half made is left')
 })

@@ -22,6 +22,7 @@ import { openVault } from '../../client/store/vault.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { opens } from './opens.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
@@ -65,7 +66,7 @@ t.test('keys come back, sealed, under the right passphrase only', async (t) => {
   await first.keys.create({ purpose: 'device', name: 'alice' })
   first.close()
   const again = homeOf(folder)
-  t.match(await again.keys.list(), [
+  matches(t, await again.keys.list(), [
     { purpose: 'owner', name: 'alice', publicKey: signer.publicKey },
     { purpose: 'device', name: 'alice' },
   ])
@@ -312,7 +313,7 @@ t.test('of a nymCHAT server only so many repeats are known, the newest', async (
   await bea.add('1')
   for (const id of ['1', '2', '3', '4', '5']) await ada.add(id)
   const known = await Promise.all(['1', '2', '3', '4', '5'].map((id) => ada.has(id)))
-  t.same(known, [false, false, true, true, true])
+  t.strictSame(known, [false, false, true, true, true])
   t.ok(await bea.has('1'), 'each account has its own')
   t.equal(database.prepare('SELECT count(*) AS n FROM message_rows').pluck().get(), 4)
 })

@@ -8,9 +8,6 @@ import { Incoming } from '../../client/library/messenger/incoming.js'
 import { shownMarks } from '../../client/library/messenger/read-marks.js'
 import { one, world } from '../messaging/talk/people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 /** A program that reads nothing from a number of lines on. */
 function program(linesMax: number) {
   const lines: string[] = []
@@ -48,7 +45,7 @@ t.test('what a program did not get, the next one does', async (t) => {
   subscriptions.add(gone.connection)
   await clock.until(() => gone.connection.signal.aborted, 'it has gone')
   await clock.settle()
-  t.same(gone.texts(), ['one'])
+  t.strictSame(gone.texts(), ['one'])
   t.equal(await marks.count('@alice'), 2, 'two are new still')
 
   const reading = program(100)
@@ -56,7 +53,7 @@ t.test('what a program did not get, the next one does', async (t) => {
   for (const { connection } of [late, reading]) subscriptions.add(connection)
   await clock.until(() => reading.texts().length === 2, 'the rest')
   await clock.until(async () => (await marks.count('@alice')) === 0, 'shown')
-  t.same(reading.texts(), ['two', 'three'])
+  t.strictSame(reading.texts(), ['two', 'three'])
   await alice.messenger.send('bob', 'four')
   await clock.until(() => reading.texts().length === 3, 'it goes on')
   for (const { connection } of [gone, late, reading]) connection.close()

@@ -29,6 +29,7 @@ import {
 } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import { one, world } from '../messaging/talk/people.js'
+import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
 import { filled } from './small-federation.js'
 
@@ -134,35 +135,35 @@ t.test('each message is new once, whenever it is dated, and whatever is left out
   const memory = forgetfulMessageMemory()
   const marks = shownMarks(memory)
   const placesNew = async () => (await marks.unshown('@bob')).map(({ place }) => place)
-  t.same(await placesNew(), [])
+  t.strictSame(await placesNew(), [])
   await say(memory, [row(1_000), row(2_000), row(3_000, { direction: 'out', sender: 'alice' })])
-  t.same(await placesNew(), [1_000, 2_000])
+  t.strictSame(await placesNew(), [1_000, 2_000])
   await marks.add(await marks.unshown('@bob'))
-  t.same(await placesNew(), [])
+  t.strictSame(await placesNew(), [])
   await say(memory, [row(1_500)])
-  t.same(await placesNew(), [1_500], 'by a sender whose clock is behind')
+  t.strictSame(await placesNew(), [1_500], 'by a sender whose clock is behind')
   await marks.add(await marks.unshown('@bob'))
 
   const many = Array.from({ length: 500 }, (_, i) => row(10_000 + i))
   await say(memory, many)
   t.equal(await marks.count('@bob'), 500)
   const first = await marks.unshown('@bob', 50)
-  t.same(
+  t.strictSame(
     first.map(({ place }) => place),
     many.slice(0, 50).map(({ place }) => place),
     'the oldest first',
   )
   await marks.add(first)
-  t.same(
+  t.strictSame(
     await placesNew(),
     many.slice(50).map(({ place }) => place),
     'the rest stays new',
   )
   await marks.add(await marks.unshown('@bob'))
-  t.same(await placesNew(), [])
+  t.strictSame(await placesNew(), [])
   await say(memory, [row(500), row(20_000)])
   t.equal((await placesNew()).length, 2)
-  t.same(await marks.unshown('@carol'), [])
+  t.strictSame(await marks.unshown('@carol'), [])
 })
 
 t.test('to know what is new costs nothing of what is not', async (t) => {
@@ -212,7 +213,7 @@ t.test('marks of earlier versions are taken over, once', async (t) => {
   for (const expected of [rows.slice(450), []]) {
     await takeOverMarks(place, 'alice', memory)
     const found = await marks.unshown('@bob')
-    t.same(
+    t.strictSame(
       found.map(({ place }) => place),
       expected.map(({ place }) => place),
     )
@@ -255,7 +256,7 @@ t.test('a text that comes while one stays online costs nothing of the history', 
     const { rows } = read
     stop.abort()
     await staying
-    t.same(printed, ['first', 'second'])
+    t.strictSame(printed, ['first', 'second'])
     for (const each of [alice, bob]) await each.messenger.close()
     return rows
   }
@@ -333,7 +334,7 @@ t.test('what could not be sent is due when a messenger is opened, and nothing el
       }
     },
   })
-  t.same([...begun].sort(), ['tried', 'x'])
+  t.strictSame([...begun].sort(), ['tried', 'x'])
 })
 
 t.test('a chat: history page by page, states, commands, notices', async (t) => {
@@ -350,7 +351,7 @@ t.test('a chat: history page by page, states, commands, notices', async (t) => {
     changes += 1
   })
   const items = () => view.port.view().items
-  t.match(view.port.view(), { title: 'bob', status: /^offline/, hasOlder: true })
+  matches(t, view.port.view(), { title: 'bob', status: /^offline/, hasOlder: true })
   t.equal(items().length, 100)
   await view.port.older()
   t.equal(items().length, 150)
@@ -358,16 +359,18 @@ t.test('a chat: history page by page, states, commands, notices', async (t) => {
   t.equal(items()[0]?.text, 'text 1000000')
 
   t.equal(await view.port.submit('hello\n'), 'stay')
-  t.match(items().at(-1), { text: 'hello', isOwn: true, sender: 'alice', state: 'waiting' })
+  matches(t, items().at(-1), { text: 'hello', isOwn: true, sender: 'alice', state: 'waiting' })
   t.ok(changes > 1)
-  await view.port.submit('//etc/hosts')
-  t.match(items().at(-1), { text: '/etc/hosts' })
+  await view.port.submit('//help')
+  matches(t, items().at(-1), { text: '/help', isOwn: true })
+  await view.port.submit('/etc/hosts')
+  matches(t, items().at(-1), { text: '/etc/hosts', isOwn: true })
   await view.port.submit('/help')
-  t.match(items().at(-1), { kind: 'notice', text: /\/safety/ })
+  matches(t, items().at(-1), { kind: 'notice', text: /\/safety/ })
   await view.port.submit('/members')
-  t.match(items().at(-1), { kind: 'notice', text: /you, bob/ })
+  matches(t, items().at(-1), { kind: 'notice', text: /you, bob/ })
   await view.port.submit('/contacts')
-  t.match(items().at(-1), { text: 'No contacts yet.' })
+  matches(t, items().at(-1), { text: 'No contacts yet.' })
   await view.port.submit('/lifetime 1d')
   t.equal(view.port.view().title, 'bob (messages disappear after 1 day)')
   const change = 'alice set messages to disappear after 1 day.'
@@ -379,10 +382,10 @@ t.test('a chat: history page by page, states, commands, notices', async (t) => {
   await t.rejects(view.port.submit('x'.repeat(20_000)), { code: 'invalid-input' })
   t.equal(await view.port.submit('/quit'), 'quit')
   view.warn('The key has changed.')
-  t.match(items().at(-1), { kind: 'notice', isAlarming: true })
+  matches(t, items().at(-1), { kind: 'notice', isAlarming: true })
 
   await one.send('carol', 'elsewhere')
   t.notMatch(items().at(-1), { text: 'elsewhere' })
   await view.close()
-  t.same(await marks.unshown('@bob'), [], 'what is on the screen is not new any more')
+  t.strictSame(await marks.unshown('@bob'), [], 'what is on the screen is not new any more')
 })

@@ -7,6 +7,7 @@ import { Readable } from 'node:stream'
 import t from 'tap'
 import { readPassphraseFile } from '../../client/files/passphrase-file.js'
 import { readJson, readText, readTextStream } from '../../client/files/text-file.js'
+import { matches } from '../support/matches.js'
 
 const bytesMax = 1_000
 const options = { what: 'The file', bytesMax }
@@ -46,10 +47,10 @@ t.test('one text, however it is saved', async (t) => {
     t.equal(readText(file, options), text, how)
     t.equal(await readTextStream(Readable.from([save(text)]), options), text, `${how}, a stream`)
     writeFileSync(file, save('{\r\n  "name": "schlüssel"\r\n}\r\n'))
-    t.same(readJson(file, options), { name: 'schlüssel' }, `${how}, JSON`)
+    t.strictSame(readJson(file, options), { name: 'schlüssel' }, `${how}, JSON`)
     const lines = save('schlüssel  \r\nanother line')
     writeFileSync(file, lines)
-    t.match(readPassphraseFile(file), { text: 'schlüssel  ' }, `${how}, a passphrase`)
+    matches(t, readPassphraseFile(file), { text: 'schlüssel  ' }, `${how}, a passphrase`)
   }
 })
 
@@ -61,7 +62,7 @@ t.test('what is no text is refused, with what it seems to be', async (t) => {
     t.throws(() => readText(file, options), { fault: 'no-text', message: seems }, how)
     const stream = readTextStream(Readable.from([save('schlüssel of the house')]), options)
     await t.rejects(stream, { fault: 'no-text', message: seems }, how)
-    t.match(readPassphraseFile(file), { text: undefined, fault: seems }, how)
+    matches(t, readPassphraseFile(file), { text: undefined, fault: seems }, how)
   }
 })
 

@@ -4,9 +4,6 @@ import type { RequestBody } from '../../proto/requests/requests.js'
 import { type Commands, commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
-// Silence has to be waited for.
-t.setTimeout(300_000)
-
 const logins = (asked: readonly RequestBody[]) => asked.filter(({ kind }) => kind === 'login')
 const asksFor = (asked: readonly RequestBody[], name: string) =>
   asked.some((one) => one.kind === 'lookup' && [one.name, ...(one.more ?? [])].includes(name))
@@ -31,7 +28,7 @@ t.test('who only writes does not log in, nor ask for his own name', async (t) =>
   for (const text of ['how are you?', 'are you there?']) {
     const asked = await ann('send', 'ben', text)
     t.ok(asked.some((one) => one.kind === 'send' && one.recipient === 'ben'))
-    t.same(logins(asked), [])
+    t.strictSame(logins(asked), [])
     t.notOk(asksFor(asked, 'ann'))
   }
   await ann('group', 'create', 'Walks', 'ben')

@@ -10,6 +10,7 @@ import { type ClusterPaths, clusterPaths } from '../../tools/cluster/cluster-pla
 import { askCluster } from '../../tools/cluster/control-client.js'
 import { parseAnswer, parseRequest } from '../../tools/cluster/control-protocol.js'
 import { type HandleRequest, serveControl } from '../../tools/cluster/control-server.js'
+import { matches } from '../support/matches.js'
 
 function emptyPaths(t: Test): ClusterPaths {
   // Unix sockets have short paths.
@@ -47,8 +48,8 @@ t.test('progress, then the answer', async (t) => {
   t.equal(statSync(paths.controlSocket).mode & 0o777, 0o600, 'nobody else may ask')
   const seen: unknown[] = []
   const request = { ask: 'load', rate: 5, seconds: 2, node: 'node-1' } as const
-  t.same(await askCluster(paths, request, (facts) => seen.push(facts)), { asked: request })
-  t.same(seen, [{ second: 1 }, { second: 2 }])
+  t.strictSame(await askCluster(paths, request, (facts) => seen.push(facts)), { asked: request })
+  t.strictSame(seen, [{ second: 1 }, { second: 2 }])
 })
 
 t.test('a refusal keeps its sentence and exit code', async (t) => {
@@ -115,7 +116,7 @@ t.test('nonsense is refused and reaches nobody', async (t) => {
   })
   for (const text of nonsense) {
     const answer = await sendRaw(paths, text)
-    t.match(parseAnswer(answer), { failed: { exitCode: 2 } }, text.slice(0, 40))
+    matches(t, parseAnswer(answer), { failed: { exitCode: 2 } }, text.slice(0, 40))
   }
   for (const line of ['{}', '7', '{"done":1}', '{"failed":{"exitCode":3}}']) {
     t.throws(() => parseAnswer(line), { message: /JSON|answer/ }, line)

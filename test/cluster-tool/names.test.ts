@@ -47,7 +47,7 @@ t.test('groups that make no sense', async (t) => {
 
 t.test('everybody of another group is cut off, and nobody when the network is whole', async (t) => {
   const groups = parseGroups(['1,2|3'], names)
-  t.same(cutOffFrom('node-1', groups), ['node-3', 'node-4', 'mirror-1'])
-  t.same(cutOffFrom('mirror-1', groups), ['node-1', 'node-2', 'node-3'])
-  t.same(cutOffFrom('node-1', undefined), [])
+  t.strictSame(cutOffFrom('node-1', groups), ['node-3', 'node-4', 'mirror-1'])
+  t.strictSame(cutOffFrom('mirror-1', groups), ['node-1', 'node-2', 'node-3'])
+  t.strictSame(cutOffFrom('node-1', undefined), [])
 })

@@ -23,22 +23,22 @@ t.test('a new plan is kept, and comes back as it was', async (t) => {
   const paths = emptyPaths(t)
   t.equal(readPlan(paths), undefined)
   const plan = await settlePlan(paths, { members: 3, mirrors: 1 })
-  t.same(
+  t.strictSame(
     plan.nodes.map(({ name, role }) => `${name} ${role}`),
     ['node-1 member', 'node-2 member', 'node-3 member', 'mirror-1 mirror'],
   )
   t.equal(new Set(plan.nodes.map(({ multiaddr }) => multiaddr)).size, 4, 'a port each')
   t.doesNotThrow(() => expectLoopback(plan))
-  t.same(await settlePlan(paths, {}), plan)
-  t.same(await settlePlan(paths, { members: 3, mirrors: 1 }), plan)
+  t.strictSame(await settlePlan(paths, {}), plan)
+  t.strictSame(await settlePlan(paths, { members: 3, mirrors: 1 }), plan)
 })
 
 t.test('mirrors can be added, and take nothing from the others', async (t) => {
   const paths = emptyPaths(t)
   const before = await settlePlan(paths, { members: 1 })
   const after = await settlePlan(paths, { mirrors: 2 })
-  t.same(after.nodes.slice(0, 1), before.nodes)
-  t.same(
+  t.strictSame(after.nodes.slice(0, 1), before.nodes)
+  t.strictSame(
     after.nodes.map(({ name }) => name),
     ['node-1', 'mirror-1', 'mirror-2'],
   )
@@ -120,7 +120,7 @@ t.test('members for other machines do not run here', async (t) => {
   const addresses = ['/dns4/a/tcp/7470', '/dns4/b/tcp/7470', '/dns4/c/tcp/7470']
   const plan = await settlePlan(paths, { members: 3, addresses })
   t.throws(() => expectLoopback(plan), { exitCode: 2, message: /created for other machines/ })
-  t.same(await settlePlan(paths, { members: 3, addresses }), plan)
+  t.strictSame(await settlePlan(paths, { members: 3, addresses }), plan)
   const [first, ...others] = addresses
   const turned = [...others, `${first}`]
   await t.rejects(settlePlan(paths, { members: 3, addresses: turned }), /other addresses/)

@@ -3,6 +3,7 @@ import t from 'tap'
 import { isWell, rowOf } from '../../tools/cluster/node-facts.js'
 import { redrawn } from '../../tools/cluster/redrawn.js'
 import { ago, cut, tableLines } from '../../tools/cluster/table.js'
+import { matches } from '../support/matches.js'
 
 const base = {
   role: 'member',
@@ -38,12 +39,12 @@ t.test('a row for each node', async (t) => {
       200_000,
     ),
   ]
-  t.same(tableLines(rows), [
+  t.strictSame(tableLines(rows), [
     'node     pid  state    role    epoch  peers  synced  names  undecided  mixnet     last event',
     'node-1     7  running  member      2    2/3  yes        12          0  connected  ready after 1.0 s, 5 s ago',
     'node-10    -  killed   member      -      -  -           -          -  -          killed, 3 min ago',
   ])
-  t.same(
+  t.strictSame(
     tableLines(rows, 20).map((line) => line.length),
     [20, 20, 20],
   )
@@ -75,17 +76,17 @@ t.test('a row says who does not vote, and who is not synced', async (t) => {
     3,
     1_000,
   )
-  t.match(row, { role: 'member, not voting', synced: 'no', peers: undefined })
+  matches(t, row, { role: 'member, not voting', synced: 'no', peers: undefined })
 })
 
 t.test('times and cuts', async (t) => {
-  t.same([0, 60_000, 600_000, 7_200_000].map(ago), [
+  t.strictSame([0, 60_000, 600_000, 7_200_000].map(ago), [
     'just now',
     '60 s ago',
     '10 min ago',
     '2 h ago',
   ])
-  t.same([cut('abc', 3), cut('abcd', 3), cut('abc', 1)], ['abc', 'ab…', '…'])
+  t.strictSame([cut('abc', 3), cut('abcd', 3), cut('abc', 1)], ['abc', 'ab…', '…'])
 })
 
 t.test('lines are drawn over what was drawn, and words stay above', async (t) => {

@@ -128,7 +128,7 @@ t.test('a question about ranges has one answer', async (t) => {
     member.receive(3, { kind: 'want-ranges', ranges: { ranges: wrong } })
     member.receive(3, { kind: 'ranges', ranges: { ranges: wrong } })
   }
-  t.same(member.sent(), [], 'and nonsense none')
+  t.strictSame(member.sent(), [], 'and nonsense none')
 })
 
 t.test('whoever asks for everything again and again is told less and less', async (t) => {
@@ -152,7 +152,7 @@ t.test('whoever asks for everything again and again is told less and less', asyn
   t.equal(ofKind(member.sent(), 'certificates').length, 1, 'others are told')
   member.receive(2, { kind: 'want-certificates', slots: [new Uint8Array(31)] })
   member.receive(2, { kind: 'want-certificates', slots: slots.slice(0, wantedSlotsMax + 1) })
-  t.same(member.sent(), [])
+  t.strictSame(member.sent(), [])
 })
 
 t.test('one sender that fills the queue takes no room of others', async (t) => {

@@ -4,6 +4,7 @@ import { proposerOf } from '../../cluster/rules/proposer.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signProposal, verifyProposalOffer } from '../../proto/decisions/proposal.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
+import { matches } from '../support/matches.js'
 import {
   answerStart,
   batchOf,
@@ -129,7 +130,7 @@ t.test('a member that hears a later vote of its own votes no more', async (t) =>
     await t.test(where, async (t) => {
       const member = startMember(genesis)
       member.receive(1, message)
-      t.match(member.driver.status.voting, { code: 'restored' })
+      matches(t, member.driver.status.voting, { code: 'restored' })
       member.receive(2, claimMessage(rival))
       t.strictSame(castIn(member.sent()), [])
       t.strictSame(member.driver.status.exposed, [])
@@ -139,7 +140,7 @@ t.test('a member that hears a later vote of its own votes no more', async (t) =>
       member.queue(2, claimMessage(rival))
       member.queue(1, message)
       member.turns()
-      t.match(member.driver.status.voting, { code: 'restored' })
+      matches(t, member.driver.status.voting, { code: 'restored' })
       t.strictSame(castIn(member.sent()), [])
       t.strictSame(member.faults, [])
     })
@@ -153,7 +154,7 @@ t.test('its own later votes, said before it asks, do not pass the start check', 
   for (const from of [1, 2, 3]) {
     member.receive(from, { kind: 'batch-number', epoch: 0, member: 0, vote })
   }
-  t.match(member.driver.status.voting, { code: 'restored', reason: /old copy/ })
+  matches(t, member.driver.status.voting, { code: 'restored', reason: /old copy/ })
   member.sent()
   member.receive(2, claimMessage(rival))
   t.strictSame(castIn(member.sent()), [])
@@ -239,9 +240,9 @@ t.test('a member signs no absence while it asks for its last votes', async (t) =
   t.strictSame(member.driver.look('alice'), { kind: 'unsettled' })
   const known = registrationOf(genesis, 'known', 'ann')
   member.receive(1, { kind: 'certificate', certificate: certificateOf(genesis, known) })
-  t.match(member.driver.look('known'), { kind: 'certificate', settled: false })
+  matches(t, member.driver.look('known'), { kind: 'certificate', settled: false })
   answerStart(member, 4)
-  t.match(member.driver.look('known'), { kind: 'certificate', settled: true })
+  matches(t, member.driver.look('known'), { kind: 'certificate', settled: true })
   t.strictSame(member.driver.look('alice'), { kind: 'absent', epoch: 0 })
   const own = { vote: prevote, proof: proofOf(prevote, 0, 7) }
   member.receive(1, { kind: 'votes', votes: [own] })

@@ -22,6 +22,7 @@ import { sha256 } from '../../proto/signatures/sha256.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { Disk } from '../../tools/simulator/disk.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
+import { matches } from '../support/matches.js'
 import {
   certificateOf,
   claimMessage,
@@ -79,18 +80,18 @@ t.test('look-ups are answered between the turns, and status tells how far it is'
     t.equal(member.driver.look('name7').kind, 'certificate')
     t.equal(member.driver.look('nobody').kind, 'unsettled')
     const { epochWork, voting } = member.driver.status
-    t.match(voting, { code: 'settling' })
+    matches(t, voting, { code: 'settling' })
     if (epochWork !== undefined) told.push(epochWork.names)
   })
   t.ok(turns >= count / settings.namesOfTurn, `${turns} turns`)
-  t.same(
+  t.strictSame(
     told,
     [...told].sort((a, b) => a - b),
   )
   t.ok(told.length > 3)
   const covered = closed(member)
   if (covered === undefined) throw new Error('It is closed')
-  t.same(expectTaken(covered), member.disk.certifiedSlots())
+  t.strictSame(expectTaken(covered), member.disk.certifiedSlots())
   member.turns()
   t.equal(member.driver.status.epochWork, undefined)
 })
@@ -109,15 +110,15 @@ t.test('after a crash between any two turns it closes all the same, once', async
         }),
       isOver,
     )
-    t.same(ofKind(first.sent(), 'closing'), [], 'nothing is said before it is whole')
+    t.strictSame(ofKind(first.sent(), 'closing'), [], 'nothing is said before it is whole')
     disk.crash(0)
     const second = start(disk)
     second.turns()
     const covered = closed(second)
     if (covered === undefined) throw new Error(`Not closed after a crash in turn ${crashAfter}`)
-    t.same(expectTaken(covered), expected)
+    t.strictSame(expectTaken(covered), expected)
     t.equal(second.keys.signer(0), undefined)
-    t.same(second.faults, [])
+    t.strictSame(second.faults, [])
   }
 })
 
@@ -143,7 +144,7 @@ t.test(
       t.not(isNamed, isLocked, 'never both, never neither')
       ways.add(isLocked ? 'lock' : 'certificate')
     }
-    t.same([...ways].sort(), ['certificate', 'lock'], 'both happen')
+    t.strictSame([...ways].sort(), ['certificate', 'lock'], 'both happen')
   },
 )
 
@@ -173,13 +174,13 @@ t.test('the CLOSEs of others are checked and compared in turns, and then settled
     t.equal(member.driver.status.settled, false)
     member.queue(other, { kind: 'closing', closing: closingOf(genesis, other, cover), cover })
     member.turn()
-    t.match(member.driver.status.epochWork, { doing: 'checking', of: count })
+    matches(t, member.driver.status.epochWork, { doing: 'checking', of: count })
     t.equal(member.driver.look('name7').kind, 'certificate')
     member.turns()
   }
   t.equal(member.driver.status.settled, true)
   const kept = member.disk.closings(0).map((one) => [...one.cover.certified])
-  t.same(kept, [certified, certified, certified])
+  t.strictSame(kept, [certified, certified, certified])
 })
 
 t.test('members that close with the same names need not send them to each other', async (t) => {
@@ -199,7 +200,7 @@ t.test('members that close with the same names need not send them to each other'
   t.strictSame(recipientsOf(member.sent(), 'want-cover'), [])
   t.equal(member.driver.status.settled, true)
   const kept = member.disk.closings(0).map((one) => [...one.cover.certified])
-  t.same(kept, [certified, certified, certified])
+  t.strictSame(kept, [certified, certified, certified])
 })
 
 t.test('a spoilt copy of a cover keeps out no good one that comes meanwhile', async (t) => {
@@ -234,7 +235,7 @@ t.test('of names that are missing some are asked for at a time', async (t) => {
     const [{ slots } = { slots: [] }] = settling.missing()
     if (slots.length === 0) break
     t.ok(slots.length <= 1_024)
-    t.same(settling.complete, [])
+    t.strictSame(settling.complete, [])
     asked += slots.length
     for (const slot of slots) {
       held.add(bytesToHex(slot))
@@ -293,11 +294,11 @@ t.test(
         member.queue(1, { kind: 'certificate', certificate: certificateOf(genesis, name) })
         if (i % 100 === 99) member.turn()
       }
-      t.match(member.driver.status.epochWork, { doing: 'checking' }, 'it is at something else')
+      matches(t, member.driver.status.epochWork, { doing: 'checking' }, 'it is at something else')
       member.turns()
       return asked.size
     }
-    t.same([answer(), answer()], [1_024, 76])
+    t.strictSame([answer(), answer()], [1_024, 76])
     t.equal(member.driver.status.settled, true)
   },
 )
@@ -326,7 +327,7 @@ t.test('a CLOSE that hides much is looked through until the first proof', async 
   const turn = new Turn(0)
   const closing = closingOf(genesis, 1, { certified: pairs, locks: [] })
   witness.onClosing(closing, { certified, locks: [] }, hidden, [], turn)
-  t.same(witness.exposed, [1])
+  t.strictSame(witness.exposed, [1])
   t.equal(turn.evidence.length, 1)
   t.ok(looks <= Math.ceil(Math.log2(count)) + 1, `${looks} looks`)
 })

@@ -14,6 +14,7 @@ import { portableSignatures } from '../../proto/signatures/portable-signatures.j
 import { verified } from '../../proto/signatures/signatures.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
 import { claimContent, labelBytes, testFederation, testOwner } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 
 const federation = testFederation(1)
 const { manifest } = newestOf(federation.chain)
@@ -85,10 +86,10 @@ t.test('claims that come together share a turn, each certificate standing alone'
     const { outcome, certificate } = decided(one)
     t.equal(outcome, 'certified')
     openCertificate(certificate, federation.chain, portableSignatures)
-    t.match(certificate.precommits, [{ leafCount: 3 }])
+    matches(t, certificate.precommits, [{ leafCount: 3 }])
   }
-  t.same(store.slots(), [])
-  t.match(driver.status, { epoch: 0, settled: true, voting: true, undecided: 0, waiting: 0 })
+  t.strictSame(store.slots(), [])
+  matches(t, driver.status, { epoch: 0, settled: true, voting: true, undecided: 0, waiting: 0 })
 })
 
 t.test('more than a batch holds goes into the next one, and numbers rise', async (t) => {
@@ -119,11 +120,11 @@ t.test(
     const late = submit(claim('prize', 'cleo'))
     turn()
     const all = [...answers, late].map(decided)
-    t.same(
+    t.strictSame(
       all.map(({ outcome }) => outcome),
       ['certified', 'taken', 'certified', 'taken'],
     )
-    for (const { certificate } of all) t.same(certificate.registration.id, winner.id)
+    for (const { certificate } of all) t.strictSame(certificate.registration.id, winner.id)
   },
 )
 
@@ -146,7 +147,7 @@ t.test('a full queue is busy, and changes nothing', async (t) => {
   const { driver, turn, submit } = drive(t, { settings })
   const first = submit(claim('ada', 'ada'))
   const [answer] = submit(claim('bob', 'bob'))
-  t.match(answer, { outcome: 'refused', refusal: { code: 'busy', retryAfterMs: 1_000 } })
+  matches(t, answer, { outcome: 'refused', refusal: { code: 'busy', retryAfterMs: 1_000 } })
   turn()
   t.equal(decided(first).outcome, 'certified')
   t.equal(driver.status.waiting, 0)
@@ -157,7 +158,7 @@ t.test('a claim of an epoch to come is refused without a vote', async (t) => {
   // Valid under its own epoch's manifest, which this driver has not entered.
   const answers = submit({ ...claim('ada', 'ada'), epoch: 1 })
   turn()
-  t.match(answers, [{ outcome: 'refused', refusal: { code: 'unknown-epoch' } }])
+  matches(t, answers, [{ outcome: 'refused', refusal: { code: 'unknown-epoch' } }])
   t.equal(store.batchNumber(0, 0), undefined)
 })
 
@@ -168,7 +169,9 @@ t.test('closing answers what was taken and takes nothing more', async (t) => {
   driver.close(() => {
     closed = true
   })
-  t.match(submit(claim('bob', 'bob')), [{ outcome: 'refused', refusal: { code: 'stopping-down' } }])
+  matches(t, submit(claim('bob', 'bob')), [
+    { outcome: 'refused', refusal: { code: 'stopping-down' } },
+  ])
   t.notOk(closed)
   turn()
   t.equal(decided(answers).outcome, 'certified')
@@ -191,11 +194,11 @@ t.test(
     store.close()
     turn()
     for (const one of answers) {
-      t.match(one, [{ outcome: 'faulted', fault: { name: 'StoreFault' } }])
+      matches(t, one, [{ outcome: 'faulted', fault: { name: 'StoreFault' } }])
       t.equal(one.length, 1)
     }
     t.equal(faults.length, 1)
-    t.same(certified, [])
-    t.match(submit(claim('cleo', 'cleo')), [{ outcome: 'faulted' }])
+    t.strictSame(certified, [])
+    matches(t, submit(claim('cleo', 'cleo')), [{ outcome: 'faulted' }])
   },
 )

@@ -5,6 +5,7 @@
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Registration } from '../../proto/names/registration.js'
+import { matches } from '../support/matches.js'
 import {
   claimMessage,
   diskOf,
@@ -64,16 +65,16 @@ t.test('the quarantine keeps a name from others, not from whoever has given it u
   const [stranger, owner] = [claimAgain('zoe', 'bob'), claimAgain('zoe', 'ann')]
   members[0]?.receive(1, claimMessage(stranger))
   live(members)
-  t.same(idsAt(members, stranger), [undefined, undefined, undefined, undefined])
+  t.strictSame(idsAt(members, stranger), [undefined, undefined, undefined, undefined])
   members[0]?.receive(1, claimMessage(owner))
   live(members)
-  t.same(new Set(idsAt(members, owner)), new Set([bytesToHex(owner.id)]))
+  t.strictSame(new Set(idsAt(members, owner)), new Set([bytesToHex(owner.id)]))
 
   const later = startAll([])
   later.clock.nowMs = clock.nowMs + quarantineMs
   later.members[0]?.receive(1, claimMessage(stranger))
   live(later.members)
-  t.same(new Set(idsAt(later.members, stranger)), new Set([bytesToHex(stranger.id)]))
+  t.strictSame(new Set(idsAt(later.members, stranger)), new Set([bytesToHex(stranger.id)]))
 })
 
 t.test('members of an earlier version follow as soon as enough others decide', async (t) => {
@@ -81,8 +82,8 @@ t.test('members of an earlier version follow as soon as enough others decide', a
   const owner = claimAgain('zoe', 'ann')
   members[0]?.receive(1, claimMessage(owner))
   live(members)
-  t.same(new Set(idsAt(members, owner)), new Set([bytesToHex(owner.id)]))
-  for (const { driver, faults } of members) t.match([driver.status.exposed, faults], [[], []])
+  t.strictSame(new Set(idsAt(members, owner)), new Set([bytesToHex(owner.id)]))
+  for (const { driver, faults } of members) matches(t, [driver.status.exposed, faults], [[], []])
 })
 
 t.test(
@@ -93,11 +94,11 @@ t.test(
     const other = registrationOf(genesis, 'yves', 'bob')
     members[0]?.receive(1, claimMessage(owner))
     live(members)
-    t.same(new Set(idsAt(members, owner)), new Set([undefined]))
+    t.strictSame(new Set(idsAt(members, owner)), new Set([undefined]))
     members[0]?.receive(1, claimMessage(other))
     live(members)
-    t.same(new Set(idsAt(members, other)), new Set([bytesToHex(other.id)]))
-    for (const { driver, faults } of members) t.match([driver.status.exposed, faults], [[], []])
+    t.strictSame(new Set(idsAt(members, other)), new Set([bytesToHex(other.id)]))
+    for (const { driver, faults } of members) matches(t, [driver.status.exposed, faults], [[], []])
 
     await t.test('until the quarantine is over, also against a rival', async (t) => {
       clock.nowMs += quarantineMs

@@ -47,7 +47,7 @@ t.test('every kind comes out as it went in', async (t) => {
     t.equal(bytesToHex(encodePeerMessage(again)), bytesToHex(bytes), name)
   }
   const all = decodePeerFrame(frameOf(...Object.values(messages)), federationId, 1_000_000)
-  t.same(
+  t.strictSame(
     all.map(({ kind }) => kind),
     Object.values(messages).map(({ kind }) => kind),
     'together, in order',
@@ -69,7 +69,7 @@ t.test('a kind has one place', async (t) => {
 })
 
 t.test('what is made today is byte for byte what was written down', async (t) => {
-  t.same(JSON.parse(JSON.stringify(makePeerVectors())), loadVectors('peer'))
+  t.strictSame(JSON.parse(JSON.stringify(makePeerVectors())), loadVectors('peer'))
 })
 
 t.test('frames that were refused still are', async (t) => {
@@ -106,19 +106,22 @@ t.test('random and damaged bytes are refused, or mean what they say', async (t) 
       taken: fc.nat({ max: 40 }),
       given: fc.uint8Array({ maxLength: 12 }),
     })
-    fc.assert(
-      fc.property(change, ({ at, taken, given }) => {
-        const damaged = Uint8Array.from([
-          ...sample.subarray(0, at),
-          ...given,
-          ...sample.subarray(at + taken),
-        ])
-        codeOf(encodePeerFrame({ federationId, number: 0, messages: [damaged] }))
-        return holds(damaged)
-      }),
-      { seed, numRuns: 150 },
+    t.doesNotThrow(
+      () =>
+        fc.assert(
+          fc.property(change, ({ at, taken, given }) => {
+            const damaged = Uint8Array.from([
+              ...sample.subarray(0, at),
+              ...given,
+              ...sample.subarray(at + taken),
+            ])
+            codeOf(encodePeerFrame({ federationId, number: 0, messages: [damaged] }))
+            return holds(damaged)
+          }),
+          { seed, numRuns: 150 },
+        ),
+      name,
     )
-    t.pass(name)
   }
 })
 
@@ -199,26 +202,26 @@ t.test('a large cover travels in parts and comes out whole', async (t) => {
       return part?.kind === 'cover-part' ? joiner.take(part) : undefined
     })
   const joiner = createCoverJoiner()
-  t.same(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'nobody asked')
+  t.strictSame(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'nobody asked')
   joiner.ask(4, 1)
-  t.same(take(joiner, [1, 2]), [undefined, undefined], 'without the first')
-  t.same(take(joiner, [0, 2, 1]), [undefined, undefined, undefined], 'out of order')
+  t.strictSame(take(joiner, [1, 2]), [undefined, undefined], 'without the first')
+  t.strictSame(take(joiner, [0, 2, 1]), [undefined, undefined, undefined], 'out of order')
   const whole = take(joiner, [0, 1, 2]).at(-1)
   t.equal(whole?.cover?.certified.length, cover.certified.length)
-  t.same(coverSummary(whole?.cover ?? { certified: [], locks: [] }), coverSummary(cover))
-  t.same(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'once for each question')
+  t.strictSame(coverSummary(whole?.cover ?? { certified: [], locks: [] }), coverSummary(cover))
+  t.strictSame(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'once for each question')
 })
 
 t.test('a small cover travels whole, one beyond all bounds not at all', async (t) => {
   const { closing } = messages.closing as Extract<WireMessage, { kind: 'closing' }>
   t.equal(coverParts(closing, largeCover(partCertifiedMax)).length, 1)
   const { cover } = messages['closing with its cover'] as Extract<WireMessage, { kind: 'closing' }>
-  t.same(
+  t.strictSame(
     coverParts(closing, cover ?? largeCover(0)).map(({ kind }) => kind),
     ['closing'],
   )
   const full = { certified: largeCover(partCertifiedMax).certified, locks: cover?.locks ?? [] }
-  t.same(
+  t.strictSame(
     coverParts(closing, full).map(({ kind }) => kind),
     ['cover-part', 'cover-part'],
     'pairs and locks apart',

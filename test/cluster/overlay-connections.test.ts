@@ -7,11 +7,10 @@ import { topicOf } from '../../cluster/wire/topics.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
 import { labelBytes, testSigner } from '../support/federation.js'
-import { type CleanUp, idOf, knownAs, openNode, type RigNode, until } from './overlay-rig.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
+import { type CleanUp, idOf, knownAs, openNode, type RigNode } from './overlay-rig.js'
 import { federation, messages } from './peer-samples.js'
-
-// Only a world that stands still fails.
-t.setTimeout(300_000)
 
 const { federationId } = federation
 
@@ -33,14 +32,18 @@ function areJoined(a: RigNode, b: RigNode): boolean {
 
 t.test('every kind of message arrives, to one and to everyone', async (t) => {
   const { a, b } = await openPair(t, ['kinds 0', 'kinds 1'])
-  t.same(a.connected, [b.id])
-  t.same(b.connected, [a.id])
+  t.strictSame(a.connected, [b.id])
+  t.strictSame(b.connected, [a.id])
   const samples = Object.values(messages).filter((one) => one.kind !== 'cover-part')
   const receivedAs = () =>
     b.received.map(({ message }) => bytesToHex(encodePeerMessage(message))).sort()
   for (const message of samples) a.overlay.send(b.id, message as PeerMessage)
   await until(() => b.received.length >= samples.length)
-  t.same(receivedAs(), samples.map((one) => bytesToHex(encodePeerMessage(one))).sort(), 'to one')
+  t.strictSame(
+    receivedAs(),
+    samples.map((one) => bytesToHex(encodePeerMessage(one))).sort(),
+    'to one',
+  )
   t.ok(
     b.received.every(({ from }) => from === a.id),
     'by whom it says',
@@ -49,11 +52,11 @@ t.test('every kind of message arrives, to one and to everyone', async (t) => {
   for (const message of samples) a.overlay.broadcast(message as PeerMessage)
   await until(() => b.received.length >= told + samples.length)
   const kinds = b.received.slice(told).map(({ message }) => message.kind)
-  t.same(kinds.sort(), samples.map(({ kind }) => kind).sort(), 'to everyone')
+  t.strictSame(kinds.sort(), samples.map(({ kind }) => kind).sort(), 'to everyone')
   const timed = b.received
     .slice(told)
     .filter(({ message }) => message.kind === 'certificate' && message.storedAtMs !== undefined)
-  t.same(timed, [], 'a sender’s own word is not gossiped')
+  t.strictSame(timed, [], 'a sender’s own word is not gossiped')
   const stats = b.overlay.stats()
   t.equal(stats.peers[0]?.faults, 0)
   t.equal(stats.peers[0]?.messagesReceived, b.received.length)
@@ -88,10 +91,10 @@ t.test('a large cover is asked for and arrives whole', async (t) => {
   a.overlay.send(b.id, { kind: 'closing', closing, cover: whole })
   await until(() => b.received.length === 1)
   const [received] = b.received
-  t.match(received?.message, { kind: 'closing' })
+  matches(t, received?.message, { kind: 'closing' })
   const cover = received?.message.kind === 'closing' ? received.message.cover : undefined
   t.equal(cover?.certified.length, 50_000)
-  t.same(cover?.certified.slice(49_999, 50_000), certified.slice(-1))
+  t.strictSame(cover?.certified.slice(49_999, 50_000), certified.slice(-1))
 })
 
 t.test(
@@ -132,7 +135,7 @@ t.test('more votes and certificates than fit a message come in several', async (
       return message.kind === 'certificates' ? message.certificates.length : 0
     })
   await until(() => counts().reduce((total, count) => total + count, 0) === 64 + 384)
-  t.same(counts(), [10, 10, 10, 10, 10, 10, 4, 256, 128])
+  t.strictSame(counts(), [10, 10, 10, 10, 10, 10, 4, 256, 128])
 })
 
 t.test('a peer that restarts is met again, at the same place and at another', async (t) => {
@@ -145,7 +148,7 @@ t.test('a peer that restarts is met again, at the same place and at another', as
     known: () => [],
     listen: [place ?? ''],
   })
-  t.same(again.overlay.multiaddrs, multiaddrs)
+  t.strictSame(again.overlay.multiaddrs, multiaddrs)
   await until(() => areJoined(a, again))
   t.equal(a.connected.length, 2, 'it is told anew')
   await again.overlay.close()
@@ -156,7 +159,7 @@ t.test('a peer that restarts is met again, at the same place and at another', as
   await until(() => areJoined(a, elsewhere))
   a.overlay.send(elsewhere.id, { kind: 'standing', epoch: 3, settled: true })
   await until(() => elsewhere.received.length === 1)
-  t.match(elsewhere.received[0]?.message, { kind: 'standing', epoch: 3 })
+  matches(t, elsewhere.received[0]?.message, { kind: 'standing', epoch: 3 })
 })
 
 t.test('a node that nobody knows any more is not dialled again', async (t) => {
@@ -167,7 +170,7 @@ t.test('a node that nobody knows any more is not dialled again', async (t) => {
   await b.overlay.close()
   await until(() => a.overlay.peers().length === 0)
   a.overlay.send(b.id, { kind: 'standing', epoch: 3, settled: true })
-  t.same(a.overlay.peers(), [], 'what cannot be sent is lost')
+  t.strictSame(a.overlay.peers(), [], 'what cannot be sent is lost')
 })
 
 t.test('blocked nodes part, and meet again', async (t) => {
@@ -184,7 +187,7 @@ t.test('blocked nodes part, and meet again', async (t) => {
   await until(() => areJoined(a, b))
   a.overlay.send(b.id, { kind: 'standing', epoch: 2, settled: true })
   await until(() => b.received.length === 1)
-  t.match(b.received[0]?.message, { epoch: 2 })
+  matches(t, b.received[0]?.message, { epoch: 2 })
   const sane = await openNode(t, federationId, 'sane')
   t.throws(() => sane.overlay.setBlocked([b.id]), /not to be injected/)
 })
@@ -197,10 +200,10 @@ t.test('somebody else at a known address is noticed', async (t) => {
     known: () => [{ nodeKey, multiaddrs: addresses }],
   })
   await until(() => a.overlay.stats().wrongIdentity.length > 0)
-  t.same(a.overlay.stats().wrongIdentity, [idOf('somebody else')])
+  t.strictSame(a.overlay.stats().wrongIdentity, [idOf('somebody else')])
   t.ok(a.logged.includes('another node answers at this address'))
-  t.same(a.overlay.peers(), [])
-  t.same(b.overlay.peers(), [])
+  t.strictSame(a.overlay.peers(), [])
+  t.strictSame(b.overlay.peers(), [])
 })
 
 t.test('a node of another federation is refused', async (t) => {
@@ -208,9 +211,9 @@ t.test('a node of another federation is refused', async (t) => {
   const a = await openNode(t, federationId, 'native', { known: () => [knownAs(b)] })
   await until(() => a.logged.includes('not a node of this federation'))
   await until(() => a.overlay.stats().connections === 0)
-  t.same(a.overlay.peers(), [])
-  t.same(b.overlay.peers(), [])
-  t.same(a.connected, [])
+  t.strictSame(a.overlay.peers(), [])
+  t.strictSame(b.overlay.peers(), [])
+  t.strictSame(a.connected, [])
 })
 
 t.test('closing leaves nothing behind', async (t) => {
@@ -224,5 +227,5 @@ t.test('closing leaves nothing behind', async (t) => {
   a.overlay.broadcast(messages.votes as PeerMessage)
   a.overlay.send(b.id, { kind: 'standing', epoch: 0, settled: true })
   await until(() => sockets() <= before)
-  t.same(a.overlay.peers(), [])
+  t.strictSame(a.overlay.peers(), [])
 })

@@ -2,6 +2,8 @@
 import t from 'tap'
 import type { Answer } from '../../cluster/ports.js'
 import { testMember } from '../support/federation.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   claimOf,
   type Meeting,
@@ -9,11 +11,7 @@ import {
   openMember,
   quick,
   type RigMember,
-  until,
 } from './overlay-rig.js'
-
-// Only a world that stands still fails.
-t.setTimeout(300_000)
 
 function named(prefix: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${prefix}${i}`)
@@ -37,12 +35,12 @@ function knowsAll({ driver }: RigMember, names: readonly string[]): boolean {
 t.test('four members register names through libp2p, and all decide', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'four')
   const names = named('name', 40)
-  t.same(outcomes(await registerAll(meeting, members, names)), ['certified'])
+  t.strictSame(outcomes(await registerAll(meeting, members, names)), ['certified'])
   await until(() => members.every((member) => knowsAll(member, names)))
   for (const { overlay } of members) {
     const { peers } = overlay.stats()
-    t.same(new Set(peers.map(({ faults }) => faults)), new Set([0]), 'nobody is blamed')
-    t.same(new Set(peers.map(({ messagesDropped }) => messagesDropped)), new Set([0]))
+    t.strictSame(new Set(peers.map(({ faults }) => faults)), new Set([0]), 'nobody is blamed')
+    t.strictSame(new Set(peers.map(({ messagesDropped }) => messagesDropped)), new Set([0]))
   }
 })
 
@@ -72,7 +70,7 @@ t.test('who is cut off hears everything afterwards', async (t) => {
   alone.overlay.setBlocked(others.map(({ id }) => id))
   await until(() => alone.overlay.peers().length === 0)
   const names = named('away', 10)
-  t.same(outcomes(await registerAll(meeting, others, names)), ['certified'], 'three decide')
+  t.strictSame(outcomes(await registerAll(meeting, others, names)), ['certified'], 'three decide')
   t.not(alone.driver.look('away0').kind, 'certificate')
   const pending = alone.register(claimOf(meeting, 'lonely'))
   alone.overlay.setBlocked([])
@@ -88,7 +86,7 @@ t.test('two members that cannot reach each other hear each other through the res
   first.overlay.setBlocked([second.id])
   await until(() => first.overlay.peers().length === 2 && second.overlay.peers().length === 2)
   const names = named('indirect', 6)
-  t.same(outcomes(await registerAll(meeting, [first, second, third], names)), ['certified'])
+  t.strictSame(outcomes(await registerAll(meeting, [first, second, third], names)), ['certified'])
   // By the heartbeat's lists: the second asks for what it lacks.
   await until(() =>
     second.received.some(
@@ -102,7 +100,7 @@ t.test('a member that restarts elsewhere goes on voting', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'moved')
   const [first, second, third, fourth] = members
   if (!first || !second || !third || !fourth) throw new Error('four members')
-  t.same(outcomes(await registerAll(meeting, members, named('before', 4))), ['certified'])
+  t.strictSame(outcomes(await registerAll(meeting, members, named('before', 4))), ['certified'])
   await first.stop()
   await second.stop()
   const [member] = meeting.federation.members
@@ -120,14 +118,14 @@ t.test('a member that restarts elsewhere goes on voting', async (t) => {
 t.test('a mirror receives certificates and votes in nothing', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'mirrored')
   const early = named('early', 5)
-  t.same(outcomes(await registerAll(meeting, members, early)), ['certified'])
+  t.strictSame(outcomes(await registerAll(meeting, members, early)), ['certified'])
   const mirror = await openMember(t, meeting, testMember('mirror of mirrored'))
   await until(() => mirror.overlay.peers().length === 4)
   const late = named('late', 5)
-  t.same(outcomes(await registerAll(meeting, members, late)), ['certified'])
+  t.strictSame(outcomes(await registerAll(meeting, members, late)), ['certified'])
   await until(() => knowsAll(mirror, [...early, ...late]))
-  t.match(mirror.driver.status.voting, { code: 'mirror' }, 'it does not vote')
-  t.same(
+  matches(t, mirror.driver.status.voting, { code: 'mirror' }, 'it does not vote')
+  t.strictSame(
     members.flatMap(({ received }) =>
       received.filter(({ from, message }) => from === mirror.id && message.kind === 'batch'),
     ),

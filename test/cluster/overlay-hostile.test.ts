@@ -19,12 +19,10 @@ import { createCoverJoiner } from '../../cluster/wire/cover-parts.js'
 import { encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { idOf, knownAs, openNode, until } from './overlay-rig.js'
+import { until } from '../support/until.js'
+import { idOf, knownAs, openNode } from './overlay-rig.js'
 import { openStranger } from './overlay-stranger.js'
 import { federation, messages } from './peer-samples.js'
-
-// Only a world that stands still fails.
-t.setTimeout(300_000)
 
 const { federationId } = federation
 const votes = encodePeerMessage(messages.votes as PeerMessage)
@@ -52,8 +50,10 @@ t.test(
     const frame = encodePeerFrame({ federationId, number: 1, messages: [votes] })
     await stranger.publish('votes', frame)
     await until(() => brought.includes(stranger.id))
-    await until(() => brought.includes(member.id))
-    t.pass('heard from whoever counts')
+    await t.resolves(
+      until(() => brought.includes(member.id)),
+      'heard from whoever counts',
+    )
   },
 )
 
@@ -174,5 +174,5 @@ t.test('bytes that come one by one are held as bytes', async (t) => {
   const [frame, ...more] = cut(whole.slice(-1))
   t.equal(frame?.length, length)
   t.ok(frame?.every((byte) => byte === 7))
-  t.same(more, [])
+  t.strictSame(more, [])
 })

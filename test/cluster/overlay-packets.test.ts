@@ -5,7 +5,8 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { Dialer } from '../../cluster/overlay/dialer.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { type CleanUp, idOf, knownAs, openNode, until } from './overlay-rig.js'
+import { until } from '../support/until.js'
+import { type CleanUp, idOf, knownAs, openNode } from './overlay-rig.js'
 import { federation } from './peer-samples.js'
 
 const { federationId } = federation

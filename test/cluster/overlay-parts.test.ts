@@ -31,17 +31,17 @@ t.test('frames come out of a stream, however it is cut', async (t) => {
     const cut = frameReader(70_000)
     const out: Uint8Array[] = []
     for (let at = 0; at < stream.length; at += size) out.push(...cut(stream.slice(at, at + size)))
-    t.same(out.map(bytesToHex), frames.map(bytesToHex), `in pieces of ${size}`)
+    t.strictSame(out.map(bytesToHex), frames.map(bytesToHex), `in pieces of ${size}`)
   }
 })
 
 t.test('a frame that is too long is refused at its prefix', async (t) => {
   const long = framed(new Uint8Array(200)).slice(0, 2)
   t.throws(() => frameReader(199)(long), { code: 'oversized' })
-  t.same(frameReader(200)(long), [], 'as long as it may be: the rest is awaited')
+  t.strictSame(frameReader(200)(long), [], 'as long as it may be: the rest is awaited')
   t.throws(() => frameReader(2 ** 30)(hexToBytes('ffffffff01')), { code: 'oversized' })
   t.throws(() => frameReader(100)(hexToBytes('8000')), { code: 'malformed' }, 'padded')
-  t.same(frameReader(100)(new Uint8Array()), [])
+  t.strictSame(frameReader(100)(new Uint8Array()), [])
 })
 
 // ---------------------------------------------------------------- conduct
@@ -56,7 +56,7 @@ t.test('a peer is cut off for what nobody honest sends, by counts', async (t) =>
   t.notOk(faulty(16).includes(true), '16 are borne')
   t.equal(conduct.faults('liar'), 16)
   t.notOk(conduct.isCutOff('liar'))
-  t.same(faulty(1), [true])
+  t.strictSame(faulty(1), [true])
   t.ok(conduct.isCutOff('liar'))
   now = 999
   t.ok(conduct.isCutOff('liar'))
@@ -142,13 +142,13 @@ function gossipOf(isExpected: boolean, count: number) {
 
 t.test('a member may send as much as it likes, a stranger what is allowed', async (t) => {
   const busy = gossipOf(true, 20_000)
-  t.same(new Set(busy.verdicts), new Set(['accept']))
-  t.same(busy.sent, [])
+  t.strictSame(new Set(busy.verdicts), new Set(['accept']))
+  t.strictSame(busy.sent, [])
   const stranger = gossipOf(false, 20_000)
   const allowed = Math.floor(strangerRate.bytesAtOnce / stranger.frame.length)
   t.equal(stranger.received, allowed)
   t.equal(stranger.verdicts.filter((verdict) => verdict === 'accept').length, allowed)
-  t.same(stranger.sent, ['cut off node'])
+  t.strictSame(stranger.sent, ['cut off node'])
 })
 
 // ---------------------------------------------------------------- publishing
@@ -173,7 +173,7 @@ t.test('what is said in one turn travels in one frame for each topic', async (t)
   }
   t.equal(sent.length, 0, 'while the turn lasts')
   await Promise.resolve()
-  t.same(read(), [
+  t.strictSame(read(), [
     { topic: topicName(federationId, 'claims'), count: 5 },
     { topic: topicName(federationId, 'votes'), count: 5 },
   ])
@@ -183,15 +183,15 @@ t.test('what is said in one turn travels in one frame for each topic', async (t)
   await Promise.resolve()
   const [third, fourth] = sent.slice(2).map(({ frame }) => bytesToHex(frame))
   t.not(third, fourth, 'what is sent again is another frame')
-  t.same(publisher.counts.framesSent, 4)
-  t.same(publisher.counts.messagesSent, 12)
+  t.strictSame(publisher.counts.framesSent, 4)
+  t.strictSame(publisher.counts.messagesSent, 12)
 })
 
 t.test('a frame is closed when it is full', async (t) => {
   const { publisher, sent, read } = recordingPublisher()
   const small = encodePeerMessage({ kind: 'standing', epoch: 1, settled: true })
   for (let i = 0; i <= frameMessagesMax; i++) publisher.publish('votes', small)
-  t.same(read(), [{ topic: topicName(federationId, 'votes'), count: frameMessagesMax }])
+  t.strictSame(read(), [{ topic: topicName(federationId, 'votes'), count: frameMessagesMax }])
   await Promise.resolve()
   t.equal(sent.length, 2)
   const large = new Uint8Array(frameBytesTarget - 1)
@@ -209,6 +209,6 @@ t.test('a node key is a libp2p identity', async (t) => {
   const node = bytesToHex(publicKey)
   t.equal(nodeIdOf(peerIdOf(node)), node)
   const key = await privateKeyOf(seedOf('somebody'))
-  t.same(key.publicKey.raw, testSigner('somebody node').publicKey)
+  t.strictSame(key.publicKey.raw, testSigner('somebody node').publicKey)
   t.throws(() => peerIdOf('00'))
 })

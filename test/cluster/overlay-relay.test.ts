@@ -1,5 +1,5 @@
 /** Messages of clients between overlays, over real libp2p on loopback: what arrives, what waits, who is blamed. */
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { framed, frameReader } from '../../cluster/overlay/framing.js'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
 import { takingMax } from '../../cluster/overlay/relay-intake.js'
@@ -14,12 +14,10 @@ import {
   type RelayOutcome,
 } from '../../proto/requests/relay.js'
 import { labelBytes, testTimeMs } from '../support/federation.js'
-import { type CleanUp, knownAs, openNode, type RigNode, until } from './overlay-rig.js'
+import { until } from '../support/until.js'
+import { type CleanUp, knownAs, openNode, type RigNode } from './overlay-rig.js'
 import { openStranger, type Stranger } from './overlay-stranger.js'
 import { federation } from './peer-samples.js'
-
-// Only a world that stands still fails.
-t.setTimeout(300_000)
 
 const { federationId } = federation
 const protocol = relayProtocol(federationId)
@@ -104,12 +102,12 @@ t.test('messages go both ways, each with its outcome', async (t) => {
     ...there.map((one) => a.overlay.relay(b.id, one)),
     ...back.map((one) => b.overlay.relay(a.id, one)),
   ])
-  t.same(outcomes, [...there, ...back].map(storedOf))
-  t.same(boxes[1].taken, there)
-  t.same(boxes[0].taken, back)
+  t.strictSame(outcomes, [...there, ...back].map(storedOf))
+  t.strictSame(boxes[1].taken, there)
+  t.strictSame(boxes[0].taken, back)
   const largest = messageOf('largest', envelopeBytesMax)
-  t.same(await a.overlay.relay(b.id, largest), storedOf(largest))
-  t.same(boxes[1].taken.at(-1), largest)
+  t.strictSame(await a.overlay.relay(b.id, largest), storedOf(largest))
+  t.strictSame(boxes[1].taken.at(-1), largest)
   t.equal(faultsOf(a, b.id), 0)
   t.equal(faultsOf(b, a.id), 0)
 })
@@ -121,7 +119,7 @@ t.test('a refusal comes back as it was said', async (t) => {
   }
   const box = mailbox((message) => ({ ...storedOf(message), refusal }))
   const { a, b } = await openPair(t, ['refused', 'refuses'], { relay: box })
-  t.same((await a.overlay.relay(b.id, messageOf('unwelcome'))).refusal, refusal)
+  t.strictSame((await a.overlay.relay(b.id, messageOf('unwelcome'))).refusal, refusal)
 })
 
 t.test('a connection that is cut: whoever waits is told, and a repeat is harmless', async (t) => {
@@ -140,8 +138,8 @@ t.test('a connection that is cut: whoever waits is told, and a repeat is harmles
   box.open()
   a.overlay.setBlocked([])
   await until(() => areJoined(a, b))
-  t.same(await a.overlay.relay(b.id, message), storedOf(message))
-  t.same(ids(box.taken), ids([message, message]), 'the same on the way was brought once')
+  t.strictSame(await a.overlay.relay(b.id, message), storedOf(message))
+  t.strictSame(ids(box.taken), ids([message, message]), 'the same on the way was brought once')
 })
 
 t.test('a node that fails to take ends the stream and is asked again', async (t) => {
@@ -154,7 +152,7 @@ t.test('a node that fails to take ends the stream and is asked again', async (t)
   await t.rejects(a.overlay.relay(b.id, messageOf('lost')), { name: 'RelayError', reason: 'cut' })
   t.ok(b.logged.includes('could not accept a message'))
   isBroken = false
-  t.same(await a.overlay.relay(b.id, messageOf('lost')), storedOf(messageOf('lost')))
+  t.strictSame(await a.overlay.relay(b.id, messageOf('lost')), storedOf(messageOf('lost')))
   t.equal(faultsOf(b, a.id), 0)
 })
 
@@ -201,8 +199,8 @@ t.test('a slow mailbox is not read: what it cannot take waits, and nothing is lo
     box.open()
     await new Promise((resolve) => setImmediate(resolve))
   }
-  t.same(ids(box.taken), ids(many))
-  t.same(new Set(outcomes), new Set(ids(many)))
+  t.strictSame(ids(box.taken), ids(many))
+  t.strictSame(new Set(outcomes), new Set(ids(many)))
 })
 
 t.test('too much on the way to one peer is refused here', async (t) => {
@@ -216,7 +214,7 @@ t.test('too much on the way to one peer is refused here', async (t) => {
     reason: 'busy',
   })
   box.open()
-  t.same(await Promise.all(waiting), small.map(storedOf))
+  t.strictSame(await Promise.all(waiting), small.map(storedOf))
   box.isShut = true
   const large = Array.from({ length: 15 }, (_, i) => messageOf(`large ${i}`, envelopeBytesMax))
   const waitingToo = large.map((one) => a.overlay.relay(b.id, one))
@@ -224,8 +222,8 @@ t.test('too much on the way to one peer is refused here', async (t) => {
   await t.rejects(a.overlay.relay(b.id, oneMore), { name: 'RelayError', reason: 'busy' })
   await until(() => box.taken.length === small.length + large.length)
   box.open()
-  t.same(await Promise.all(waitingToo), large.map(storedOf))
-  t.same(await a.overlay.relay(b.id, oneMore), storedOf(oneMore), 'and there is room again')
+  t.strictSame(await Promise.all(waitingToo), large.map(storedOf))
+  t.strictSame(await a.overlay.relay(b.id, oneMore), storedOf(oneMore), 'and there is room again')
 })
 
 /** Ids of the messages that were answered. */
@@ -241,30 +239,39 @@ function outcomesOf(stream: Awaited<ReturnType<Stranger['stream']>>): string[] {
   return heard
 }
 
-t.test('a stranger has an allowance, a member has none', async (t) => {
+/** Sends a tenth more than a stranger's allowance in one burst, and checks that all of it arrives. */
+async function sendBurst(t: Test, from: 'a member' | 'a stranger'): Promise<{ tookMs: number }> {
   const count = Math.ceil((1.1 * strangerRate.bytesAtOnce) / envelopeBytesMax)
   const many = Array.from({ length: count }, (_, i) => messageOf(`much ${i}`, envelopeBytesMax))
-  for (const isMember of [true, false]) {
-    const box = mailbox()
-    const label = isMember ? 'of a member' : 'of a stranger'
-    const victim = await openNode(t, federationId, `reader ${label}`, {
-      relay: box,
-      isMember: () => isMember,
-    })
-    const sender = await openStranger(t, federationId, `burst ${label}`)
-    await sender.meet(victim)
-    const stream = await sender.stream(protocol)
-    const outcomes = outcomesOf(stream)
-    const startedMs = performance.now()
-    for (const one of many) stream.send(frameOf(one))
-    await until(() => outcomes.length === many.length)
-    const leastMs = ((0.05 * strangerRate.bytesAtOnce) / strangerRate.bytesPerSecond) * 1_000
-    const tookMs = performance.now() - startedMs
-    if (isMember) t.pass(`a member: ${tookMs} ms`)
-    else t.ok(tookMs > leastMs, `a stranger waits: ${tookMs} ms, at least ${leastMs}`)
-    t.same(ids(box.taken), ids(many), 'and nothing is lost')
-    t.equal(faultsOf(victim, sender.id), 0)
-  }
+  const box = mailbox()
+  const victim = await openNode(t, federationId, `reader of ${from}`, {
+    relay: box,
+    isMember: () => from === 'a member',
+  })
+  const sender = await openStranger(t, federationId, `burst of ${from}`)
+  await sender.meet(victim)
+  const stream = await sender.stream(protocol)
+  const outcomes = outcomesOf(stream)
+  const startedMs = performance.now()
+  for (const one of many) stream.send(frameOf(one))
+  await until(() => outcomes.length === many.length)
+  t.strictSame(ids(box.taken), ids(many), 'nothing is lost')
+  t.equal(faultsOf(victim, sender.id), 0)
+  return { tookMs: performance.now() - startedMs }
+}
+
+t.test('a stranger waits until its allowance has refilled', async (t) => {
+  const { tookMs } = await sendBurst(t, 'a stranger')
+  const leastMs = ((0.05 * strangerRate.bytesAtOnce) / strangerRate.bytesPerSecond) * 1_000
+  t.ok(tookMs > leastMs, `${tookMs} ms, at least ${leastMs}`)
+})
+
+t.test('a member needs no allowance', async (t) => {
+  // An allowance refills by this clock. While it stands still, a limited sender can never finish the burst.
+  const frozenMs = performance.now()
+  performance.now = () => frozenMs
+  t.teardown(() => Reflect.deleteProperty(performance, 'now'))
+  await sendBurst(t, 'a member')
 })
 
 t.test('nonsense is a fault: after so much of it the peer is cut off', async (t) => {
@@ -322,9 +329,11 @@ t.test('outcomes that nobody waits for are a fault, and settle nothing', async (
   await liar.meet(asker)
   await until(() => asker.overlay.peers().includes(liar.id))
   const asked = messageOf('asked')
-  t.same(await asker.overlay.relay(liar.id, asked), storedOf(asked))
-  await until(() => faultsOf(asker, liar.id) === 3)
-  t.pass('three of four answers were held against it')
+  t.strictSame(await asker.overlay.relay(liar.id, asked), storedOf(asked))
+  await t.resolves(
+    until(() => faultsOf(asker, liar.id) === 3),
+    'three of four answers were held against it',
+  )
 })
 
 t.test('a peer that reads no outcomes is not read either', async (t) => {

@@ -34,6 +34,7 @@ import {
   testOwner,
   testSigner,
 } from '../support/federation.js'
+import { until } from '../support/until.js'
 
 export interface CleanUp {
   teardown(run: () => unknown): void
@@ -96,11 +97,6 @@ export async function openNode(
   t.teardown(() => overlay.close())
   const nodeKey = testSigner(`${label} node`).publicKey
   return { nodeKey, id: bytesToHex(nodeKey), overlay, received, connected, logged }
-}
-
-/** Waits for the world to come to a state, however long that takes it; tap's own timeout is the limit. */
-export async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 2))
 }
 
 // ---------------------------------------------------------------- members with drivers

@@ -3,10 +3,9 @@ import t from 'tap'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { labelBytes } from '../support/federation.js'
-import { type CleanUp, knownAs, openNode, until } from './overlay-rig.js'
+import { until } from '../support/until.js'
+import { type CleanUp, knownAs, openNode } from './overlay-rig.js'
 import { federation } from './peer-samples.js'
-
-t.setTimeout(120_000)
 
 async function openPair(t: CleanUp, label: string, ofSecond: Partial<OverlayOptions>) {
   const known: KnownNode[] = []
@@ -29,7 +28,7 @@ t.test('numbers come to the node that rings, from whom they are', async (t) => {
   const taken = await Promise.all(numbers.map((number) => a.overlay.ring(b.id, number)))
   t.ok(taken.every((one) => one))
   await until(() => rung.length === numbers.length)
-  t.same(
+  t.strictSame(
     rung,
     numbers.map((number) => `${a.id} ${bytesToHex(number)}`),
   )

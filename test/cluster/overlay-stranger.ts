@@ -15,7 +15,8 @@ import { privateKeyOf } from '../../cluster/overlay/identity.js'
 import { syncProtocol } from '../../cluster/overlay/streams.js'
 import { type Topic, topics } from '../../cluster/wire/topics.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { type CleanUp, type RigNode, seedOf, until } from './overlay-rig.js'
+import { until } from '../support/until.js'
+import { type CleanUp, type RigNode, seedOf } from './overlay-rig.js'
 
 export interface Stranger {
   readonly id: string

@@ -8,12 +8,10 @@ import { encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { gossipFrameBytesMax, streamFrameBytesMax } from '../../proto/limits.js'
-import { claimOf, knownAs, openFederation, openNode, until } from './overlay-rig.js'
+import { until } from '../support/until.js'
+import { claimOf, knownAs, openFederation, openNode } from './overlay-rig.js'
 import { openDeaf, openStranger } from './overlay-stranger.js'
 import { federation, messages } from './peer-samples.js'
-
-// Only a world that stands still fails.
-t.setTimeout(300_000)
 
 const { federationId } = federation
 const standing = encodePeerMessage({ kind: 'standing', epoch: 0, settled: true })
@@ -149,7 +147,7 @@ t.test('a peer that does not read gossip is dropped', async (t) => {
     await new Promise((resolve) => setTimeout(resolve, 5))
   }
   await until(() => victim.overlay.stats().connections === 0)
-  t.same(victim.overlay.peers(), [])
+  t.strictSame(victim.overlay.peers(), [])
   t.ok(victim.logged.includes('dropped'))
 })
 
@@ -177,8 +175,10 @@ t.test('hundreds of strangers leave room for those who are expected', async (t) 
   const { connections } = victim.overlay.stats()
   t.ok(connections <= strangersMax + 1, `${connections} connections`)
   victim.overlay.send(expected.id, { kind: 'standing', epoch: 1, settled: true })
-  await until(() => expected.received.length === 1)
-  t.pass('the member is heard')
+  await t.resolves(
+    until(() => expected.received.length === 1),
+    'the member is heard',
+  )
 })
 
 function placeOf(multiaddrs: readonly string[]): { address: string; port: number } {

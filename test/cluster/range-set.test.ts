@@ -28,11 +28,11 @@ t.test('a digest is that of the sorted pairs, in whatever order they came', asyn
   const set = rangeSetOf(somePairs)
   for (const prefix of ['', '0', '7f', 'a', 'ab', 'abcdef0123', 'abcdef01234', 'a'.repeat(63)]) {
     const inside = sorted.filter(({ slot }) => bytesToHex(slot).startsWith(prefix))
-    t.same(set.pairs(prefix), inside, `the pairs of '${prefix}', by rising slot`)
-    t.same(set.summary(prefix), { count: inside.length, digest: plainDigest(inside) })
+    t.strictSame(set.pairs(prefix), inside, `the pairs of '${prefix}', by rising slot`)
+    t.strictSame(set.summary(prefix), { count: inside.length, digest: plainDigest(inside) })
   }
-  t.same(rangeSetOf(sorted).summary(''), set.summary(''))
-  t.same(rangeSetOf([...sorted].reverse()).summary(''), set.summary(''))
+  t.strictSame(rangeSetOf(sorted).summary(''), set.summary(''))
+  t.strictSame(rangeSetOf([...sorted].reverse()).summary(''), set.summary(''))
 })
 
 t.test('a slot is there once, and a grown set leaves the old one as it was', async (t) => {
@@ -42,6 +42,6 @@ t.test('a slot is there once, and a grown set leaves the old one as it was', asy
   t.throws(() => set.with(pair('a', 'another')), RangeError)
   t.equal(set.with(pair('c')).count, 3)
   t.equal(set.count, 2)
-  t.same(set.summary(''), before)
+  t.strictSame(set.summary(''), before)
   t.notSame(set.with(pair('c')).summary('').digest, before.digest)
 })

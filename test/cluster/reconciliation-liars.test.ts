@@ -216,9 +216,9 @@ t.test('only an answer to what was asked is one', async (t) => {
   const children = (prefix: string) =>
     Array.from({ length: 16 }, (_, digit) => short(prefix + digit.toString(16)))
   const [same, other, third] = question.ranges as [SlotRange, SlotRange, SlotRange]
-  t.same(told(same, other, third).differing, [], 'nothing differs')
+  t.strictSame(told(same, other, third).differing, [], 'nothing differs')
   t.equal(told(same, ...children('1'), third).differing.length, 16)
-  t.same(told(same, list('1', '10'), third).missingHere, [
+  t.strictSame(told(same, list('1', '10'), third).missingHere, [
     { slot: slot('10'), id: labelBytes('id') },
   ])
   const answers: Record<string, readonly SlotRange[]> = {

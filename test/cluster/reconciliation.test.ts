@@ -92,46 +92,47 @@ function setFrom(parts: readonly { prefix: string; count: number }[], label: str
 }
 
 t.test('two sets that ask each other end equal, whatever they share', async (t) => {
-  fc.assert(
-    fc.property(
-      fc.array(someSlots, { maxLength: 4 }),
-      fc.array(someSlots, { maxLength: 2 }),
-      fc.array(someSlots, { maxLength: 2 }),
-      fc.nat(3),
-      (shared, left, right, contradicting) => {
-        const both = setFrom(shared, 'both')
-        const contradictions = setFrom([{ prefix: '', count: contradicting }], 'two ids')
-        const one = new Map([...setFrom(left, 'left'), ...contradictions, ...both])
-        const two = new Map([...setFrom(right, 'right'), ...both])
-        for (const [key, { slot }] of contradictions) {
-          two.set(key, { slot, id: labelBytes('another id') })
-        }
-        const before = rangeSetOf(two.values())
-        const first = walk(rangeSetOf(one.values()), before)
-        const a = first.set
-        const b = walk(before, a).set
-        // Where 63 of 64 digits are given, both sides may hold another id for one slot.
-        const slots = (set: RangeSet) => all(set).map(({ slot }) => bytesToHex(slot))
-        const there = keysOf(all(b))
-        const missed = [...keysOf(all(a))].filter((key) => !there.has(key))
-        return (
-          String(slots(a)) === String(slots(b)) &&
-          missed.length === first.contradictions &&
-          first.contradictions >= contradicting &&
-          (missed.length > 0 || equalBytes(a.summary('').digest, b.summary('').digest))
-        )
-      },
+  t.doesNotThrow(() =>
+    fc.assert(
+      fc.property(
+        fc.array(someSlots, { maxLength: 4 }),
+        fc.array(someSlots, { maxLength: 2 }),
+        fc.array(someSlots, { maxLength: 2 }),
+        fc.nat(3),
+        (shared, left, right, contradicting) => {
+          const both = setFrom(shared, 'both')
+          const contradictions = setFrom([{ prefix: '', count: contradicting }], 'two ids')
+          const one = new Map([...setFrom(left, 'left'), ...contradictions, ...both])
+          const two = new Map([...setFrom(right, 'right'), ...both])
+          for (const [key, { slot }] of contradictions) {
+            two.set(key, { slot, id: labelBytes('another id') })
+          }
+          const before = rangeSetOf(two.values())
+          const first = walk(rangeSetOf(one.values()), before)
+          const a = first.set
+          const b = walk(before, a).set
+          // Where 63 of 64 digits are given, both sides may hold another id for one slot.
+          const slots = (set: RangeSet) => all(set).map(({ slot }) => bytesToHex(slot))
+          const there = keysOf(all(b))
+          const missed = [...keysOf(all(a))].filter((key) => !there.has(key))
+          return (
+            String(slots(a)) === String(slots(b)) &&
+            missed.length === first.contradictions &&
+            first.contradictions >= contradicting &&
+            (missed.length > 0 || equalBytes(a.summary('').digest, b.summary('').digest))
+          )
+        },
+      ),
+      { seed, numRuns: 60 },
     ),
-    { seed, numRuns: 60 },
   )
-  t.pass()
 })
 
 t.test('equal sets cost one question about one range', async (t) => {
   for (const count of [0, 1, 500]) {
     const same = () => rangeSetOf(pairs(count, 'same'))
     const { questions, ranges, pairs: listed } = walk(same(), same())
-    t.same({ questions, ranges, listed }, { questions: 1, ranges: 2, listed: 0 })
+    t.strictSame({ questions, ranges, listed }, { questions: 1, ranges: 2, listed: 0 })
   }
 })
 
@@ -176,7 +177,7 @@ t.test('bytes stay below three times what is missing: 1,000 of 100,000', async (
 t.test('a node with nothing is told all slots, so many at a time', async (t) => {
   const full = rangeSetOf(pairs(12_000, 'everything'))
   const { set, pairs: listed, ranges, questions } = walk(rangeSetOf([]), full)
-  t.same(set.summary(''), full.summary(''))
+  t.strictSame(set.summary(''), full.summary(''))
   t.equal(listed, 12_000, 'each is listed once')
   t.ok(ranges < 2 * 12_000, `${ranges} ranges`)
   t.ok(questions < 12_000 / rangePairsMax, `${questions} questions`)
@@ -208,11 +209,11 @@ t.test('what the peer lacks is named while it is little', async (t) => {
   const nothing = rangeSetOf([])
   const little = rangeSetOf(pairs(comparedPairsMax, 'little'))
   const found = compare(little, question(little), said(nothing, question(little)))
-  t.same(found.missingThere, all(little))
+  t.strictSame(found.missingThere, all(little))
   t.notOk(found.muchMissingThere)
   const more = rangeSetOf(pairs(comparedPairsMax + 1, 'more'))
   const much = compare(more, question(more), said(nothing, question(more)))
-  t.same(much.missingThere, [])
+  t.strictSame(much.missingThere, [])
   t.ok(much.muchMissingThere)
 })
 

@@ -369,11 +369,11 @@ t.test('5: how a proposal is answered', async (t) => checkRows(t, answers))
 t.test('a proposal that we made before a crash is not made again', async (t) => {
   const slot = slotOf({ round: 4, knows: 'a b', proposals: ['0 proposes 4 b'] })
   const { proposes, casts } = step(slot, { kind: 'wake' }, contextOf({}))
-  t.same(proposes, [])
-  t.same(
+  t.strictSame(proposes, [])
+  t.strictSame(
     casts.map(({ value }) => letterOf(value)),
     ['b'],
   )
   const proposal = proposalOf(0, 4, 'b')
-  t.same(step(slot, { kind: 'proposal', proposal }, contextOf({})).conflicts, [])
+  t.strictSame(step(slot, { kind: 'proposal', proposal }, contextOf({})).conflicts, [])
 })

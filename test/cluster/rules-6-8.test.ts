@@ -86,7 +86,7 @@ function again(given: Given) {
 }
 
 t.test("7: what is sent again: anyone's votes of the current and previous round", async (t) => {
-  t.same(again({ knows: 'b a' }), {
+  t.strictSame(again({ knows: 'b a' }), {
     votes: [],
     claims: ['b'],
     polka: undefined,
@@ -97,7 +97,7 @@ t.test("7: what is sent again: anyone's votes of the current and previous round"
     ...['1 prevotes 2 a', '2 precommits 2 a', '3 prevotes 6 d'],
   ]
   const given: Given = { round: 2, knows: 'a b c d e', votes, valid: 'e@1.3' }
-  t.same(again({ ...given, proposals: ['2 proposes 2 a', '1 proposes 5 d'] }), {
+  t.strictSame(again({ ...given, proposals: ['2 proposes 2 a', '1 proposes 5 d'] }), {
     votes: ['2 prevote 1 c', '3 precommit 1 nil', '1 prevote 2 a', '2 precommit 2 a'],
     claims: ['a', 'c', 'e'],
     polka: 'e@1.3',
@@ -166,5 +166,5 @@ t.test('8: timeouts grow with the round', async (t) => {
     )
     return timers.map(({ afterMs }) => afterMs)
   })
-  t.same(waits, [[110], [120], [180]])
+  t.strictSame(waits, [[110], [120], [180]])
 })

@@ -29,7 +29,7 @@ t.test('of each member: the current and the previous round, and its newest above
       `1 precommits ${round} nil`,
     ]),
   )
-  t.same(votesOf(slot, 1), [
+  t.strictSame(votesOf(slot, 1), [
     'prevote 0 a', // By which proposers choose (5).
     ...['prevote 4 a', 'precommit 4 nil', 'prevote 5 a', 'precommit 5 nil'],
     ...['prevote 8 a', 'precommit 8 nil'],
@@ -38,7 +38,7 @@ t.test('of each member: the current and the previous round, and its newest above
 
 t.test('a vote below the newest above is not kept, in whatever order they come', async (t) => {
   const slot = after({ round: 0 }, '1 prevotes 8 a', '1 prevotes 6 a', '1 precommits 8 a')
-  t.same(votesOf(slot, 1), ['prevote 8 a', 'precommit 8 a'])
+  t.strictSame(votesOf(slot, 1), ['prevote 8 a', 'precommit 8 a'])
 })
 
 t.test('a new round forgets the votes of the one before last', async (t) => {
@@ -47,7 +47,7 @@ t.test('a new round forgets the votes of the one before last', async (t) => {
     step: 'precommit',
     votes: ['1 prevotes 0 a', '1 precommits 0 a', '1 prevotes 1 a', '1 precommits 1 a'],
   } as const
-  t.same(votesOf(after(given, 'timeout precommit 1'), 1), [
+  t.strictSame(votesOf(after(given, 'timeout precommit 1'), 1), [
     ...['prevote 0 a', 'prevote 1 a', 'precommit 1 a'],
   ])
 })
@@ -75,8 +75,8 @@ t.test(
       ],
       follows: {},
     })
-    t.same(votesOf(slot, 3), ['prevote 0 a', 'prevote 0 b'])
-    t.same(outcome.conflicts[0], '3: votes for a and b')
+    t.strictSame(votesOf(slot, 3), ['prevote 0 a', 'prevote 0 b'])
+    t.strictSame(outcome.conflicts[0], '3: votes for a and b')
   },
 )
 
@@ -153,7 +153,7 @@ t.test('a liar cannot make a slot keep more claims than its votes name', async (
     `claim ${letter}`,
   ])
   const slot = after(given, ...churn)
-  t.same(votesOf(slot, 3), ['prevote 10 g'])
+  t.strictSame(votesOf(slot, 3), ['prevote 10 g'])
   t.equal(claimsOf(slot), 'a g')
 })
 
@@ -173,7 +173,7 @@ t.test('a liar cannot make us forget the proposal of the next round', async (t) 
       follows: {},
       when: [...proposals, 'timeout precommit 0'],
     })
-    t.same(outcome.casts, ['prevote 1 b'])
+    t.strictSame(outcome.casts, ['prevote 1 b'])
   }
 })
 

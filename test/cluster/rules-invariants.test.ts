@@ -8,6 +8,7 @@ import { step } from '../../cluster/rules/step.js'
 import { AssertionError, assert } from '../../proto/basics/assert.js'
 import { RefusedError, refusedBy } from '../../proto/errors.js'
 import { verified } from '../../proto/signatures/signatures.js'
+import { matches } from '../support/matches.js'
 import {
   claimMessage,
   genesisOf,
@@ -138,8 +139,8 @@ t.test(
     member.turns()
     t.strictSame(answers, [], 'an owner waits')
     member.receive(1, votesBy([1], [voteFor(genesis, registration)]))
-    t.match(member.faults, [{ name: 'AssertionError' }])
-    t.match(answers, [{ outcome: 'faulted', fault: { name: 'AssertionError' } }])
+    matches(t, member.faults, [{ name: 'AssertionError' }])
+    matches(t, answers, [{ outcome: 'faulted', fault: { name: 'AssertionError' } }])
     t.strictSame(member.sent(), [])
     t.equal(member.driver.receive(nodeIdOf(1), claimMessage(registration)), 'ignore')
   },

@@ -78,7 +78,7 @@ t.test('a CLOSE covers the certified set, and each lock of an undecided slot', a
   ]
   const cover = closingCover(certified, undecided)
   t.equal(cover.certified, certified)
-  t.same(
+  t.strictSame(
     cover.locks.map(({ registration, round }) => [registration.name, round]).sort(),
     [
       ['wim', 3],
@@ -89,7 +89,7 @@ t.test('a CLOSE covers the certified set, and each lock of an undecided slot', a
     'a slot without lock is left out',
   )
   const slots = cover.locks.map(({ registration }) => bytesToHex(registration.slot))
-  t.same(slots, [...slots].sort(), 'by rising slot')
+  t.strictSame(slots, [...slots].sort(), 'by rising slot')
 
   const content = { federationId, epoch: 0, member: 2, ...coverSummary(cover) }
   const signed = signClosing(content, testMember('test 2').voting(0))
@@ -106,7 +106,7 @@ t.test('no lock on the next manifest is left: it is decided when anyone closes',
   const claim: ValidClaim = verified({ kind: 'manifest', ...next } as const)
   const polka = { value: valueOfClaim(claim), epoch: 0, round: 1, prevotes: [] }
   const slot = { ...openSlot(claim, 0), locked: polka, valid: polka }
-  t.same(closingCover([], [slot, realSlot('zoe', 2)]).locks.length, 1)
+  t.strictSame(closingCover([], [slot, realSlot('zoe', 2)]).locks.length, 1)
 })
 
 // ---------------------------------------------------------------- settling
@@ -263,7 +263,7 @@ t.test('each undecided slot takes the lock of the highest round', async (t) => {
     if (typeof row.follows === 'string') continue
     const [slot] = restarted
     const expected = { locked: undefined, valid: undefined, ...row.follows }
-    t.same(
+    t.strictSame(
       {
         locked: polkaText(slot?.locked),
         valid: polkaText(slot?.valid),
@@ -272,7 +272,7 @@ t.test('each undecided slot takes the lock of the highest round', async (t) => {
       expected,
       row.says,
     )
-    t.same(beginningOf(slot), beginning, row.says)
+    t.strictSame(beginningOf(slot), beginning, row.says)
   }
 })
 
@@ -294,10 +294,10 @@ t.test('undecided slots restart at (e+1, 0): old votes and waits are over', asyn
     timers: { prevote: true, precommit: true },
   }
   const slot = restartSlot(slotOf(given), undefined, tableEpoch + 1, () => true)
-  t.same(beginningOf(slot), beginning)
+  t.strictSame(beginningOf(slot), beginning)
   if (slot === undefined) throw new Error('It is locked')
   const { casts } = step(slot, { kind: 'wake' }, contextOf({ epoch: tableEpoch + 1 }))
-  t.same(
+  t.strictSame(
     casts.map(({ phase, round, value }) => `${phase} ${round} ${letterOf(value)}`),
     ['prevote 0 b'],
     'and round 0 prevotes the lock (rule 1)',
@@ -337,7 +337,7 @@ t.test('votes of different epochs never add up', async (t) => {
 
 t.test('an epoch as the rules see it', async (t) => {
   const { manifest } = newestOf(extendFederation(federation).chain)
-  t.same(epochOf(manifest, 2, true), {
+  t.strictSame(epochOf(manifest, 2, true), {
     number: 1,
     members: 4,
     quorum: 3,

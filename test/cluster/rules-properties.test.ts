@@ -344,20 +344,21 @@ t.test('a fault that is planted in the rules is found', async (t) => {
 })
 
 t.test('a step is a function of its arguments', async (t) => {
-  fc.assert(
-    fc.property(world, ({ members, events, ...settings }) => {
-      const one = new Subject(members, settings)
-      const two = new Subject(members, settings)
-      for (const happened of events) {
-        const before = JSON.stringify(one.slot)
-        const slot = one.slot
-        one.happen(happened)
-        expect(JSON.stringify(slot) === before, 'the slot given stays as it was')
-        two.happen(happened)
-        expect(JSON.stringify(one.slot) === JSON.stringify(two.slot), 'twice the same')
-      }
-    }),
-    { seed: seed + 1, numRuns: 200 },
+  t.doesNotThrow(() =>
+    fc.assert(
+      fc.property(world, ({ members, events, ...settings }) => {
+        const one = new Subject(members, settings)
+        const two = new Subject(members, settings)
+        for (const happened of events) {
+          const before = JSON.stringify(one.slot)
+          const slot = one.slot
+          one.happen(happened)
+          expect(JSON.stringify(slot) === before, 'the slot given stays as it was')
+          two.happen(happened)
+          expect(JSON.stringify(one.slot) === JSON.stringify(two.slot), 'twice the same')
+        }
+      }),
+      { seed: seed + 1, numRuns: 200 },
+    ),
   )
-  t.pass()
 })

@@ -68,9 +68,9 @@ t.test('a bad one is verified each time', async (t) => {
 t.test('what is signed here is not verified', async (t) => {
   const { counts, remembering } = counting()
   const own = remembering.signing(signer)
-  t.same(own.publicKey, signer.publicKey)
+  t.strictSame(own.publicKey, signer.publicKey)
   const signature = own.sign(message)
-  t.same(signature, signer.sign(message))
+  t.strictSame(signature, signer.sign(message))
   t.ok(remembering.verifyEd25519(signer.publicKey, message, signature))
   t.equal(counts.ed25519, 0)
   refusesOthers(t, remembering, signature)

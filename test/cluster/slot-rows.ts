@@ -295,7 +295,7 @@ export function expectedOf({ given = {}, follows }: Row): Outcome {
 
 /** Checks every row of a rule. */
 export function checkRows(t: Test, rows: readonly Row[]): void {
-  for (const row of rows) t.same(play(row).outcome, expectedOf(row), row.says)
+  for (const row of rows) t.strictSame(play(row).outcome, expectedOf(row), row.says)
 }
 
 // ---------------------------------------------------------------- words

@@ -100,14 +100,14 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
 
   t.test(`${name}: a new store knows nothing but its genesis`, async (t) => {
     const { store } = begin(t)
-    t.same(store.manifests(), [genesis])
-    t.same(store.slots(), [])
-    t.same(store.certifiedAfter(undefined, 10), [])
-    t.same(store.closings(0), [])
+    t.strictSame(store.manifests(), [genesis])
+    t.strictSame(store.slots(), [])
+    t.strictSame(store.certifiedAfter(undefined, 10), [])
+    t.strictSame(store.closings(0), [])
     t.equal(store.settled(), 0)
     t.equal(store.batchNumber(0, 0), undefined)
     t.equal(store.newest('ada'), undefined)
-    t.same(store.evidence(), [])
+    t.strictSame(store.evidence(), [])
     t.equal(store.certificateAt('ada', 0), undefined)
     t.equal(store.certificateOf(richSlot.slot), undefined)
   })
@@ -116,14 +116,15 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     const one = begin(t)
     const bare = slotOf(claimName(federation, 'bare').slot)
     one.commit({ slots: [richSlot, bare, manifestSlotSample] })
-    t.same(keysOf(one.store), [richSlot.key, bare.key, manifestSlotSample.key].sort())
+    t.strictSame(keysOf(one.store), [richSlot.key, bare.key, manifestSlotSample.key].sort())
     const again = [...one.reopen().slots()].sort((a, b) => compareBytes(a.slot, b.slot))
     const expected = [richSlot, bare, manifestSlotSample].map(keptOf)
-    t.same(
+    t.strictSame(
       again,
       expected.sort((a, b) => compareBytes(a.slot, b.slot)),
     )
-    for (const slot of again) t.same([...slot.claims.keys()], keysOfClaims(expected, slot.key))
+    for (const slot of again)
+      t.strictSame([...slot.claims.keys()], keysOfClaims(expected, slot.key))
   })
 
   t.test(`${name}: a slot replaces what was stored of it, and is dropped whole`, async (t) => {
@@ -131,11 +132,11 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.commit({ slots: [richSlot] })
     const later = { ...slotOf(richSlot.slot), round: 4, claims: richSlot.claims }
     one.commit({ slots: [later] })
-    t.same(one.store.slots(), [later])
-    t.same(one.reopen().slots(), [later])
+    t.strictSame(one.store.slots(), [later])
+    t.strictSame(one.reopen().slots(), [later])
     one.commit({ slots: [manifestSlotSample], dropped: [richSlot.key] })
-    t.same(keysOf(one.store), [manifestSlotSample.key])
-    t.same(keysOf(one.reopen()), [manifestSlotSample.key])
+    t.strictSame(keysOf(one.store), [manifestSlotSample.key])
+    t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
   })
 
   t.test(`${name}: certificates are found by name and by slot`, async (t) => {
@@ -152,13 +153,13 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.commit({ certificates: [second] })
     one.commit({ certificates: [first, stored(certificateFor('bob'))] })
     for (const store of one.lives()) {
-      t.same(store.certificateAt('ada', 0), first)
-      t.same(store.certificateAt('ada', 1), second)
+      t.strictSame(store.certificateAt('ada', 0), first)
+      t.strictSame(store.certificateAt('ada', 1), second)
       t.equal(store.certificateAt('ada', 2), undefined)
       t.equal(store.certificateAt('ad', 0), undefined)
-      t.same(store.newest('ada'), second)
+      t.strictSame(store.newest('ada'), second)
       t.equal(store.newest('ad'), undefined)
-      t.same(store.certificateOf(second.certificate.registration.slot), second)
+      t.strictSame(store.certificateOf(second.certificate.registration.slot), second)
       t.equal(store.certificateOf(richSlot.slot), undefined)
     }
   })
@@ -170,12 +171,12 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       const before = one.durable
       const lossy = stored(certificateFor('ada'))
       one.commit({ certificates: [lossy], mayBeLost: true })
-      t.same(one.store.newest('ada'), lossy)
+      t.strictSame(one.store.newest('ada'), lossy)
       t.equal(one.durable, before + 1)
       one.commit({ slots: [richSlot] })
       for (const store of one.lives()) {
-        t.same(store.newest('ada'), lossy)
-        t.same(store.slots().length, 1)
+        t.strictSame(store.newest('ada'), lossy)
+        t.strictSame(store.slots().length, 1)
       }
     },
   )
@@ -188,11 +189,11 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       .map(({ registration: { slot, id } }) => ({ slot, id }))
       .sort((a, b) => compareBytes(a.slot, b.slot))
     for (const store of one.lives()) {
-      t.same(store.certifiedAfter(undefined, 10), expected)
-      t.same(store.certifiedAfter(undefined, 2), expected.slice(0, 2))
-      t.same(store.certifiedAfter(expected[1]?.slot, 2), expected.slice(2, 4))
-      t.same(store.certifiedAfter(expected[4]?.slot, 2), [])
-      for (const { slot, id } of expected) t.same(store.idOf(slot), id)
+      t.strictSame(store.certifiedAfter(undefined, 10), expected)
+      t.strictSame(store.certifiedAfter(undefined, 2), expected.slice(0, 2))
+      t.strictSame(store.certifiedAfter(expected[1]?.slot, 2), expected.slice(2, 4))
+      t.strictSame(store.certifiedAfter(expected[4]?.slot, 2), [])
+      for (const { slot, id } of expected) t.strictSame(store.idOf(slot), id)
       t.equal(store.idOf(richSlot.slot), undefined)
     }
   })
@@ -200,7 +201,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
   t.test(`${name}: certified slots are a set of ranges, at once and after a restart`, async (t) => {
     const one = begin(t)
     const set = one.store.rangeSet()
-    t.same(set.summary(''), emptySummary)
+    t.strictSame(set.summary(''), emptySummary)
     const certificates = Array.from({ length: 40 }, (_, i) => certificateFor(`name${i}`))
     const expected = rangeSetOf(certificates.map(({ registration }) => registration))
     for (const [i, certificate] of certificates.entries()) {
@@ -213,12 +214,12 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       t.equal(ranges.count, 40)
       for (const length of [0, 1, 2, 3, 4, 5, 6, 9, 63, 64]) {
         const prefix = deep.slice(0, length)
-        t.same(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
+        t.strictSame(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
         const pairs = expected.pairs(prefix).map(({ slot, id }) => ({ slot, id }))
-        t.same(ranges.pairs(prefix), pairs)
+        t.strictSame(ranges.pairs(prefix), pairs)
       }
       for (const prefix of ['0', 'f', 'ffff', '0'.repeat(64)]) {
-        t.same(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
+        t.strictSame(ranges.summary(prefix), expected.summary(prefix), `'${prefix}'`)
       }
     }
   })
@@ -231,9 +232,9 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.equal(one.store.encodedOf(slot), undefined)
     one.commit({ certificates: [{ certificate, storedAtMs: 7, encoded }] })
     for (const store of one.lives()) {
-      t.same(store.encodedOf(slot), { bytes: encoded, storedAtMs: 7 })
-      t.same(store.certificateOf(slot), stored(certificate, 7))
-      t.same(store.newest('ada'), stored(certificate, 7))
+      t.strictSame(store.encodedOf(slot), { bytes: encoded, storedAtMs: 7 })
+      t.strictSame(store.certificateOf(slot), stored(certificate, 7))
+      t.strictSame(store.newest('ada'), stored(certificate, 7))
     }
   })
 
@@ -241,11 +242,11 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     const one = begin(t)
     const certificate = certificateFor('contested')
     one.commit({ slots: [richSlot, manifestSlotSample] })
-    t.same(certificate.registration.slot, richSlot.slot)
+    t.strictSame(certificate.registration.slot, richSlot.slot)
     one.commit({ certificates: [stored(certificate, 5)] })
-    t.same(keysOf(one.store), [manifestSlotSample.key])
+    t.strictSame(keysOf(one.store), [manifestSlotSample.key])
     one.commit({ certificates: [stored(certificate, 9)] })
-    t.same(keysOf(one.reopen()), [manifestSlotSample.key])
+    t.strictSame(keysOf(one.reopen()), [manifestSlotSample.key])
     t.equal(one.store.certificateOf(richSlot.slot)?.storedAtMs, 5, 'the quarantine counts from it')
     one.commit({ certificates: [stored(certificate, 3)] })
     t.equal(one.store.newest('contested')?.storedAtMs, 3, 'an earlier time takes its place')
@@ -256,8 +257,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     const one = begin(t)
     one.commit({ manifests: next.chain.slice(1) })
     const chain: readonly CertifiedManifest[] = next.chain
-    t.same(one.store.manifests(), chain)
-    t.same(one.reopen().manifests(), chain)
+    t.strictSame(one.store.manifests(), chain)
+    t.strictSame(one.reopen().manifests(), chain)
   })
 
   t.test(`${name}: closings come back with all that they cover`, async (t) => {
@@ -278,8 +279,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
           return { closing, cover: { certified: [...certified], locks } }
         })
     for (const store of one.lives()) {
-      t.same(byMember(store), [empty, full])
-      t.same(store.closings(1), [])
+      t.strictSame(byMember(store), [empty, full])
+      t.strictSame(store.closings(1), [])
     }
   })
 
@@ -302,7 +303,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.reopen()
     one.commit({ coverPages: [page(0), page(partCertifiedMax)], mayBeLost: true })
     one.commit({ coverPages: [page(2 * partCertifiedMax)], mayBeLost: true })
-    t.same(one.store.closings(0), [], 'pages alone are no CLOSE')
+    t.strictSame(one.store.closings(0), [], 'pages alone are no CLOSE')
     const certified = one.store.coverPages(0, 2, names.length)
     one.commit({ closings: [{ closing, cover: verified({ certified, locks: [lock] }) }] })
     const { closing: twin } = coveredClosing(1, { certified: names, locks: [] })
@@ -310,13 +311,13 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     for (const store of one.lives()) {
       const byMember = [...store.closings(0)].sort((a, b) => a.closing.member - b.closing.member)
       t.ok(areSame(byMember[0]?.cover.certified, names), 'the same names on one set of pages')
-      t.same(byMember[0]?.cover.locks, [])
+      t.strictSame(byMember[0]?.cover.locks, [])
       const cover = byMember[1]?.cover
       t.equal(cover?.certified.length, names.length)
       t.ok(areSame(cover?.certified, names))
       const across = [partCertifiedMax - 2, partCertifiedMax + 3] as const
-      t.same(cover?.certified.slice(...across), names.slice(...across))
-      t.same(cover?.locks, [lock])
+      t.strictSame(cover?.certified.slice(...across), names.slice(...across))
+      t.strictSame(cover?.locks, [lock])
     }
   })
 
@@ -332,21 +333,22 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.commit({ batchNumbers: [{ ...proven, number: 4, vote: provenBatch(2, 4) }] })
     for (const store of one.lives()) {
       t.equal(store.settled(), 1)
-      t.same(store.batchNumber(0, 1), own)
-      t.same(store.batchNumber(0, 2), proven)
-      t.same(store.batchNumber(1, 1), ownLater)
+      t.strictSame(store.batchNumber(0, 1), own)
+      t.strictSame(store.batchNumber(0, 2), proven)
+      t.strictSame(store.batchNumber(1, 1), ownLater)
       t.equal(store.batchNumber(1, 0), undefined)
     }
   })
 
   t.test(`${name}: vouchers are kept, and forgotten by their day`, async (t) => {
     const one = begin(t)
-    t.same(one.store.vouchers(), [])
+    t.strictSame(one.store.vouchers(), [])
     const later = signVoucher({ ...voucher, day: voucher.day + 1 }, testOwner('any'))
     one.commit({ vouchers: { taken: [voucher, later], firstDay: 0 }, mayBeLost: true })
-    for (const store of one.lives()) t.same(new Set(store.vouchers()), new Set([voucher, later]))
+    for (const store of one.lives())
+      t.strictSame(new Set(store.vouchers()), new Set([voucher, later]))
     one.commit({ vouchers: { taken: [], firstDay: later.day } })
-    t.same(
+    t.strictSame(
       one
         .reopen()
         .vouchers()
@@ -358,8 +360,8 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
   t.test(`${name}: evidence is kept`, async (t) => {
     const one = begin(t)
     one.commit({ evidence: [proofOfTwoVotes] })
-    t.same(one.store.evidence(), [proofOfTwoVotes])
-    t.same(one.reopen().evidence(), [proofOfTwoVotes])
+    t.strictSame(one.store.evidence(), [proofOfTwoVotes])
+    t.strictSame(one.reopen().evidence(), [proofOfTwoVotes])
   })
 
   t.test(`${name}: all of a turn is there, or nothing of it`, async (t) => {
@@ -373,25 +375,25 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     )
     t.equal(one.durable, before, 'what failed is never called durable')
     const store = one.reopen()
-    t.same(store.manifests(), [genesis])
-    t.same(keysOf(store), [manifestSlotSample.key])
-    t.same(store.certificateAt('ada', 0), stored(certificate))
+    t.strictSame(store.manifests(), [genesis])
+    t.strictSame(keysOf(store), [manifestSlotSample.key])
+    t.strictSame(store.certificateAt('ada', 0), stored(certificate))
     t.equal(store.certificateAt('bob', 0), undefined)
-    t.same(store.closings(0), [])
+    t.strictSame(store.closings(0), [])
     t.equal(store.settled(), 0)
     t.equal(store.batchNumber(0, 1), undefined)
-    t.same(store.evidence(), [])
+    t.strictSame(store.evidence(), [])
 
     one.commit(turn())
     t.equal(one.durable, before + 1)
     const after = one.reopen()
     t.equal(after.manifests().length, 2)
-    t.same(keysOf(after), [richSlot.key])
+    t.strictSame(keysOf(after), [richSlot.key])
     t.ok(after.certificateAt('bob', 0))
     t.equal(after.closings(0).length, 1)
     t.equal(after.settled(), 1)
     t.equal(after.batchNumber(0, 1)?.number, 4)
-    t.same(after.evidence(), [proofOfTwoVotes])
+    t.strictSame(after.evidence(), [proofOfTwoVotes])
   })
 }
 

@@ -8,6 +8,7 @@ import { messageCertificatesMax, wantedSlotsMax } from '../../proto/limits.js'
 import { type Certificate, encodeCertificate } from '../../proto/names/certificate.js'
 import type { Disk } from '../../tools/simulator/disk.js'
 import { labelBytes } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import {
   certificateOf,
   exchange,
@@ -93,7 +94,7 @@ t.test('a member that missed much has it all after one exchange, and asks in pag
     late.turns()
   }
   t.ok(pages >= 1_480 / wantedSlotsMax && pages < 30, `${pages} pages`)
-  t.same(late.disk.rangeSet().summary(''), full.disk.rangeSet().summary(''))
+  t.strictSame(late.disk.rangeSet().summary(''), full.disk.rangeSet().summary(''))
   t.equal(late.driver.status.lag, 0)
 })
 
@@ -114,7 +115,7 @@ t.test('what is lost on the way is asked for again soon, a few times', async (t)
   for (let i = 0; i < 20; i++) wait(late, answerMs)
   t.ok(late.sent().length < 10, 'not for ever')
   wait(late, answerMs)
-  t.same(late.sent(), [])
+  t.strictSame(late.sent(), [])
   wait(late, reconcileMs)
   exchange([late, full])
   t.equal(late.disk.rangeSet().count, 300, 'and at the interval it begins anew')
@@ -184,7 +185,8 @@ t.test('synced is whoever was found to hold the same as q members', async (t) =>
   meet(one, third)
   exchange([one, third])
   t.ok(one.driver.status.synced, 'three are')
-  t.match(
+  matches(
+    t,
     one.driver.status.peers.find(({ peer }) => peer === nodeIdOf(1)),
     { agrees: true, comparedAtMs: nowMs, names: 40 },
   )
@@ -263,7 +265,7 @@ t.test('a peer whose ranges differ without end is left after so many questions',
   })
   t.ok(questions < 80, `${questions} questions`)
   wait(late, answerMs)
-  t.same(ofKind(late.sent(), 'want-ranges'), [])
+  t.strictSame(ofKind(late.sent(), 'want-ranges'), [])
 })
 
 t.test('a peer that lists what it does not have is asked a few times', async (t) => {
@@ -404,8 +406,8 @@ t.test('nothing is verified for a member that closes', async (t) => {
 
 t.test('an empty set is a set like another', async (t) => {
   const [one, other] = [memberWith(0, []), memberWith(1, [])]
-  t.same(one.disk.rangeSet().summary(''), emptySummary)
+  t.strictSame(one.disk.rangeSet().summary(''), emptySummary)
   meet(one, other)
   exchange([one, other])
-  t.match(one.driver.status.peers, [{ agrees: true }])
+  matches(t, one.driver.status.peers, [{ agrees: true }])
 })

@@ -9,6 +9,7 @@ import { signVoucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { Disk } from '../../tools/simulator/disk.js'
+import { matches } from '../support/matches.js'
 import {
   claimMessage,
   diskOf,
@@ -58,13 +59,13 @@ t.test('a first claim waits for its voucher, whichever comes first', async (t) =
   const [ann, bob] = [registrationOf(genesis, 'ann', 'ann'), registrationOf(genesis, 'bob', 'bob')]
   members[0]?.receive(1, claimMessage(ann))
   live(members)
-  t.same(idsAt(members, ann), nowhere)
+  t.strictSame(idsAt(members, ann), nowhere)
   members[0]?.receive(1, vouched(ann, 1))
   live(members)
-  t.same(idsAt(members, ann), everywhere(ann), 'the claim was kept')
+  t.strictSame(idsAt(members, ann), everywhere(ann), 'the claim was kept')
   members[0]?.receive(1, vouched(bob, 2), claimMessage(bob))
   live(members)
-  t.same(idsAt(members, bob), everywhere(bob))
+  t.strictSame(idsAt(members, bob), everywhere(bob))
 })
 
 t.test('the owner hears at once that there is none', async (t) => {
@@ -76,7 +77,7 @@ t.test('the owner hears at once that there is none', async (t) => {
   } as const
   member?.driver.submit(verified(claim), (answer) => answers.push(answer))
   member?.turns()
-  t.match(answers, [{ outcome: 'refused', refusal: { code: 'not-ready' } }])
+  matches(t, answers, [{ outcome: 'refused', refusal: { code: 'not-ready' } }])
   t.equal(member?.driver.status.undecided, 0)
 })
 
@@ -96,10 +97,10 @@ t.test('whoever had a name needs none, and whoever follows does', async (t) => {
   others[0]?.receive(1, claimMessage(stranger))
   live(ones)
   live(others)
-  t.same([idsAt(ones, owner), idsAt(others, stranger)], [everywhere(owner), nowhere])
+  t.strictSame([idsAt(ones, owner), idsAt(others, stranger)], [everywhere(owner), nowhere])
   others[0]?.receive(1, vouched(stranger, 1))
   live(others)
-  t.same(idsAt(others, stranger), everywhere(stranger))
+  t.strictSame(idsAt(others, stranger), everywhere(stranger))
 })
 
 t.test('a number that a member uses twice gives no name, and keeps nobody from one', async (t) => {
@@ -112,13 +113,13 @@ t.test('a number that a member uses twice gives no name, and keeps nobody from o
   live(members.slice(0, 3))
   const [first] = rivals
   if (first === undefined) throw new Error('rivals')
-  t.same(idsAt(members, first), nowhere)
+  t.strictSame(idsAt(members, first), nowhere)
   const seen = members[0]?.driver.status.vouchers
-  t.match(seen, [{ member: bytesToHex(nodeKeyOf(3).publicKey), given: 1, usedTwice: 1 }])
+  matches(t, seen, [{ member: bytesToHex(nodeKeyOf(3).publicKey), given: 1, usedTwice: 1 }])
   const friend = registrationOf(genesis, 'zoe', 'dan')
   members[1]?.receive(0, vouched(friend, 1, 0), claimMessage(friend))
   live(members.slice(0, 3))
-  t.same(idsAt(members.slice(0, 3), friend), everywhere(friend))
+  t.strictSame(idsAt(members.slice(0, 3), friend), everywhere(friend))
 })
 
 t.test('whoever gets a claim hears that its number was used twice', async (t) => {
@@ -130,18 +131,18 @@ t.test('whoever gets a claim hears that its number was used twice', async (t) =>
   const rival = verified({ kind: 'registration', registration: bob } as const)
   first.driver.submit(rival, (answer) => answers.push(answer), voucherFor(bob, 7, 3))
   first.turns()
-  t.match(answers, [{ outcome: 'refused', refusal: { code: 'not-invited' } }])
+  matches(t, answers, [{ outcome: 'refused', refusal: { code: 'not-invited' } }])
   const usedTwice = () => second.driver.status.vouchers.map((one) => one.usedTwice)
-  t.same(usedTwice(), [0], 'the rival came to one door only')
+  t.strictSame(usedTwice(), [0], 'the rival came to one door only')
   const told = first.sent().filter(({ message }) => message.kind === 'voucher')
-  t.same(
+  t.strictSame(
     told.slice(-2).map(({ message }) => message),
     [vouched(ann, 7, 3), vouched(bob, 7, 3)],
     'everybody is told at once, which may get lost',
   )
   first.receive(1, { kind: 'want-claim', slot: ann.slot, value: ann.id })
   second.receive(0, ...first.sent().map(({ message }) => message))
-  t.same(usedTwice(), [1])
+  t.strictSame(usedTwice(), [1])
 })
 
 t.test('what a member has taken it knows after a restart', async (t) => {
@@ -171,7 +172,7 @@ t.test('that also holds after its clock was ahead for a while', async (t) => {
   nowMs = rigTimeMs
   member.receive(1, vouched(bob, 6, 1))
   t.equal(disk.vouchers().length, 2)
-  t.same(firstDays, [today + 22, today - 8], 'the disk forgets what is older')
+  t.strictSame(firstDays, [today + 22, today - 8], 'the disk forgets what is older')
 })
 
 t.test('a voucher passes for a week, and only by a member of its epoch', async (t) => {
@@ -186,7 +187,7 @@ t.test('a voucher passes for a week, and only by a member of its epoch', async (
     }
   }
   const days = [-8, -7, 0, 1, 2].map((day) => codeAt(today + day))
-  t.same(days, ['not-invited', 'passes', 'passes', 'passes', 'not-invited'])
+  t.strictSame(days, ['not-invited', 'passes', 'passes', 'passes', 'not-invited'])
   t.equal(codeAt(today, 4), 'not-invited')
   t.throws(() => expectVoucher(manifest, undefined, rigTimeMs), { code: 'not-ready' })
   t.throws(() => expectVoucherDay({ day: today - 7 }, rigTimeMs, 6), { code: 'not-invited' })

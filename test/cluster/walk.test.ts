@@ -7,7 +7,7 @@ import { walk } from './walk.js'
 t.test('docs/protocol/deciding.md shows what the rules do', async (t) => {
   const page = readFileSync(repositoryFile('docs/protocol/deciding.md'), 'utf8')
   const { text, decided } = walk()
-  t.same(decided, ['b', 'b', 'b'])
+  t.strictSame(decided, ['b', 'b', 'b'])
   const shown = page.slice(page.indexOf(text.slice(0, text.indexOf('\n'))))
   t.equal(
     shown,

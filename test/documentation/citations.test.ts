@@ -51,13 +51,13 @@ t.test('every citation leads somewhere', async (t) => {
 
 t.test('wrong ones are found', async (t) => {
   const [one] = citationsIn('/**\n * Why. docs/some/page.md, "A long\n * heading".\n */')
-  t.same(one, { page: 'docs/some/page.md', heading: 'A long heading' })
+  t.strictSame(one, { page: 'docs/some/page.md', heading: 'A long heading' })
   if (one === undefined) return
   t.equal(faultOf(one, undefined), 'there is no docs/some/page.md')
   t.equal(faultOf(one, '# Page\n\n## Another'), 'docs/some/page.md has no heading "A long heading"')
   t.equal(faultOf(one, '# Page\n\n## A `long` heading'), undefined)
   t.match(faultOf(one, '# Page\n\n```sh\n# A long heading\n```'), /has no heading/, 'in code')
-  t.same(citationsIn('docs/some/page.md section 4.'), [
+  t.strictSame(citationsIn('docs/some/page.md section 4.'), [
     { page: 'docs/some/page.md', heading: 'section 4' },
   ])
 })

@@ -6,9 +6,6 @@ import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 import { faultsOf, type Repository } from './check-page.js'
 
-// A second of work, and more where the machine is busy.
-t.setTimeout(120_000)
-
 const root = fileURLToPath(repositoryFile('.'))
 const read = (path: string) => readFileSync(repositoryFile(path), 'utf8')
 const tracked = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
@@ -37,7 +34,7 @@ const pages = [...files].filter((file) =>
 
 t.test('every link, file name and command of the manual leads somewhere', async (t) => {
   t.ok(pages.length > 20, 'there is something to read')
-  for (const page of pages) t.same(await faultsOf(page, repository), [], page)
+  for (const page of pages) t.strictSame(await faultsOf(page, repository), [], page)
 })
 
 /** Checks a made-up page beside the real files. */
@@ -60,7 +57,7 @@ t.test('wrong links are found', async (t) => {
     '[a](lost.md) and [b](library.md#lost)',
     '[c](#lost) and [d](../../beside.md)',
   )
-  t.same(faults, [
+  t.strictSame(faults, [
     '4: the link lost.md leads to no file',
     '4: the link library.md#lost leads to no heading',
     '5: the link #lost leads to no heading',
@@ -75,7 +72,7 @@ t.test('wrong file names are found', async (t) => {
     'See `proto/bounds.ts`, `no-such-file.ts` and `client/no-such-folder/`.',
     'Import `dist/client/core/lost.js`; run `node dist/test/lost.js`.',
   )
-  t.same(faults, [
+  t.strictSame(faults, [
     '3: there is no file proto/bounds.ts',
     '3: there is no file no-such-file.ts',
     '3: there is no file client/no-such-folder/',
@@ -105,8 +102,8 @@ t.test('commands as they are meant pass', async (t) => {
     'rookery-node verify       checks every certificate',
     '```',
   )
-  t.same(faults, [])
-  t.same(await faultsIn('`--rm` is of `docker run --rm IMAGE`'), [])
+  t.strictSame(faults, [])
+  t.strictSame(await faultsIn('`--rm` is of `docker run --rm IMAGE`'), [])
 })
 
 t.test('wrong commands, options and scripts are found', async (t) => {
@@ -126,7 +123,7 @@ t.test('wrong commands, options and scripts are found', async (t) => {
     'The options `--gateway KEY`, `--no-json` and `--gate-way KEY`',
     '`rookery pass wifi.json` and `rookery pass wifi.json forum.json`',
   )
-  t.same(faults, [
+  t.strictSame(faults, [
     "1: 'rookery' has no command 'look-up'",
     "1: 'rookery group' has no command 'make'",
     "1: 'rookery lookup' has no option --assurances",

@@ -20,13 +20,12 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { freePorts } from '../../tools/cluster/free-ports.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
 import { Caller, expectKind, memoryIdentity, newOwner, nodeOptions } from '../node/support/node.js'
-import { freePolicy, hasty, until } from '../node/support/several.js'
+import { freePolicy, hasty } from '../node/support/several.js'
+import { until } from '../support/until.js'
 
 const liarProgram = fileURLToPath(new URL('main.js', import.meta.url))
 const names = Array.from({ length: 12 }, (_, i) => `name-${i}`)
 const contested = Array.from({ length: 6 }, (_, i) => `contested-${i}`)
-
-t.setTimeout(300_000)
 
 t.test('a lying member is exposed, and achieves nothing', async (t) => {
   const root = temporaryDirectory(t)
@@ -84,7 +83,7 @@ t.test('a lying member is exposed, and achieves nothing', async (t) => {
     }
     await until(() => node.status().exposed.length > 0, 'the liar is exposed')
     const { exposed, contradicted, epoch, voting } = node.status()
-    t.same(
+    t.strictSame(
       { exposed, contradicted, epoch, voting },
       {
         exposed: [liarsKey],

@@ -4,9 +4,7 @@ import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
 import { activeNamesIn } from '../../client/library/messenger/active-names.js'
 import { fourMembers } from '../client/four-members.js'
 import { hasty } from '../client/rig.js'
-
-// Silence has to be waited for.
-t.setTimeout(300_000)
+import { matches } from '../support/matches.js'
 
 t.test('they share place and client, and close only what is their own', async (t) => {
   const federation = await fourMembers(t)
@@ -25,14 +23,14 @@ t.test('they share place and client, and close only what is their own', async (t
 
   const ann = await activeName()
   t.equal(ann.name, undefined)
-  t.match(await ann.register('ann'), { homes: [{ state: 'live' }, {}, {}] })
+  matches(t, await ann.register('ann'), { homes: [{ state: 'live' }, {}, {}] })
   t.equal(await activeName('Ann'), ann)
   t.equal(await activeName(), ann, 'the only one')
 
   const [ben, again] = await Promise.all([activeName('ben'), activeName('ben')])
   t.equal(ben, again)
-  t.match(await ann.register('ben'), { changed: true, homes: [] })
-  t.match(await ben.send('ann', 'hello'), { state: 'stored' })
+  matches(t, await ann.register('ben'), { changed: true, homes: [] })
+  matches(t, await ben.send('ann', 'hello'), { state: 'stored' })
   for await (const { text } of ann.messages()) {
     t.equal(text, 'hello')
     break
@@ -43,14 +41,14 @@ t.test('they share place and client, and close only what is their own', async (t
   const cid = await activeName('cid')
   await nobody.register('cid')
   t.equal(nobody.name, undefined, 'that name speaks already')
-  t.match(await cid.login(), [{ state: 'live' }, {}, {}])
+  matches(t, await cid.login(), [{ state: 'live' }, {}, {}])
 
   await ben.close()
   await t.rejects(ben.login(), { code: 'closed' })
-  t.match(await ann.lookup('ben'), { status: 'held' })
+  matches(t, await ann.lookup('ben'), { status: 'held' })
   const next = await activeName('ben')
-  t.match((await next.history('@ann')).at(-1), { text: 'hello', direction: 'out' })
+  matches(t, (await next.history('@ann')).at(-1), { text: 'hello', direction: 'out' })
   await close()
   await t.rejects(ann.login(), { code: 'closed' })
-  t.match(await client.lookup('ann'), { status: 'held' })
+  matches(t, await client.lookup('ann'), { status: 'held' })
 })

@@ -20,9 +20,8 @@ import type { RunningNode } from '../../node/compose.js'
 import { defaultSettings } from '../../node/settings.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startTestNode } from '../node/support/node.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-
-t.setTimeout(120_000)
 
 const cheap = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
@@ -89,21 +88,21 @@ t.test('a picture is on its way before it is there, and stays', async (t) => {
   const file = new File([content], '../tea.html', { type: 'text/html' })
   const options = { text: 'Our tea', preview, width: 40, height: 30 }
   const sent = await alice.rookery.sendFile('Bob', file, options)
-  t.match(sent, { text: 'Our tea', state: /stored|delivered/ })
+  matches(t, sent, { text: 'Our tea', state: /stored|delivered/ })
   t.equal(sent.upload, undefined, 'all of it is at the node')
   const heard = await nextOf(bob)
-  t.match(heard, {
+  matches(t, heard, {
     text: 'Our tea',
     file: { type: 'image/jpeg', name: 'tea.html', size: 300_000, width: 40, height: 30 },
   })
   t.ok(content.equals(await contentOf(bob.rookery, heard.key)))
-  t.match(progressOf(bob).at(-1), {
+  matches(t, progressOf(bob).at(-1), {
     state: 'done',
     direction: 'down',
     doneBytes: 300_000,
     bytes: 300_000,
   })
-  t.same(await bob.rookery.filesUnderWay(), [])
+  t.strictSame(await bob.rookery.filesUnderWay(), [])
   network.interrupt()
   t.ok(content.equals(await contentOf(bob.rookery, heard.key)), 'it is here now')
   t.ok(content.equals(await contentOf(alice.rookery, sent.key)), 'and where it came from')
@@ -145,7 +144,7 @@ t.test('an upload goes on after a restart, and is read meanwhile', async (t) => 
   const bob = await enter({ network, node }, 'bob')
   const content = picture(2_000_000)
   const sent = await alice.rookery.sendFile('bob', content, { wait: 'written', name: 'tea.jpg' })
-  t.match(sent, { upload: { state: 'waiting' }, file: { name: 'tea.jpg' } })
+  matches(t, sent, { upload: { state: 'waiting' }, file: { name: 'tea.jpg' } })
   const heard = await nextOf(bob)
   const read = contentOf(bob.rookery, heard.key)
   while (lastBytes(alice) === 0) await pause(20)
@@ -156,7 +155,7 @@ t.test('an upload goes on after a restart, and is read meanwhile', async (t) => 
   const again = home()
   t.teardown(() => again.close())
   const later = await enter({ network, node }, 'alice', again)
-  t.match(await later.rookery.history('@bob'), [{ upload: { state: 'waiting' } }])
+  matches(t, await later.rookery.history('@bob'), [{ upload: { state: 'waiting' } }])
   t.ok(content.equals(await read))
   while ((await later.rookery.history('@bob'))[0]?.upload !== undefined) await pause(20)
   const [begun] = progressOf(later).filter(({ state }) => state === 'going')
@@ -172,13 +171,13 @@ t.test('what cannot be sent says so, and can be tried again', async (t) => {
   const bob = await enter({ network, node }, 'bob')
   const failed = { upload: { state: 'failed', reason: /./ } }
   const sent = await alice.rookery.sendFile('bob', picture(100_000), { text: 'Look' })
-  t.match(sent, failed)
-  t.match(await alice.rookery.history('@bob'), [failed])
-  t.match(await nextOf(bob), { text: 'Look' }, 'the message is there')
+  matches(t, sent, failed)
+  matches(t, await alice.rookery.history('@bob'), [failed])
+  matches(t, await nextOf(bob), { text: 'Look' }, 'the message is there')
   await alice.rookery.retryFile(sent.key)
-  t.match(await alice.rookery.history('@bob'), [{ upload: {} }])
+  matches(t, await alice.rookery.history('@bob'), [{ upload: {} }])
   while (progressOf(alice).filter(({ state }) => state === 'failed').length < 2) await pause(20)
-  t.match(await alice.rookery.history('@bob'), [failed])
+  matches(t, await alice.rookery.history('@bob'), [failed])
   t.equal((await alice.rookery.sendFile('bob', picture(20_000))).upload, undefined)
   await t.rejects(alice.rookery.retryFile('@bob/alice/00'), { code: 'unknown-name' })
 })
@@ -210,12 +209,12 @@ t.test('nothing is said of a file that is too large, or has no room here', async
   await t.rejects(rookery.sendFile('bob', large), { code: 'invalid-input', message: /10 MB/ })
   await t.rejects(rookery.sendFile('nobody', picture(10)), { code: 'unknown-name' })
   await t.rejects(rookery.sendFile('bob', 'tea.jpg' as never), { code: 'invalid-input' })
-  t.same(await rookery.history('@bob'), [])
+  t.strictSame(await rookery.history('@bob'), [])
   const messages = await place.messages(
     'alice',
     (await place.keys.list())[0]?.publicKey ?? picture(9),
   )
-  t.same([await messages.all('files'), await messages.all('pieces')], [[], []])
+  t.strictSame([await messages.all('files'), await messages.all('pieces')], [[], []])
 })
 
 t.test('a group has one upload, and files are saved where they belong', async (t) => {
@@ -232,7 +231,7 @@ t.test('a group has one upload, and files are saved where they belong', async (t
   await alice.rookery.groups.sendFile(group.key, map)
   for (const person of [bob, carol]) {
     const heard = await nextOf(person)
-    t.match(heard, { text: '', file: { type: 'text/plain', name: 'map.txt' } })
+    matches(t, heard, { text: '', file: { type: 'text/plain', name: 'map.txt' } })
     const named = {
       ...heard,
       ...(heard.file && { file: { ...heard.file, name: '../../map.txt' } }),
@@ -241,9 +240,9 @@ t.test('a group has one upload, and files are saved where they belong', async (t
     const taken = join(folder, 'map.txt')
     await t.rejects(saveFile(person.rookery, heard, taken), { code: 'invalid-input' })
   }
-  t.same(readdirSync(folder).sort(), ['here', 'map.txt'])
+  t.strictSame(readdirSync(folder).sort(), ['here', 'map.txt'])
   const saved = readdirSync(join(folder, 'here')).sort()
-  t.same(saved, ['map (2).txt', 'map.txt'])
+  t.strictSame(saved, ['map (2).txt', 'map.txt'])
   for (const one of saved) {
     t.equal(readFileSync(join(folder, 'here', one), 'utf8'), 'The way to the lake')
   }

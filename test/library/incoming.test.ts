@@ -93,7 +93,7 @@ t.test('more than fits in memory, in order, and none again after a restart', asy
     heard.push(message.text)
     if (heard.length === 1_600) incoming.end()
   }
-  t.same(heard, [...expected('bob', 700), ...expected('carol', 900)])
+  t.strictSame(heard, [...expected('bob', 700), ...expected('carol', 900)])
   await say('bob', 'something new')
   for await (const { message } of (await open()).each(undefined)) {
     t.equal(message.text, 'something new')
@@ -136,7 +136,7 @@ t.test('several loops share the messages', async (t) => {
     }
   }
   await Promise.all([loop(), loop(), loop()])
-  t.same(heard.toSorted(), expected('bob', 300).toSorted())
+  t.strictSame(heard.toSorted(), expected('bob', 300).toSorted())
 })
 
 t.test('a disk that is full ends the loops with the reason', async (t) => {

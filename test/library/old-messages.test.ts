@@ -22,8 +22,7 @@ import type { RunningNode } from '../../node/compose.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startTestNode } from '../node/support/node.js'
-
-t.setTimeout(600_000)
+import { matches } from '../support/matches.js'
 
 interface World {
   readonly t: Test
@@ -114,11 +113,16 @@ t.test(
     const { phone, key } = await addDevice(world, desk)
     const { messages, aboutMs } = await desk.rookery.devices.toBring()
     t.ok(messages >= 5 && aboutMs > 0, `${messages} messages`)
-    t.match(await desk.rookery.devices.bring(key), { direction: 'out', doneMessages: 0, messages })
+    matches(t, await desk.rookery.devices.bring(key), {
+      direction: 'out',
+      doneMessages: 0,
+      messages,
+    })
     await until('all of it', async () => (await isDone(desk)) && (await isDone(phone)))
     const said = await phone.rookery.history('@bob')
-    t.same(textsOf(said), ['one', 'two'])
-    t.match(
+    t.strictSame(textsOf(said), ['one', 'two'])
+    matches(
+      t,
       said.filter(({ note }) => note !== 'joined-later'),
       [
         { key: first.key, state: 'delivered', reactions: [{ name: 'bob', emoji: '👍' }] },
@@ -126,7 +130,7 @@ t.test(
         { note: 'deleted', text: '' },
       ],
     )
-    t.same(textsOf(await phone.rookery.history(walks.key)), ['Sunday?'])
+    t.strictSame(textsOf(await phone.rookery.history(walks.key)), ['Sunday?'])
     // Members may let the phone into the group a moment later.
     await until('both conversations', async () => {
       return (await phone.rookery.conversations()).every(({ standing }) => standing === 'open')
@@ -135,7 +139,7 @@ t.test(
     t.equal(conversations.length, 2)
     for (const one of conversations) t.equal(await phone.rookery.unread(one.key), 0)
     const told = phone.events.flatMap((event) => (event.kind === 'message' ? [event.message] : []))
-    t.same(textsOf(told), [], 'nobody is told of any text')
+    t.strictSame(textsOf(told), [], 'nobody is told of any text')
     await bob.rookery.send('alice', 'three')
     await until('what comes now', async () => {
       return textsOf(await phone.rookery.history('@bob')).at(-1) === 'three'
@@ -214,15 +218,15 @@ t.test('thousands of messages go on where they were, after restarts of both devi
   await phone.rookery.login()
   await until('more of them', async () => (await doneBy(desk)) > 1_000)
   await desk.rookery.close()
-  t.match(await phone.rookery.devices.bringing(), [{ direction: 'in', messages: count + 1 }])
+  matches(t, await phone.rookery.devices.bringing(), [{ direction: 'in', messages: count + 1 }])
   desk = await open(world, home)
   await until('all of them', async () => (await isDone(desk)) && (await isDone(phone)))
   const expected = [...Array.from({ length: count }, (_, i) => `old ${i}`), 'hello']
-  t.same(await allTexts(phone), expected)
+  t.strictSame(await allTexts(phone), expected)
 
   await desk.rookery.devices.bring(added.key)
   await until('the same again', async () => (await isDone(desk)) && (await isDone(phone)))
-  t.same(await allTexts(phone), expected, 'each is there once')
+  t.strictSame(await allTexts(phone), expected, 'each is there once')
   t.equal(await phone.rookery.unread('@bob'), 0)
   await bob.rookery.close()
 })
@@ -246,10 +250,10 @@ t.test('a full disk keeps nothing away for ever', async (t) => {
   await desk.rookery.devices.bring(key)
   const state = async () => (await phone.rookery.devices.bringing())[0]
   await until('a full disk', async () => (await state())?.trouble === 'disk-full')
-  t.match(await state(), { state: 'waiting', direction: 'in', doneMessages: 0 })
+  matches(t, await state(), { state: 'waiting', direction: 'in', doneMessages: 0 })
   isFull = false
   await until('its end', async () => (await isDone(desk)) && (await isDone(phone)))
-  t.same(textsOf(await phone.rookery.history('@bob')), ['one'])
+  t.strictSame(textsOf(await phone.rookery.history('@bob')), ['one'])
 })
 
 t.test('says what it waits for, and ends on both devices', async (t) => {
@@ -262,14 +266,14 @@ t.test('says what it waits for, and ends on both devices', async (t) => {
   await desk.rookery.devices.bring(key)
   const state = async ({ rookery }: Device) => (await rookery.devices.bringing())[0]
   await until('no room', async () => /are full/.test((await state(desk))?.reason ?? ''))
-  t.match(await state(desk), { state: 'waiting', doneMessages: 0 })
+  matches(t, await state(desk), { state: 'waiting', doneMessages: 0 })
   await desk.rookery.devices.stopBringing(key)
-  t.match(await state(desk), { state: 'stopped' })
+  matches(t, await state(desk), { state: 'stopped' })
 
   await desk.rookery.devices.bring(key)
   await until('no room again', async () => /are full/.test((await state(desk))?.reason ?? ''))
   await desk.rookery.devices.remove(key)
   await until('the end', async () => (await state(desk))?.state === 'failed')
-  t.match(await state(desk), { reason: /was removed/ })
+  matches(t, await state(desk), { reason: /was removed/ })
   await phone.rookery.close()
 })

@@ -9,6 +9,7 @@ import {
 import type { PollRow, VoteRow } from '../../client/messaging/talk/storage/message-store.js'
 import { endOf } from '../../proto/polls/poll-file.js'
 import { testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { manifestOf, testPoll } from '../support/polls.js'
 
 const four = testFederation(4)
@@ -31,13 +32,17 @@ t.test('a ballot that is here is good, whatever device the name lists first sinc
   const obstacle = 'Another device votes.'
   const vote = { choice: 1, leavesAtMs: nowMs + hourMs, receipts: [] }
   const drawn = facts(3, { obstacle, vote })
-  t.match(ownBallotOf(drawn, nowMs), { state: 'waiting', choice: 1 })
-  t.match(nextStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
-  t.match(nextStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
-  t.match(ownBallotOf(facts(3, { obstacle }), nowMs), { state: 'drawn' })
+  matches(t, ownBallotOf(drawn, nowMs), { state: 'waiting', choice: 1 })
+  matches(t, nextStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
+  matches(t, nextStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
+  matches(t, ownBallotOf(facts(3, { obstacle }), nowMs), { state: 'drawn' })
 
   const undrawn = facts(2, { obstacle, vote })
-  t.match(ownBallotOf(undrawn, nowMs), { state: 'refused', code: 'other-device', reason: obstacle })
+  matches(t, ownBallotOf(undrawn, nowMs), {
+    state: 'refused',
+    code: 'other-device',
+    reason: obstacle,
+  })
   t.equal(nextStep(undrawn, nowMs), undefined)
 })
 
@@ -52,13 +57,13 @@ t.test(
       return later && { later, minutes: Math.round((later.leavesAtMs - atMs) / minuteMs) }
     }
     const first = waits(vote, nowMs)
-    t.match(first, { minutes: 30, later: { choice: 1, missed: 1 } })
+    matches(t, first, { minutes: 30, later: { choice: 1, missed: 1 } })
     if (first === undefined) return
     t.equal(waits(first.later, nowMs), undefined, 'its time is to come')
     const next = { ...first.later, leavesAtMs: nowMs }
-    t.match(waits(next, nowMs + hourMs), { minutes: 8, later: { missed: 2 } })
-    t.match(waits({ ...next, missed: 9 }, nowMs + hourMs), { minutes: 0 })
-    t.match(waits(vote, endsAtMs - hourMs), { minutes: 1 }, 'where there is little time left')
+    matches(t, waits(next, nowMs + hourMs), { minutes: 8, later: { missed: 2 } })
+    matches(t, waits({ ...next, missed: 9 }, nowMs + hourMs), { minutes: 0 })
+    matches(t, waits(vote, endsAtMs - hourMs), { minutes: 1 }, 'where there is little time left')
     t.equal(waits(vote, endsAtMs), undefined)
     t.equal(
       waits({ ...vote, isNow: true }, nowMs),
@@ -66,9 +71,15 @@ t.test(
       'its voter wanted it to leave at once',
     )
     const left = { ...vote, isNow: true, ballot: none }
-    t.match(waits(left, nowMs), { minutes: 30 }, 'members that have seen it wait for another time')
+    matches(
+      t,
+      waits(left, nowMs),
+      { minutes: 30 },
+      'members that have seen it wait for another time',
+    )
     const receipts = [0, 1, 2].map((member) => ({ member, signature: none }))
-    t.match(
+    matches(
+      t,
       waits({ ...left, receipts }, nowMs),
       { minutes: 180 },
       'and those that it can do without',
@@ -79,9 +90,9 @@ t.test(
 t.test('a member that never signs for a ballot sees it a few times only', async (t) => {
   const receipts = [0, 1, 2].map((member) => ({ member, signature: none }))
   const vote = { choice: 1, leavesAtMs: nowMs, ballot: none, receipts }
-  t.match(nextStep(facts(3, { vote }), nowMs), { kind: 'cast', isNeeded: false })
-  t.match(nextStep(facts(3, { vote: { ...vote, further: 2 } }), nowMs), { kind: 'cast' })
+  matches(t, nextStep(facts(3, { vote }), nowMs), { kind: 'cast', isNeeded: false })
+  matches(t, nextStep(facts(3, { vote: { ...vote, further: 2 } }), nowMs), { kind: 'cast' })
   t.equal(nextStep(facts(3, { vote: { ...vote, further: 3 } }), nowMs), undefined)
   const needed = { ...vote, receipts: receipts.slice(1), further: 3 }
-  t.match(nextStep(facts(3, { vote: needed }), nowMs), { kind: 'cast', isNeeded: true })
+  matches(t, nextStep(facts(3, { vote: needed }), nowMs), { kind: 'cast', isNeeded: true })
 })

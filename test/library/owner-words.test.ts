@@ -18,12 +18,12 @@ t.test('every valid key comes back from its words', async (t) => {
     return isSame && words.split(' ').length === 24
   }
   for (const scalar of [1n, 2n, 255n, 1n << 200n, last]) t.ok(comesBack(scalar), `${scalar}`)
-  fc.assert(fc.property(fc.bigInt({ min: 1n, max: last }), comesBack))
+  fc.assert(fc.property(fc.bigInt({ min: 1n, max: last }), comesBack), { seed: 1 })
 })
 
 t.test('numbers that are no key are refused, with a good checksum too', async (t) => {
   for (const scalar of [0n, last + 1n, (1n << 256n) - 1n]) {
-    t.same(findWordsFault(wordsOfKey(keyOf(scalar))), { kind: 'checksum' })
+    t.strictSame(findWordsFault(wordsOfKey(keyOf(scalar))), { kind: 'checksum' })
   }
 })
 
@@ -34,23 +34,23 @@ t.test('words as people type them', async (t) => {
     words.map((word) => word.slice(0, 4)).join(' '),
     words.map((word, i) => `${i + 1}) ${word.toUpperCase()},`).join('\n'),
   ]
-  for (const text of typed) t.same(keyOfWords(text), key, text)
+  for (const text of typed) t.strictSame(keyOfWords(text), key, text)
 })
 
 t.test('a slip is told', async (t) => {
   const words = wordsOfKey(keyOf(sample)).split(' ')
   const withWord = (place: number, word: string) => words.with(place - 1, word).join(' ')
-  t.same(findWordsFault(withWord(7, 'abandom')), {
+  t.strictSame(findWordsFault(withWord(7, 'abandom')), {
     kind: 'unknown',
     place: 7,
     word: 'abandom',
     nearest: 'abandon',
   })
-  t.same(findWordsFault(words.slice(1).join(' ')), { kind: 'count', count: 23 })
-  t.same(findWordsFault(''), { kind: 'count', count: 0 })
+  t.strictSame(findWordsFault(words.slice(1).join(' ')), { kind: 'count', count: 23 })
+  t.strictSame(findWordsFault(''), { kind: 'count', count: 0 })
   const [first = '', second = ''] = words
   t.not(first, second)
-  t.same(findWordsFault([second, first, ...words.slice(2)].join(' ')), { kind: 'checksum' })
+  t.strictSame(findWordsFault([second, first, ...words.slice(2)].join(' ')), { kind: 'checksum' })
   t.throws(() => keyOfWords(withWord(1, 'zzz')), {
     code: 'invalid-input',
     message: /Word 1, 'zzz'/,

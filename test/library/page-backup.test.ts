@@ -17,6 +17,7 @@ import { formatInvite } from '../../proto/invites/invite.js'
 import { liveIn } from '../client/lived-in.js'
 import { rookery } from '../client/rookery.js'
 import { filled } from '../client/small-federation.js'
+import { matches } from '../support/matches.js'
 
 const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 const passphrase = 'horse'
@@ -74,8 +75,8 @@ t.test('from a page to the command line', async (t) => {
     ROOKERY_PASSPHRASE_FILE: join(folder, 'passphrase'),
   }
   const imported = await rookery(['import', file, '--json'], env)
-  t.match(imported, { exitCode: 0 })
-  t.match(imported.json(), { ok: true, messages: 3, names: [{ name: 'alice', isOwned: true }] })
+  matches(t, imported, { exitCode: 0 })
+  matches(t, imported.json(), { ok: true, messages: 3, names: [{ name: 'alice', isOwned: true }] })
 
   const home = openHome({
     folder: join(folder, 'home'),
@@ -86,13 +87,14 @@ t.test('from a page to the command line', async (t) => {
   const made = (await home.keys.list()).find(({ purpose }) => purpose === 'device')
   t.notSame(made?.publicKey, device.publicKey)
   const messages = await home.messages('alice', made?.publicKey ?? filled(0))
-  t.same((await messages.all('history')).length, history.length)
-  t.same(
+  t.strictSame((await messages.all('history')).length, history.length)
+  t.strictSame(
     (await messages.page('news', '@bob', Number.MAX_SAFE_INTEGER, 10)).map(({ key }) => key),
     [history[2]?.key],
   )
-  t.match(await messages.all('contacts'), [{ key: 'bob', pinnedKey: filled(2, 33) }])
-  t.match(
+  matches(t, await messages.all('contacts'), [{ key: 'bob', pinnedKey: filled(2, 33) }])
+  matches(
+    t,
     (await messages.all('conversations')).find(({ kind }) => kind === 'group'),
     { title: 'Friends', standing: 'removed', isAwaited: true },
   )
@@ -125,25 +127,25 @@ t.test('from a disk to a page and back: nothing is lost, nymCHAT included', asyn
     new Blob([new Uint8Array(await fileOf(lived))]),
     'battery',
   )
-  t.match(restored, {
+  matches(t, restored, {
     messages: 3,
     devices: [{ name: 'alice', isOwned: true, former: [device.publicKey] }],
     nymchatNames: [{ name: 'ada', server: 'server@gateway' }],
   })
   const place = await openPageHome({ name: 'from disk', passphrase: 'cow' })
   t.teardown(() => place.close())
-  t.same((await place.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
+  t.strictSame((await place.keys.signer(owner.publicKey))?.publicKey, owner.publicKey)
   t.equal(await place.keys.signer(device.publicKey), undefined)
   t.equal(place.setting('invite'), 'rookery:x')
   const there = await contentOf(place)
   t.equal(there.length, 1 + 3 + 450)
 
   const back = { home: join(folder, 'back'), passphrase, scryptCost }
-  t.match(await restoreHome(back, await fileOf(place), 'battery'), { messages: 3 })
+  matches(t, await restoreHome(back, await fileOf(place), 'battery'), { messages: 3 })
   const home = homeOnDisk(t, back.home)
-  t.same(await contentOf(home), there)
-  t.same((await home.nymchat('server@gateway')).memory('ada').texts(), memory.texts())
-  t.same((await home.nymchat('server@gateway')).list(), accounts.list())
+  t.strictSame(await contentOf(home), there)
+  t.strictSame((await home.nymchat('server@gateway')).memory('ada').texts(), memory.texts())
+  t.strictSame((await home.nymchat('server@gateway')).list(), accounts.list())
 })
 
 t.test('a backup that cannot be used leaves nothing behind', async (t) => {
@@ -189,7 +191,7 @@ t.test('a backup that cannot be used leaves nothing behind', async (t) => {
       what,
     )
     await t.rejects(restoreHome({ ...inPage, home }, bytes, backupPassphrase), expected, what)
-    t.same(await databases(), before, what)
+    t.strictSame(await databases(), before, what)
     t.notOk(existsSync(home), what)
   }
   const unreadable = createReadStream(join(folder, 'nothing'))
@@ -203,7 +205,7 @@ t.test('a backup that cannot be used leaves nothing behind', async (t) => {
     code: 'passphrase',
     message: /empty/,
   })
-  t.same(await databases(), before)
+  t.strictSame(await databases(), before)
 })
 
 t.test('a home that is there stays as it is', async (t) => {
@@ -239,14 +241,14 @@ t.test('a home that was not finished, or opened in vain, counts as not there', a
   await write(database, 'facts', (store) => store.put({ name: 'unfinished', content: true }))
   database.close()
   const opened = await openPageHome({ name: 'half', passphrase: 'another', scryptCost })
-  t.same(await opened.keys.list(), [])
+  t.strictSame(await opened.keys.list(), [])
   t.equal(opened.setting('invite'), undefined)
   await opened.close()
 
   const lived = forgetfulPlace()
   await liveIn(lived)
   const options = { home: 'half', passphrase, scryptCost }
-  t.match(await restoreInPage(options, await fileOf(lived), 'battery'), { messages: 3 })
+  matches(t, await restoreInPage(options, await fileOf(lived), 'battery'), { messages: 3 })
   t.equal((await (await pageHome(t, 'half')).keys.list()).length, 2)
 })
 

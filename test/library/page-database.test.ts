@@ -4,6 +4,7 @@ import t from 'tap'
 import 'fake-indexeddb/auto'
 import { type FactRow, openPageDatabase, read, write } from '../../client/library/page/database.js'
 import { isNoRoom, onRoom } from '../../client/library/page/disk-room.js'
+import { matches } from '../support/matches.js'
 
 const connections: IDBDatabase[] = []
 
@@ -39,7 +40,7 @@ t.test('a database that the browser has closed is opened again, once for all', a
   await Promise.all([put('b'), put('c'), put('d')])
   t.equal(connections.length, 1)
   cutOff()
-  t.same(await names(), ['a', 'b', 'c', 'd'])
+  t.strictSame(await names(), ['a', 'b', 'c', 'd'])
   database.close()
   await t.rejects(put('e'), { name: 'InvalidStateError' }, 'its own end is one')
 })
@@ -61,8 +62,8 @@ t.test('what was under way when the browser closed it is done afterwards', async
   const writing = put('b')
   const reading = names()
   await writing
-  t.match(await reading, ['a'])
-  t.same(await names(), ['a', 'b'])
+  matches(t, await reading, ['a'])
+  t.strictSame(await names(), ['a', 'b'])
   database.close()
   const removing = indexedDB.deleteDatabase('under way')
   const removed = await new Promise((resolve) => {
@@ -86,12 +87,12 @@ t.test('a full disk is told, and that it has room again', async (t) => {
   const refused = await put('a').catch((error: unknown) => error)
   await put('b').catch(() => {})
   await write(database, 'facts', (store) => store.delete('c'))
-  t.same(told, [true], 'also after something was deleted')
+  t.strictSame(told, [true], 'also after something was deleted')
   t.ok(isNoRoom(new Error('A message could not be saved.', { cause: refused })))
   t.notOk(isNoRoom(new Error('Something else.')))
   IDBObjectStore.prototype.put = keep
   await put('c')
-  t.same(told, [true, false])
+  t.strictSame(told, [true, false])
   database.close()
 })
 
@@ -116,7 +117,7 @@ t.test('only the bytes that are meant are saved, and not what lies beside them',
   for (const one of [database, made]) {
     const row = await read<{ content: typeof content }>(one, 'facts', (store) => store.get('a'))
     t.strictSame(row.content, content)
-    t.same(
+    t.strictSame(
       row.content.list.map(({ buffer }) => buffer.byteLength),
       [13],
     )

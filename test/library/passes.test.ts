@@ -63,12 +63,12 @@ t.test('what is damaged, forged, or for others lets nobody in', async (t) => {
 
 t.test('a pass is read as it was written', async (t) => {
   const ticket = testTicket(poll, 'carol', [0, 2, 3], 6)
-  t.same(parsePass(formatPass(poll.file, ticket)).ticket, ticket)
+  t.strictSame(parsePass(formatPass(poll.file, ticket)).ticket, ticket)
   t.equal(pass.length, 209)
 })
 
 t.test('what is no service file is told in a sentence', async (t) => {
-  t.same(readServiceFile(serviceFile), { passes: poll.file, quorum: 3 })
+  t.strictSame(readServiceFile(serviceFile), { passes: poll.file, quorum: 3 })
   const content = JSON.parse(serviceFile)
   const vote = Buffer.from(testPoll(four).file.bytes).toString('base64')
   for (const [text, message] of [

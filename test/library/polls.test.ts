@@ -18,9 +18,8 @@ import { blind } from '../../proto/polls/blind-signatures.js'
 import type { ResponseBody } from '../../proto/requests/responses.js'
 import { pollVersion } from '../../proto/requests/versions.js'
 import { labelBytes } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { dayMs, ownIs, pollOf, type Twist, type Voter, votersWorld } from './voters.js'
-
-t.setTimeout(600_000)
 
 const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 const passphrase = 'horse'
@@ -35,15 +34,15 @@ t.test('everybody votes once, and anybody counts the same', async (t) => {
   )
   if (!ann || !bob || !cat || !dan) return
   const { link, ...made } = await ann.rookery.polls.create(question, choices, forAll)
-  t.match(made, { question, choices, organiser: 'ann', isOver: false, ageDays: 0 })
+  matches(t, made, { question, choices, organiser: 'ann', isOver: false, ageDays: 0 })
   const voters = [ann, bob, cat, dan]
   for (const [i, voter] of voters.entries()) {
     const { own } = await voter.rookery.polls.open(`See https://chat.example/#/?${link} soon`)
     t.match(own.state, /none|drawn/)
-    t.same(await ownIs(voter, link, 'drawn'), { state: 'drawn' })
+    t.strictSame(await ownIs(voter, link, 'drawn'), { state: 'drawn' })
     const nowMs = clock.nowMs()
     const voted = await voter.rookery.polls.vote(link, i === 0 ? 0 : 1)
-    t.match(voted.own, { state: 'waiting', choice: i === 0 ? 0 : 1 })
+    matches(t, voted.own, { state: 'waiting', choice: i === 0 ? 0 : 1 })
     const { leavesAtMs = 0 } = voted.own as { leavesAtMs?: number }
     t.ok(leavesAtMs > nowMs + 4 * 60_000 && leavesAtMs < nowMs + 12.2 * 3_600_000, `${leavesAtMs}`)
   }
@@ -52,9 +51,9 @@ t.test('everybody votes once, and anybody counts the same', async (t) => {
   await t.rejects(bob.rookery.polls.count(link), { code: 'refused' }, 'it is not over')
   clock.leap(13 * 3_600_000)
   // As if their computers had slept: votes leave some minutes after that.
-  for (const voter of voters) t.match(await ownIs(voter, link, 'cast', clock), { holders: 4 })
+  for (const voter of voters) matches(t, await ownIs(voter, link, 'cast', clock), { holders: 4 })
   const told = bob.events.filter((one): one is PollEvent => one.kind === 'poll-changed')
-  t.same(
+  t.strictSame(
     [...new Set(told.map(({ poll }) => poll.own.state))],
     ['drawn', 'waiting', 'leaving', 'cast'],
   )
@@ -67,9 +66,9 @@ t.test('everybody votes once, and anybody counts the same', async (t) => {
   }
 
   clock.leap(8 * dayMs)
-  t.match(await pollOf(bob, link), { isOver: true, own: { state: 'cast' } })
+  matches(t, await pollOf(bob, link), { isOver: true, own: { state: 'cast' } })
   const { count, file } = await bob.rookery.polls.count(link)
-  t.match(count, {
+  matches(t, count, {
     votes: [1, 3],
     double: 0,
     late: 0,
@@ -79,9 +78,9 @@ t.test('everybody votes once, and anybody counts the same', async (t) => {
   })
   const outsider = await open()
   const counted = await outsider.rookery.polls.count(link)
-  t.match(counted.count, { votes: [1, 3], isOwnCounted: undefined })
-  t.match(await countPollFile(file), { question, choices, votes: [1, 3] })
-  t.match(await countPollFile([counted.file, file]), { votes: [1, 3] }, 'together')
+  matches(t, counted.count, { votes: [1, 3], isOwnCounted: undefined })
+  matches(t, await countPollFile(file), { question, choices, votes: [1, 3] })
+  matches(t, await countPollFile([counted.file, file]), { votes: [1, 3] }, 'together')
 })
 
 const homes = {
@@ -108,7 +107,7 @@ for (const [kind, openPlace] of Object.entries(homes)) {
       await ownIs(bob, link, 'drawn')
     })
     await run(async ({ rookery }) => {
-      t.match(await rookery.polls.vote(link, 1), { own: { state: 'waiting', choice: 1 } })
+      matches(t, await rookery.polls.vote(link, 1), { own: { state: 'waiting', choice: 1 } })
     })
     // Its time passes while nothing runs.
     clock.leap(dayMs)
@@ -117,9 +116,9 @@ for (const [kind, openPlace] of Object.entries(homes)) {
       const { leavesAtMs = 0 } = (await ownIs(bob, link, 'waiting')) as { leavesAtMs?: number }
       const nowMs = clock.nowMs()
       t.ok(leavesAtMs > nowMs && leavesAtMs < nowMs + 1_800_000, 'members have seen the login')
-      t.match(await ownIs(bob, link, 'cast', clock), { choice: 1 })
+      matches(t, await ownIs(bob, link, 'cast', clock), { choice: 1 })
       clock.leap(7 * dayMs)
-      t.match((await bob.rookery.polls.count(link)).count, { votes: [0, 1], isOwnCounted: true })
+      matches(t, (await bob.rookery.polls.count(link)).count, { votes: [0, 1], isOwnCounted: true })
     })
   })
 }
@@ -131,10 +130,10 @@ t.test('a member may be away, and a computer sleep again and again', async (t) =
   await nodes[3]?.close()
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
   const now = { isNow: true }
-  t.match(await ann.rookery.polls.vote(link, 0, now), { own: { state: 'cast', holders: 3 } })
+  matches(t, await ann.rookery.polls.vote(link, 0, now), { own: { state: 'cast', holders: 3 } })
   await nodes[2]?.close()
   await bob.rookery.polls.open(link)
-  t.match(await bob.rookery.polls.vote(link, 1, { timeoutMs: 5_000 }), { own: { choice: 1 } })
+  matches(t, await bob.rookery.polls.vote(link, 1, { timeoutMs: 5_000 }), { own: { choice: 1 } })
   const leavesAtMs = async () => {
     const own = (await pollOf(bob, link))?.own
     return own?.state === 'waiting' ? own.leavesAtMs : undefined
@@ -152,7 +151,7 @@ t.test('a member may be away, and a computer sleep again and again', async (t) =
     await pause(awakeMs)
   }
   clock.leap(8 * dayMs)
-  t.match((await ann.rookery.polls.count(link)).count, {
+  matches(t, (await ann.rookery.polls.count(link)).count, {
     votes: [1, 1],
     members: { counted: 3, all: 4 },
   })
@@ -167,14 +166,14 @@ t.test('a member that signs something else is left out, and the voter hears of i
   })
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  t.match(await ownIs(ann, link, 'drawn'), {
+  matches(t, await ownIs(ann, link, 'drawn'), {
     warning: {
       code: 'lied',
       members: [2],
       sentence: /^Member 2 signed something other than your ballot/,
     },
   })
-  t.match(await ann.rookery.polls.vote(link, 0, { isNow: true }), {
+  matches(t, await ann.rookery.polls.vote(link, 0, { isNow: true }), {
     own: { state: 'cast', holders: 4 },
   })
 })
@@ -194,7 +193,7 @@ t.test('members that show a reader another poll than the link names get no ticke
   await bob.rookery.polls.open(first.link)
   isLying = true
   await t.rejects(bob.rookery.polls.open(second.link), { code: 'misbehaviour' })
-  t.same(
+  t.strictSame(
     (await bob.rookery.polls.list()).map(({ link }) => link),
     [first.link],
   )
@@ -210,7 +209,7 @@ t.test('a member that refuses whom others do not, and one that does not know pol
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
   const sentence = 'Member 1 refuses you a ballot, but others do not: Not you.'
   const warning = { code: 'refused', members: [1], sentence }
-  t.match(await ownIs(ann, link, 'drawn'), { warning })
+  matches(t, await ownIs(ann, link, 'drawn'), { warning })
 
   const earlier: Twist = (truth) => {
     return truth.kind === 'hello' ? { ...truth, version: pollVersion - 1 } : truth
@@ -234,7 +233,7 @@ t.test('a member that has not heard of a new name yet is no suspect', async (t) 
   const { enter } = await votersWorld(t, { twists: { 3: behind } })
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  t.same(await ownIs(ann, link, 'drawn'), { state: 'drawn' })
+  t.strictSame(await ownIs(ann, link, 'drawn'), { state: 'drawn' })
   t.notOk(isBehind)
 })
 
@@ -242,7 +241,7 @@ t.test('who gets no ballot, and why', async (t) => {
   const { clock, open, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, { ageDays: 2 })
-  t.match(await ownIs(ann, link, 'refused'), { code: 'too-young', reason: /./ })
+  matches(t, await ownIs(ann, link, 'refused'), { code: 'too-young', reason: /./ })
   await t.rejects(ann.rookery.polls.vote(link, 0), { code: 'refused' })
 
   const { link: forEach } = await ann.rookery.polls.create('Which day?', choices, forAll)
@@ -251,14 +250,14 @@ t.test('who gets no ballot, and why', async (t) => {
   await ann.rookery.devices.add(request)
   await phone.rookery.devices.joined('ann')
   await phone.rookery.polls.open(forEach)
-  t.match(await ownIs(phone, forEach, 'refused'), {
+  matches(t, await ownIs(phone, forEach, 'refused'), {
     code: 'other-device',
     reason: /on the first device of 'ann'/,
   })
   await ownIs(ann, forEach, 'drawn')
 
   const stranger = await open()
-  t.match(await stranger.rookery.polls.open(forEach), { question: 'Which day?', own: {} })
+  matches(t, await stranger.rookery.polls.open(forEach), { question: 'Which day?', own: {} })
   await t.rejects(stranger.rookery.polls.vote(forEach, 0), { code: 'no-name' })
   const { federationId } = ann.rookery
   const elsewhere = formatPollLink(labelBytes('other', 32), labelBytes('poll', 32))
@@ -284,12 +283,12 @@ t.test('a home from a backup has no ballot, and says where to vote', async (t) =
   t.strictSame(await restored.rookery.polls.list(), [])
   await restored.rookery.replaceDevices()
   await restored.rookery.polls.open(link)
-  t.match(await ownIs(restored, link, 'refused'), {
+  matches(t, await ownIs(restored, link, 'refused'), {
     code: 'has-ballot',
     reason: /where you opened the poll first/,
   })
   // What was drawn before is good, whoever is listed now.
-  t.match(await ann.rookery.polls.vote(link, 0, { isNow: true }), { own: { state: 'cast' } })
+  matches(t, await ann.rookery.polls.vote(link, 0, { isNow: true }), { own: { state: 'cast' } })
 })
 
 t.test('a copy of a home in a page has its ballots', async (t) => {
@@ -305,7 +304,7 @@ t.test('a copy of a home in a page has its ballots', async (t) => {
   await copyPageHome({ from, to, adopt: async () => {} })
   const second = await openPageHome(to)
   const again = await open(second)
-  t.match(await again.rookery.polls.list(), [{ link, own: { state: 'waiting', choice: 1 } }])
+  matches(t, await again.rookery.polls.list(), [{ link, own: { state: 'waiting', choice: 1 } }])
   await again.rookery.close()
   await second.close()
 })
@@ -321,7 +320,7 @@ t.test('a program that ends soon lets a ballot leave whose time has come', async
   await short.rookery.login()
   await short.rookery.close()
   const last = await open(ann.place)
-  t.match(await pollOf(last, link), { own: { state: 'cast', holders: 4 } })
+  matches(t, await pollOf(last, link), { own: { state: 'cast', holders: 4 } })
 })
 
 t.test('a clock that was wrong for a while costs nobody a vote', async (t) => {
@@ -333,7 +332,7 @@ t.test('a clock that was wrong for a while costs nobody a vote', async (t) => {
   clock.leap(600_000)
   while (!ann.events.some((one) => one.kind === 'poll-changed' && one.poll.isOver)) await pause(20)
   clock.aheadMs = 0
-  t.match(await ownIs(ann, link, 'cast', clock), { choice: 0 })
+  matches(t, await ownIs(ann, link, 'cast', clock), { choice: 0 })
 })
 
 t.test('a member whose list has no end keeps nobody from counting', async (t) => {
@@ -358,7 +357,7 @@ t.test('a member whose list has no end keeps nobody from counting', async (t) =>
   while (pages < others) await pause(20)
   clock.leap(8 * 60_000)
   const { count } = await counting
-  t.match(count, { votes: [0, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
+  matches(t, count, { votes: [0, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
 })
 
 t.test('a poll that could not be opened yesterday is the same one today', async (t) => {
@@ -377,7 +376,7 @@ t.test('a poll that could not be opened yesterday is the same one today', async 
       throw error
     }
   }
-  t.match(await again(), { question })
+  matches(t, await again(), { question })
   t.ok(await ann.rookery.polls.create('Which day?', choices, forAll), 'it counts once')
   await t.rejects(ann.rookery.polls.create('Which hour?', choices, forAll), {
     code: 'refused',

@@ -12,9 +12,8 @@ import { parseInvite } from '../../proto/invites/invite.js'
 import { commandsOf } from '../client/commands-in-process.js'
 import { fourMembers } from '../client/four-members.js'
 import { startTestNode } from '../node/support/node.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-
-t.setTimeout(300_000)
 
 t.test('the version is that of the package', async (t) => {
   const file = JSON.parse(readFileSync(repositoryFile('package.json'), 'utf8'))
@@ -35,14 +34,14 @@ t.test('of a problem there are codes and places, and no words', async (t) => {
   noteProblem('key-changed', { kind: 'key-changed', name: 'alice', code: 'K7QX' })
   const [sent, ...others] = recentProblems().slice(from)
   const codes = ['refused', 'rate-limited', 'ECONNREFUSED']
-  t.match(sent, { during: 'send', codes, hour, times: 1 })
+  matches(t, sent, { during: 'send', codes, hour, times: 1 })
   t.match(sent?.places[0], /^test\/library\/report\.test\.[jt]s:\d+:\d+$/)
   t.strictSame(
     others.map((one) => one.codes),
     [[], []],
   )
   for (let i = 0; i < 3; i++) noteProblem('fetch', new TypeError(`alice ${i}`))
-  t.match(recentProblems().at(-1), { during: 'fetch', codes: ['TypeError'], times: 3 })
+  matches(t, recentProblems().at(-1), { during: 'fetch', codes: ['TypeError'], times: 3 })
   t.notMatch(JSON.stringify(recentProblems()), /alice|bob|10\.1|address-of|K7QX/i)
 })
 
@@ -68,11 +67,11 @@ t.test('a report says how everything stands, and who nobody is', async (t) => {
     options: {},
   })
   t.teardown(() => rookery.close())
-  t.match(await rookery.report(), { names: 0, homes: [], waiting: undefined, mixnet: 'local' })
+  matches(t, await rookery.report(), { names: 0, homes: [], waiting: undefined, mixnet: 'local' })
   await rookery.register('alice')
   await t.rejects(rookery.send('nobody-here', 'the secret'), { code: 'unknown-name' })
   const report = await rookery.report()
-  t.match(report, {
+  matches(t, report, {
     connection: 'connected',
     homes: [{ member: 0, answers: true, state: 'live' }],
     names: 1,
@@ -94,14 +93,14 @@ t.test('a report says how everything stands, and who nobody is', async (t) => {
 t.test('a command shows it, with what went wrong in those before', async (t) => {
   const place = await fourMembers(t)
   const { run } = commandsOf(t, place, 'ann')
-  t.match(await run('register', 'ann'), { exitCode: 0 })
-  t.match(await run('send', 'nobody-here', 'the secret'), { exitCode: 3 })
+  matches(t, await run('register', 'ann'), { exitCode: 0 })
+  matches(t, await run('send', 'nobody-here', 'the secret'), { exitCode: 3 })
   const shown = await run('report')
-  t.match(shown, { exitCode: 0, stdout: /^Rookery [\s\S]*\nHome node \d: answers/ })
+  matches(t, shown, { exitCode: 0, stdout: /^Rookery [\s\S]*\nHome node \d: answers/ })
   t.match(shown.stdout, /- send: unknown-name/)
   t.notMatch(shown.stdout, /ann|nobody-here|secret|rookery-ann/)
   place.network.interrupt()
   const away = await run('report', '--json', '--timeout', '1')
-  t.match(away, { exitCode: 0, stdout: /"connection":"offline"/ })
-  t.match(JSON.parse(away.stdout), { problems: [{ codes: [/^(timeout|unreachable)$/] }] })
+  matches(t, away, { exitCode: 0, stdout: /"connection":"offline"/ })
+  matches(t, JSON.parse(away.stdout), { problems: [{ codes: [/^(timeout|unreachable)$/] }] })
 })

@@ -3,9 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { openRookery, restoreHome } from '../../client/library/index.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-
-t.setTimeout(300_000)
 
 t.test('what was said can be read', async (t) => {
   const home = join(t.testdir(), 'home')
@@ -24,7 +23,7 @@ t.test('what was said can be read', async (t) => {
   const before = await rookery.unread(said.conversation)
   await rookery.markRead([said])
   t.equal(await rookery.unread(said.conversation), Math.max(0, before - 1))
-  t.match(await rookery.contacts.list(), [{ state: 'known' }])
+  matches(t, await rookery.contacts.list(), [{ state: 'known' }])
   t.strictSame(
     await rookery.groups.list(),
     conversations.filter(({ kind }) => kind === 'group'),

@@ -5,6 +5,7 @@ import t from 'tap'
 import { pictureToSend, smallPicture } from '../../client/library/index.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { profilePictureBytesMax } from '../../proto/limits.js'
+import { matches } from '../support/matches.js'
 
 const [width, height] = [600, 300]
 const red = [220, 30, 30]
@@ -43,25 +44,25 @@ function photo(turn: number): Uint8Array {
 }
 
 t.test('the middle of a photo, upright, whatever its camera has noted', async (t) => {
-  t.same(await cornersOf(photo(1)), ['red', 'red', 'blue'])
-  t.same(await cornersOf(photo(3)), ['blue', 'blue', 'red'], 'upside down')
-  t.same(await cornersOf(photo(6)), ['red', 'blue', 'red'], 'turned to the right')
-  t.same(await cornersOf(photo(8)), ['blue', 'red', 'blue'], 'turned to the left')
+  t.strictSame(await cornersOf(photo(1)), ['red', 'red', 'blue'])
+  t.strictSame(await cornersOf(photo(3)), ['blue', 'blue', 'red'], 'upside down')
+  t.strictSame(await cornersOf(photo(6)), ['red', 'blue', 'red'], 'turned to the right')
+  t.strictSame(await cornersOf(photo(8)), ['blue', 'red', 'blue'], 'turned to the left')
   t.notMatch(Buffer.from(await smallPicture(photo(6))).toString('latin1'), 'Exif')
 })
 
 t.test('a small photo is sent as it is, with an upright preview', async (t) => {
   const { content, options } = await pictureToSend(photo(6))
-  t.same(content, photo(6))
-  t.match(options, { width: height, height: width })
+  t.strictSame(content, photo(6))
+  matches(t, options, { width: height, height: width })
   t.ok(options.preview.length <= 1_200)
-  t.match(jpeg.decode(options.preview), { width: 24, height: 48 })
+  matches(t, jpeg.decode(options.preview), { width: 24, height: 48 })
 })
 
 t.test('a PNG, and what one can see through is white', async (t) => {
   const png = new PNG({ width, height })
   png.data = Buffer.from(pixels())
-  t.same(await cornersOf(PNG.sync.write(png)), ['red', 'red', 'blue'])
+  t.strictSame(await cornersOf(PNG.sync.write(png)), ['red', 'red', 'blue'])
   png.data.fill(0)
   const { data } = jpeg.decode(await smallPicture(PNG.sync.write(png)), { useTArray: true })
   t.ok((data[0] ?? 0) > 250)

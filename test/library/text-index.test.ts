@@ -1,5 +1,4 @@
 /** The index of texts in a browser's home: it spares reading rows, and never has a text that the rows do not have. */
-import { randomInt } from 'node:crypto'
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase, read, write } from '../../client/library/page/database.js'
@@ -8,8 +7,6 @@ import { type PageVault, pageVault } from '../../client/library/page/sealing.js'
 import type { Change, HistoryRow } from '../../client/messaging/talk/storage/message-store.js'
 import { textPage } from '../../client/messaging/talk/storage/text-pages.js'
 import { chanceOf } from '../../tools/simulator/chance.js'
-
-t.setTimeout(300_000)
 
 interface StoredBlock {
   readonly space: string
@@ -88,13 +85,13 @@ t.test('the second reading opens blocks instead of rows', async (t) => {
   const first = await texts()
   t.equal(first.length, 1_051)
   watched.opened = 0
-  t.same(await texts(), first)
+  t.strictSame(await texts(), first)
   t.equal(watched.opened, 3)
   for (const { sealed } of await blocks()) t.notMatch(Buffer.from(sealed).toString(), 'text')
 
   await memory.commit([put('text 1040', 1_040, 'edited')])
   watched.opened = 0
-  t.same(await texts(), first.with(10, 'edited'))
+  t.strictSame(await texts(), first.with(10, 'edited'))
   t.equal(watched.opened, 50 + 2, 'only the rows of one block are read again')
 })
 
@@ -114,9 +111,9 @@ t.test('a text that is removed while its block is made stays off the disk', asyn
     await memory.commit([put('secret', 1), put('other', 2)])
     watched.beforeSealing = () => memory.commit([change])
     await texts()
-    t.same(await onDisk(), [])
+    t.strictSame(await onDisk(), [])
     watched.beforeSealing = async () => {}
-    t.same(await texts(), ['other'])
+    t.strictSame(await texts(), ['other'])
   }
 })
 
@@ -136,10 +133,10 @@ t.test('on a full disk the index makes room for a message', async (t) => {
     return clear.apply(this)
   }
   await memory.commit([put('new', 9)])
-  t.same(await blocks(), [])
+  t.strictSame(await blocks(), [])
   isFull = true
   await t.rejects(memory.commit([put('newer', 10)]), { name: 'NothingSavedError' })
-  t.same(await texts(), ['new', 'text 1', 'text 0'])
+  t.strictSame(await texts(), ['new', 'text 1', 'text 0'])
 })
 
 t.test('a damaged block is made again', async (t) => {
@@ -148,15 +145,13 @@ t.test('a damaged block is made again', async (t) => {
   await texts()
   const [block] = await blocks()
   await write(database, 'texts', (store) => store.put({ ...block, sealed: new Uint8Array(40) }))
-  t.same(await texts(), ['text 1', 'text 0'])
-  t.same(await onDisk(), ['text 1', 'text 0'])
+  t.strictSame(await texts(), ['text 1', 'text 0'])
+  t.strictSame(await onDisk(), ['text 1', 'text 0'])
 })
 
 t.test('whatever changes, the index has only what the rows have', async (t) => {
   const { memory, texts, onDisk } = await openHome(t)
-  const seed = randomInt(2 ** 31)
-  t.comment(`seed ${seed}`)
-  const chance = chanceOf(seed, 'texts')
+  const chance = chanceOf(1, 'texts')
   const below = (count: number) => chance.pick(Array.from({ length: count }, (_, i) => i))
   const chats = ['@bob', '#club']
   await memory.commit(many(400))
@@ -171,7 +166,7 @@ t.test('whatever changes, the index has only what the rows have', async (t) => {
     await memory.commit(Array.from({ length: 1 + below(3) }, change))
     const rows = await memory.all('history')
     const there = new Set(rows.map(({ text }) => text))
-    t.same(
+    t.strictSame(
       (await onDisk()).filter((text) => !there.has(text)),
       [],
     )
@@ -179,7 +174,7 @@ t.test('whatever changes, the index has only what the rows have', async (t) => {
     const wanted = rows.filter(({ shelf }) => shelf === chat).map(({ text }) => text)
     // Two who search at once.
     for (const found of await Promise.all([texts(chat), texts(chat)])) {
-      t.same(found.sort(), wanted.sort())
+      t.strictSame(found.sort(), wanted.sort())
     }
   }
 })
@@ -199,7 +194,7 @@ t.test('a home of the version before opens with its rows, and gets an index', as
       request.onsuccess = () => resolve(request.result.close())
     })
     const { texts, onDisk } = await openHome(t)
-    t.same(await texts(), ['text 2', 'text 1', 'text 0'])
+    t.strictSame(await texts(), ['text 2', 'text 1', 'text 0'])
     t.equal((await onDisk()).length, 3)
   })
 })

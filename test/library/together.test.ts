@@ -5,9 +5,8 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
 import { openTogether } from '../../tools/testing/index.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-
-t.setTimeout(300_000)
 
 async function heardBy(rookery: Rookery) {
   for await (const message of rookery.messages()) {
@@ -23,7 +22,7 @@ t.test('the example of the manual', (t) => {
   const words = ['--input-type=module', '--eval', example]
   const root = fileURLToPath(repositoryFile('.'))
   const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: 'utf8' })
-  t.same([stdout, stderr], ['hello\n', ''])
+  t.strictSame([stdout, stderr], ['hello\n', ''])
   t.end()
 })
 
@@ -35,16 +34,16 @@ t.test('they write, answer and meet in groups, each call apart from others', asy
   const { alice, bob, carol } = here
   await alice.send('bob', 'tea?')
   const asked = await heardBy(bob)
-  t.match(await asked.reply('gladly'), { state: 'stored' })
-  t.match(await heardBy(alice), { text: 'gladly', sender: 'bob' })
+  matches(t, await asked.reply('gladly'), { state: 'stored' })
+  matches(t, await heardBy(alice), { text: 'gladly', sender: 'bob' })
   const group = await alice.groups.create('Tea', ['bob', 'carol'])
   await alice.groups.send(group.key, 'at four')
-  t.match(await heardBy(carol), { text: 'at four', group: { title: 'Tea' } })
-  t.match(await there.alice.lookup('bob'), { status: 'absent' })
+  matches(t, await heardBy(carol), { text: 'at four', group: { title: 'Tea' } })
+  matches(t, await there.alice.lookup('bob'), { status: 'absent' })
   await there[Symbol.asyncDispose]()
   await alice.close()
   await bob.close()
-  t.match(await carol.lookup('alice'), { status: 'held' }, 'the node stays for the last one')
+  matches(t, await carol.lookup('alice'), { status: 'held' }, 'the node stays for the last one')
   await here[Symbol.asyncDispose]()
   await t.rejects(carol.lookup('alice'), { code: 'closed' })
 })

@@ -56,8 +56,10 @@ t.test('decoders of bytes', async (t) => {
     state: (bytes) => throwsOnly(() => decodeState(bytes.toString()), Error),
   }
   for (const [name, holds] of Object.entries(decoders)) {
-    fc.assert(fc.property(anyBytes(3000), holds), { seed: 7, numRuns: 300 })
-    t.pass(name)
+    t.doesNotThrow(
+      () => fc.assert(fc.property(anyBytes(3000), holds), { seed: 7, numRuns: 300 }),
+      name,
+    )
   }
 })
 
@@ -87,25 +89,31 @@ t.test('requests with fields of any kind', async (t) => {
     ),
     { seed: 7, numRuns: 2000 },
   )
-  fc.assert(
-    fc.property(request, (fields) =>
-      throwsOnly(() => parseHandshakeMessage(JSON.stringify(fields))),
-    ),
-    { seed: 7, numRuns: 2000 },
+  t.doesNotThrow(
+    () =>
+      fc.assert(
+        fc.property(request, (fields) =>
+          throwsOnly(() => parseHandshakeMessage(JSON.stringify(fields))),
+        ),
+        { seed: 7, numRuns: 2000 },
+      ),
+    'what cannot be read is refused',
   )
-  t.pass('what cannot be read is refused')
 })
 
 t.test('hosts of any kind', async (t) => {
   const host = fc.oneof(fc.string(), fc.webAuthority(), fc.ipV6(), fc.ipV4(), fc.domain())
-  fc.assert(
-    fc.property(host, (value) => {
-      const reached = reachedBy(value, '127.0.0.1')
-      return reached === undefined || /^[a-z0-9_.:[\]-]+$/.test(reached.hostname ?? reached.ip)
-    }),
-    { seed: 7, numRuns: 2000 },
+  t.doesNotThrow(
+    () =>
+      fc.assert(
+        fc.property(host, (value) => {
+          const reached = reachedBy(value, '127.0.0.1')
+          return reached === undefined || /^[a-z0-9_.:[\]-]+$/.test(reached.hostname ?? reached.ip)
+        }),
+        { seed: 7, numRuns: 2000 },
+      ),
+    'only names and addresses come back',
   )
-  t.pass('only names and addresses come back')
 })
 
 t.test('a node counts the versions that it does not know', async (t) => {

@@ -7,8 +7,6 @@ import { fileURLToPath } from 'node:url'
 import t, { type Test } from 'tap'
 import { DirectoryInUseError, lockDirectory } from '../../tools/localnet/store/directory-lock.js'
 
-t.setTimeout(120_000)
-
 async function directory(t: Test): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), 'localnet-lock-'))
   t.teardown(() => rm(path, { recursive: true }))
@@ -27,10 +25,10 @@ const stale = [
 t.test('one holds it, and gives it back', async (t) => {
   const path = await directory(t)
   const unlock = await lockDirectory(path)
-  t.same(await readdir(path), ['lock'])
+  t.strictSame(await readdir(path), ['lock'])
   await t.rejects(lockDirectory(path), DirectoryInUseError)
   await unlock()
-  t.same(await readdir(path), [])
+  t.strictSame(await readdir(path), [])
   await (await lockDirectory(path))()
 })
 
@@ -41,7 +39,7 @@ t.test('a stale lock is taken over, by one of many', async (t) => {
     const tries = await Promise.allSettled(Array.from({ length: 8 }, () => lockDirectory(path)))
     const unlocks = tries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
     t.equal(unlocks.length, 1, text)
-    t.same(await readdir(path), ['lock'])
+    t.strictSame(await readdir(path), ['lock'])
     await unlocks[0]?.()
   }
 })
@@ -53,7 +51,7 @@ t.test('a takeover that a crash cut short does not last', async (t) => {
   await t.rejects(lockDirectory(path), /is being opened by another process/)
   await utimes(join(path, 'lock.takeover'), 0, 0)
   const unlock = await lockDirectory(path)
-  t.same(await readdir(path), ['lock'])
+  t.strictSame(await readdir(path), ['lock'])
   await unlock()
 })
 
@@ -69,7 +67,7 @@ t.test('also when the many are processes', async (t) => {
     const outcomes = await Promise.all(
       children.map(async ({ stdout }) => String((await once(stdout, 'data'))[0])),
     )
-    t.same(outcomes.sort(), ['held', 'refused', 'refused', 'refused'])
+    t.strictSame(outcomes.sort(), ['held', 'refused', 'refused', 'refused'])
     for (const { stdin } of children) stdin.end()
     await Promise.all(children.map((child) => once(child, 'exit')))
   }

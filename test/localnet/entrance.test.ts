@@ -1,18 +1,16 @@
 import { randomBytes } from 'node:crypto'
 import t, { type Test } from 'tap'
 import { generateSigningKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   authenticate,
   authenticationRequest,
   type GatewayConnection,
   openConnection,
   register,
-  until,
 } from './protocol-client.js'
 import { startTestNetwork } from './test-network.js'
-
-// Generous, because a busy machine must not decide.
-t.setTimeout(600_000)
 
 /** What a stranger hears until it is out: by an end of the TCP connection, without a close frame. */
 async function lastWords(t: Test, connection: GatewayConnection): Promise<unknown[]> {
@@ -85,7 +83,7 @@ t.test('authentications are refused twice, for the first reason that applies', a
   const used = authenticationRequest(keys, now + 50)
   const again = await openConnection(url(0))
   again.sendJson(used)
-  t.match(await again.nextText(), { type: 'authenticate', status: true })
+  matches(t, await again.nextText(), { type: 'authenticate', status: true })
   const version = 'incompatible protocol version. Ours is 6 and the client reports'
   const time = '\\d{4}-\\d\\d-\\d\\d \\d{1,2}:\\d\\d:\\d\\d\\.\\d{1,3} \\+00:00:00'
   for (const [request, message] of [
@@ -113,7 +111,7 @@ t.test('authentications are refused twice, for the first reason that applies', a
     t.equal(message2, message1)
     t.strictSame(others, [])
   }
-  t.match(counts(0), { dropped: { 'refused-authentication': 10 }, clients: { connected: 1 } })
+  matches(t, counts(0), { dropped: { 'refused-authentication': 10 }, clients: { connected: 1 } })
 })
 
 t.test('the answer to an authentication', async (t) => {
@@ -161,12 +159,12 @@ t.test('handshakes that fail', async (t) => {
     [{ type: 'supportedProtocol' }, 'timed out waiting for a handshake message'],
   ] as const) {
     const connection = await connect(randomBytes(80))
-    t.match(await connection.nextText(), { type: 'handshakePayload', protocol_version: 3 })
+    matches(t, await connection.nextText(), { type: 'handshakePayload', protocol_version: 3 })
     connection.sendJson(second)
     const expected = [message, prefix + message, prefix + message]
     t.strictSame(await lastWords(t, connection), expected)
   }
-  t.match(counts(0), { dropped: { 'refused-handshake': 6 }, clients: { registered: 0 } })
+  matches(t, counts(0), { dropped: { 'refused-handshake': 6 }, clients: { registered: 0 } })
 })
 
 t.test('a client that is there already', async (t) => {
@@ -198,7 +196,7 @@ t.test('a client that is there already', async (t) => {
   const staleMessage = 'attempted to overwrite client session with a stale authentication'
   t.strictSame(await lastWords(t, stale), [staleMessage, staleMessage])
   first.sendJson({ type: 'supportedProtocol' })
-  t.match(await first.nextText(), { version: 6 }, 'the first connection goes on')
+  matches(t, await first.nextText(), { version: 6 }, 'the first connection goes on')
   t.equal(counts(0).clients?.connected, 2)
 })
 
@@ -210,8 +208,8 @@ t.test('a connection that does not answer makes way for the next one', async (t)
   // Said in one breath: what follows an authentication waits until it is decided.
   second.sendJson(authenticationRequest(keys))
   second.sendJson({ type: 'claimFreeTestnetBandwidth' })
-  t.match(await second.nextText(), { type: 'authenticate', status: true })
-  t.match(await second.nextText(), { type: 'bandwidth', available_total: 2 * 64 * 1024 ** 3 })
+  matches(t, await second.nextText(), { type: 'authenticate', status: true })
+  matches(t, await second.nextText(), { type: 'bandwidth', available_total: 2 * 64 * 1024 ** 3 })
   first.socket.resume()
   t.equal(await first.closed(), 1006)
   t.equal(counts(0).clients?.connected, 1)
@@ -232,6 +230,6 @@ t.test('a client registers again, and keeps address and bandwidth', async (t) =>
   )
   const again = await openConnection(url(0))
   again.sendJson(authenticationRequest(renewed))
-  t.match(await again.nextText(), { status: true, bandwidth_remaining: 64 * 1024 ** 3 })
+  matches(t, await again.nextText(), { status: true, bandwidth_remaining: 64 * 1024 ** 3 })
   t.equal(counts(0).clients?.registered, 1)
 })

@@ -9,6 +9,7 @@ import { followEpochs } from '../../tools/localnet/network/followed-epochs.js'
 import { MixKeys } from '../../tools/localnet/network/mix-keys.js'
 import { encryptionKeyPair, multiplyBasePoint } from '../../tools/localnet/sphinx/keys.js'
 import { openStorage } from '../../tools/localnet/store/storage.js'
+import { matches } from '../support/matches.js'
 
 const lengths: EpochLengths = { epochMs: 1000, rotationEpochs: 3 }
 const root = encryptionKeyPair(Buffer.alloc(32, 7))
@@ -21,7 +22,7 @@ t.test('epochs follow the clock, and rotations the epochs', async (t) => {
   let now = 5_000_500
   const epochs = new Epochs(() => now, lengths, undefined)
   const first = epochs.current()
-  t.match(first, { id: 1001, startMs: 5_000_500, rotationId: 2, isFirst: true, isLast: false })
+  matches(t, first, { id: 1001, startMs: 5_000_500, rotationId: 2, isFirst: true, isLast: false })
   now += 999
   t.equal(epochs.current(), first, 'the same object for a whole epoch')
   for (const [id, rotationId, isFirst, isLast] of [
@@ -32,11 +33,16 @@ t.test('epochs follow the clock, and rotations the epochs', async (t) => {
   ] as const) {
     now += 1000
     const startMs = 5_000_500 + (id - 1001) * 1000
-    t.match(epochs.current(), { id, startMs, rotationId, isFirst, isLast })
+    matches(t, epochs.current(), { id, startMs, rotationId, isFirst, isLast })
     t.equal(Math.floor(rotationOf(epochs)), rotationId)
   }
   now -= 1_000_000
-  t.match(epochs.current(), { id: 1001 }, 'a clock that is set back does not lead before the start')
+  matches(
+    t,
+    epochs.current(),
+    { id: 1001 },
+    'a clock that is set back does not lead before the start',
+  )
 })
 
 t.test('a rotation can begin earlier', async (t) => {
@@ -51,7 +57,7 @@ t.test('a rotation can begin earlier', async (t) => {
       id > before && initialEpochId(epochs.origin) >= 0 && rotationOf(epochs) === rotation
     if (!fits || rotationId !== rotation || startMs !== now || !isFirst) t.fail(`at ${rotation}`)
   }
-  t.match(epochs.current(), { rotationId: 999, startMs: now })
+  matches(t, epochs.current(), { rotationId: 999, startMs: now })
 })
 
 t.test('a network goes on counting where it was', async (t) => {
@@ -61,7 +67,8 @@ t.test('a network goes on counting where it was', async (t) => {
   const same = new Epochs(() => now, lengths, before.origin)
   t.strictSame(same.current(), before.current())
   const other = new Epochs(() => now, { epochMs: 50, rotationEpochs: 2000 }, before.origin)
-  t.match(
+  matches(
+    t,
     other.current(),
     { rotationId: 4, startMs: 4_500, isFirst: true },
     'with other lengths anew',

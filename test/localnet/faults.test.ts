@@ -1,6 +1,8 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import t from 'tap'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   ackMark,
   authenticate,
@@ -13,12 +15,8 @@ import {
   openConnection,
   packetFrame,
   register,
-  until,
 } from './protocol-client.js'
 import { startTestNetwork, type TestClient, type TestNetwork } from './test-network.js'
-
-// Generous, because a busy machine must not decide.
-t.setTimeout(600_000)
 
 const gibibyte = 1024 ** 3
 const refusal = {
@@ -54,7 +52,7 @@ t.test('bandwidth is claimed, used up by the length of packets, and ends', async
   t.strictSame(await answerToPacket(network, client), refusal)
   t.equal(network.counts(0).dropped['out-of-bandwidth'], 2)
   t.equal(await claimBandwidth(connection), total)
-  t.match(await answerToPacket(network, client), sent)
+  matches(t, await answerToPacket(network, client), sent)
 })
 
 t.test('free bandwidth ends at midnight UTC', async (t) => {
@@ -65,18 +63,18 @@ t.test('free bandwidth ends at midnight UTC', async (t) => {
   // A minute each way, so that the test may take its time.
   faults.setClock(0, untilMidnightMs / 1000 - 60)
   const alice = await network.join(0)
-  t.match(await answerToPacket(network, alice), { type: 'send' })
+  matches(t, await answerToPacket(network, alice), { type: 'send' })
   faults.setClock(0, untilMidnightMs / 1000 + 60)
   t.strictSame(await answerToPacket(network, alice), refusal)
   t.equal(await claimBandwidth(alice.connection), 64 * gibibyte)
   faults.setClock(0, untilMidnightMs / 1000 + 23 * 3600)
-  t.match(await answerToPacket(network, alice), { type: 'send' }, 'it lasts for the whole day')
+  matches(t, await answerToPacket(network, alice), { type: 'send' }, 'it lasts for the whole day')
 })
 
 t.test('or after the time that the network was given', async (t) => {
   const network = await startTestNetwork(t, { bandwidthSeconds: 1000 })
   const alice = await network.join(0)
-  t.match(await answerToPacket(network, alice), { type: 'send' })
+  matches(t, await answerToPacket(network, alice), { type: 'send' })
   network.net.faults.setClock(0, 1001)
   t.strictSame(await answerToPacket(network, alice), refusal)
 })
@@ -122,7 +120,7 @@ t.test('a gateway that lost its clients', async (t) => {
 
   await net.faults.forgetClients(1)
   t.equal(await bob.connection.closed(), 1006)
-  t.match(counts(1).clients, { registered: 0, connected: 0, waitingMessages: 0 })
+  matches(t, counts(1).clients, { registered: 0, connected: 0, waitingMessages: 0 })
   t.equal(
     await authenticate(await openConnection(url(1)), bob.keys),
     'the client is not registered',
@@ -166,5 +164,5 @@ t.test('a gateway that moves', async (t) => {
   t.equal(url(0), `ws://127.0.0.1:${port}`)
   const again = await openConnection(url(0))
   again.sendJson(authenticationRequest(keys))
-  t.match(await again.nextText(), { status: true })
+  matches(t, await again.nextText(), { status: true })
 })

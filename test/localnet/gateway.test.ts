@@ -3,6 +3,8 @@ import { once } from 'node:events'
 import { Agent, get, type IncomingMessage } from 'node:http'
 import t from 'tap'
 import { seal, sealFrame, unseal } from '../../tools/localnet/protocol/sealed-frame.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   ackMark,
   authenticate,
@@ -14,12 +16,8 @@ import {
   numberOf,
   openConnection,
   packetFrame,
-  until,
 } from './protocol-client.js'
 import { startTestNetwork } from './test-network.js'
-
-// Generous, because a busy machine must not decide.
-t.setTimeout(600_000)
 
 t.test('a message reaches another gateway, and its ack comes back', async (t) => {
   for (const version of [258, 259, 260]) {
@@ -35,14 +33,14 @@ t.test('a message reaches another gateway, and its ack comes back', async (t) =>
       version,
     })
     alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
-    t.match(await alice.connection.nextText(), { type: 'send' })
+    matches(t, await alice.connection.nextText(), { type: 'send' })
     t.strictSame(await nextPushed(bob.connection, bob.keys), numberedMessage(version))
     t.strictSame(await nextPushed(alice.connection, alice.keys), ackMark)
 
     // The same bytes once more are a replay at the first mix, and nobody gets anything.
     alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
-    t.match(await alice.connection.nextText(), { type: 'send' })
-    t.match(counts(0), { dropped: {}, clients: { registered: 1, connected: 1 } })
+    matches(t, await alice.connection.nextText(), { type: 'send' })
+    matches(t, counts(0), { dropped: {}, clients: { registered: 1, connected: 1 } })
   }
 })
 
@@ -55,7 +53,8 @@ t.test('replays are dropped at the node that sees them', async (t) => {
     alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
   await until(() => net.counters().nodes[0]?.dropped.replayed === 2)
   await until(() => counts(1).clients?.waitingMessages === 2)
-  t.match(
+  matches(
+    t,
     net.counters().nodes[0],
     { role: 'mix', layer: 1, receivedTotal: 4, sentTotal: 2 },
     'the ack came by once; it and the message wait for whoever registers with their addresses',
@@ -123,7 +122,7 @@ t.test('a client that asks for something wrong hears an error, and stays connect
   }
   connection.sendJson({ type: 'supportedProtocol' })
   t.strictSame(await connection.nextText(), { type: 'supportedProtocol', version: 6 })
-  t.match(counts(0).dropped, { 'bad-request': 12, 'bad-frame': 4, 'bad-mix-packet': 2 })
+  matches(t, counts(0).dropped, { 'bad-request': 12, 'bad-frame': 4, 'bad-mix-packet': 2 })
 })
 
 function sensitive(keys: ClientKeys, request: unknown) {
@@ -162,14 +161,14 @@ t.test('what waited comes before the answer to the authentication', async (t) =>
   for (let i = 0; i < count; i++) {
     t.strictSame(await nextPushed(alice.connection, alice.keys), ackMark)
   }
-  t.match(counts(1).clients, { waitingMessages: count, waitingBytes: count * 1643 })
+  matches(t, counts(1).clients, { waitingMessages: count, waitingBytes: count * 1643 })
 
   const connection = await openConnection(url(1))
   const order: string[] = []
   connection.socket.on('message', (_data, isBinary) => order.push(isBinary ? 'message' : 'answer'))
   t.equal(await authenticate(connection, bob.keys), true)
   t.strictSame(order, [...new Array(count).fill('message'), 'answer'])
-  t.match(counts(1).clients, { waitingMessages: 0 }, 'and has left the gateway')
+  matches(t, counts(1).clients, { waitingMessages: 0 }, 'and has left the gateway')
   const numbers = new Set<number>()
   while (numbers.size < count) numbers.add(numberOf(await nextPushed(connection, bob.keys)))
 })
@@ -182,7 +181,7 @@ t.test('messages that nobody fetched are dropped when they are old', async (t) =
   await until(() => counts(1).clients?.connected === 0)
   for (let i = 0; i < 3; i++) send(alice, bob, i)
   await until(() => counts(1).dropped['queue-expired'] === 3)
-  t.match(counts(1).clients, { waitingMessages: 0, waitingBytes: 0 })
+  matches(t, counts(1).clients, { waitingMessages: 0, waitingBytes: 0 })
   const connection = await openConnection(url(1))
   t.equal(await authenticate(connection, bob.keys), true)
 })

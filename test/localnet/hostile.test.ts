@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   ackMark,
   authenticate,
@@ -18,12 +20,8 @@ import {
   packetAlong,
   packetFrame,
   register,
-  until,
 } from './protocol-client.js'
 import { startTestNetwork, type TestClient, type TestNetwork } from './test-network.js'
-
-// Generous, because a busy machine must not decide.
-t.setTimeout(600_000)
 
 /** Others must not notice what a bad neighbour does. */
 async function othersAreWell(t: Test, network: TestNetwork, number: number): Promise<void> {
@@ -83,11 +81,20 @@ t.test('requests that the API refuses', async (t) => {
   t.equal(preflight.headers.get('access-control-allow-headers'), 'content-type')
   const counters = await fetch(net.countersUrl)
   t.equal(counters.headers.get('access-control-allow-origin'), '*')
-  t.match(await counters.json(), { inTransit: { packets: 0 }, nodes: [{ role: 'mix', layer: 1 }] })
+  matches(t, await counters.json(), {
+    inTransit: { packets: 0 },
+    nodes: [
+      ...[1, 2, 3].map((layer) => ({ role: 'mix', layer })),
+      { role: 'gateway' },
+      { role: 'gateway' },
+    ],
+  })
   const beyond = await fetch(
     `${net.apiUrl}/v2/unstable/nym-nodes/skimmed/entry-gateways?page=1&output=bincode`,
   )
-  t.match(await beyond.json(), { nodes: { pagination: { total: 2, page: 1, size: 0 }, data: [] } })
+  matches(t, await beyond.json(), {
+    nodes: { pagination: { total: 2, page: 1, size: 0 }, data: [] },
+  })
 })
 
 t.test('half-open sockets: limited in number and time', async (t) => {
@@ -96,8 +103,7 @@ t.test('half-open sockets: limited in number and time', async (t) => {
   const sockets: Socket[] = []
   for (let i = 0; i < 12; i++) sockets.push(await rawSocket(network.url(0)))
   await until(() => network.counts(0).dropped['evicted-connection'] === 7)
-  await Promise.all(sockets.slice(0, 7).map(ended))
-  t.pass('the oldest strangers went first')
+  await t.resolves(Promise.all(sockets.slice(0, 7).map(ended)), 'the oldest strangers went first')
   await othersAreWell(t, network, 1)
   await Promise.all(sockets.map(ended))
   t.ok((network.counts(0).dropped['handshake-timeout'] ?? 0) > 0, 'and the rest when time was up')
@@ -109,7 +115,7 @@ t.test('an authenticated client outlives the time for strangers', async (t) => {
   const stranger = await rawSocket(network.url(0))
   await ended(stranger)
   alice.connection.sendJson({ type: 'supportedProtocol' })
-  t.match(await alice.connection.nextText(), { version: 6 })
+  matches(t, await alice.connection.nextText(), { version: 6 })
 })
 
 t.test('an oversized frame ends its sender alone', async (t) => {
@@ -128,7 +134,7 @@ t.test('a client that goes on sending garbage is cut off, when that is wanted', 
     mallory.connection.sendJson({ type: 'nonsense' })
   }
   t.equal(await mallory.connection.closed(), 1006)
-  t.match(network.counts(0).dropped, { 'bad-frame': 25, 'bad-request': 25 })
+  matches(t, network.counts(0).dropped, { 'bad-frame': 25, 'bad-request': 25 })
   await until(() => network.counts(0).clients?.connected === 0)
   await othersAreWell(t, network, 1)
 })
@@ -148,8 +154,10 @@ t.test('flipped bits', async (t) => {
   const { firstPort, packet } = messagePacket(plan)
   packet[1000] = (packet[1000] ?? 0) ^ 1
   alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
-  await until(() => counts(1).dropped.InvalidPayload === 1)
-  t.pass('a changed payload is found where it ends')
+  await t.resolves(
+    until(() => counts(1).dropped.InvalidPayload === 1),
+    'a changed payload is found where it ends',
+  )
   await othersAreWell(t, network, 2)
 })
 
@@ -230,8 +238,10 @@ t.test('a client that never reads its answers is not read any more', async (t) =
     }
     await othersAreWell(t, network, 1)
     connection.socket.resume()
-    await until(() => connection.socket.bufferedAmount === 0)
-    t.pass('when it reads again, it goes on')
+    await t.resolves(
+      until(() => connection.socket.bufferedAmount === 0),
+      'when it reads again, it goes on',
+    )
   }
 })
 
@@ -259,7 +269,7 @@ t.test('what follows a registration waits until that is written down', async (t)
     setImmediate(() => connection.sendJson(authenticationRequest(alice.keys)))
   })
   const mallory = await registering
-  t.match(await connection.nextText(), { message: 'received a text request of an unknown type' })
+  matches(t, await connection.nextText(), { message: 'received a text request of an unknown type' })
   t.equal(network.counts(0).clients?.connected, 1)
   connection.socket.terminate()
   await until(() => network.counts(0).clients?.connected === 0)

@@ -5,6 +5,7 @@ import { createCounters } from '../../tools/localnet/network/counters.js'
 import { createReplayFilter } from '../../tools/localnet/network/replay-filter.js'
 import { Router, type RouterOptions } from '../../tools/localnet/network/router.js'
 import { exponential, seededRandom } from '../../tools/localnet/network/seeded-random.js'
+import { matches } from '../support/matches.js'
 
 const tagOf = (number: number) => createHash('sha256').update(String(number)).digest()
 
@@ -39,12 +40,12 @@ t.test('counters', async (t) => {
     dropped: { lost: 1 },
   })
   now += 600
-  t.match(counters.snapshot(), { receivedTotal: 6, receivedLastSecond: 1, sentLastSecond: 1 })
+  matches(t, counters.snapshot(), { receivedTotal: 6, receivedLastSecond: 1, sentLastSecond: 1 })
   now += 500
-  t.match(counters.snapshot(), { receivedTotal: 6, receivedLastSecond: 0, sentLastSecond: 0 })
+  matches(t, counters.snapshot(), { receivedTotal: 6, receivedLastSecond: 0, sentLastSecond: 0 })
   now += 1_000_000
   counters.received()
-  t.match(counters.snapshot(), { receivedTotal: 7, receivedLastSecond: 1 })
+  matches(t, counters.snapshot(), { receivedTotal: 7, receivedLastSecond: 1 })
 })
 
 t.test('seeded randomness', async (t) => {
@@ -114,8 +115,7 @@ t.test('the router', async (t) => {
 
   router.forward(counters, 1, transit(40), 2n ** 63n)
   t.strictSame(router.inTransit(), { packets: 1, bytes: 40 })
-  await arrivals(4)
-  t.pass('a delay of centuries is cut')
+  await t.resolves(arrivals(4), 'a delay of centuries is cut')
 
   for (let i = 0; i < 5; i++) router.inject(counters, 1, transit(1))
   t.equal(counters.snapshot().dropped.overload, 1, 'packets in transit are bounded')
@@ -172,6 +172,6 @@ t.test('the host that the answer repeats', async (t) => {
   ] as const) {
     t.strictSame(reachedBy(host, '::ffff:172.18.0.2'), expected, String(host))
   }
-  t.match(reachedBy('localhost', undefined), { ip: '127.0.0.1' })
-  t.match(reachedBy('localhost', 'fe80::1%eth0'), { ip: 'fe80::1' })
+  matches(t, reachedBy('localhost', undefined), { ip: '127.0.0.1' })
+  matches(t, reachedBy('localhost', 'fe80::1%eth0'), { ip: 'fe80::1' })
 })

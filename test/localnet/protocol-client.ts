@@ -305,8 +305,3 @@ export async function nextPushed(
   const frame = await connection.nextBinary()
   return frame === undefined ? undefined : openFrame(keys.sharedKey, frame).plaintext
 }
-
-/** Waits for something that the network reports, without a time of its own: the test's limit decides. */
-export async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5))
-}

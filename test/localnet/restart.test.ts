@@ -14,6 +14,8 @@ import {
   startLocalnet,
 } from '../../tools/localnet/index.js'
 import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
+import { containing, matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { repositoryFile } from '../support/vectors.js'
 import {
   type ApiNode,
@@ -30,10 +32,7 @@ import {
   openConnection,
   packetFrame,
   register,
-  until,
 } from './protocol-client.js'
-
-t.setTimeout(600_000)
 
 async function directory(t: Test): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), 'localnet-'))
@@ -121,7 +120,8 @@ t.test('keys, ports, clients and messages outlive the network', async (t) => {
   await after.close()
 
   const last = await start(t, { dataDirectory })
-  t.match(
+  matches(
+    t,
     secondGateway(last),
     { clients: { registered: 1, waitingMessages: 0 } },
     'delivered is delivered',
@@ -139,16 +139,16 @@ t.test('a gateway remembers bandwidth and the last authentication of a client', 
   const request = authenticationRequest(keys)
   const second = await openConnection(urlOf(before, 0))
   second.sendJson(request)
-  t.match(await second.nextText(), { status: true })
+  matches(t, await second.nextText(), { status: true })
   await before.close()
 
   const after = await start(t, { dataDirectory })
   const replayed = await openConnection(urlOf(after, 0))
   replayed.sendJson(request)
-  t.match(await replayed.nextText(), { message: /smaller or equal to one previously used/ })
+  matches(t, await replayed.nextText(), { message: /smaller or equal to one previously used/ })
   const again = await openConnection(urlOf(after, 0))
   again.sendJson(authenticationRequest(keys))
-  t.match(await again.nextText(), { status: true, bandwidth_remaining: total })
+  matches(t, await again.nextText(), { status: true, bandwidth_remaining: total })
 })
 
 t.test('a directory of an earlier version, which had one key for ever', async (t) => {
@@ -157,7 +157,7 @@ t.test('a directory of an earlier version, which had one key for ever', async (t
   const made = await start(t, { dataDirectory })
   await made.close()
   const { epochs, ...state } = JSON.parse(await readFile(file, 'utf8'))
-  t.match(epochs, { rotationId: 2, rotationEpochs: 24 })
+  matches(t, epochs, { rotationId: 2, rotationEpochs: 24 })
   const nodes = state.nodes.map(({ gatewayTlsPort, ...node }: Record<string, unknown>) => node)
   await writeFile(file, JSON.stringify({ ...state, nodes }))
 
@@ -311,7 +311,7 @@ t.test('kept ports that another program uses now', async (t) => {
   const dataDirectory = await directory(t)
   const before = await start(t, { dataDirectory })
   await before.close()
-  t.same(before.notices, [])
+  t.strictSame(before.notices, [])
 
   const apiPort = Number(new URL(before.apiUrl).port)
   const intruder = createServer().listen(apiPort, '127.0.0.1')
@@ -321,7 +321,7 @@ t.test('kept ports that another program uses now', async (t) => {
   t.strictSame(net.gateways, before.gateways)
   child.kill('SIGTERM')
   await once(child, 'close')
-  t.match(stderr(), `Another program uses port ${apiPort}, so nym-api is at port `)
+  matches(t, stderr(), containing(`Another program uses port ${apiPort}, so nym-api is at port `))
   intruder.close()
   const after = await start(t, { dataDirectory })
   t.equal(after.apiUrl, net.apiUrl, 'the new port is kept')

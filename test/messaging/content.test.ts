@@ -25,6 +25,7 @@ import {
   receiptIdsMax,
   textLengthMax,
 } from '../../proto/limits.js'
+import { matches } from '../support/matches.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 
 const filled = (byte: number, length: number) => new Uint8Array(length).fill(byte)
@@ -202,7 +203,7 @@ t.test('whatever decodes has one encoding', async (t) => {
         content = decodeContent(bytes)
       })
       if (refusal !== undefined || content === undefined) return
-      t.same(encodeContent(content), bytes)
+      t.strictSame(encodeContent(content), bytes)
     }),
     { seed: 70, numRuns: 2_000 },
   )
@@ -247,10 +248,10 @@ t.test('names of files are made harmless', async (t) => {
 t.test('earlier programs read that there is a file', async (t) => {
   const said = (type: string, name: string, words = '') =>
     textInstead({ ...text, text: words, file: { ...file, type, name } })
-  t.same(said('image/png', 'a.png'), { ...text, text: 'Photo: update to see it' })
-  t.match(said('application/pdf', 'plan.pdf'), { text: 'File "plan.pdf": update to see it' })
-  t.match(said('audio/ogg', ''), { text: 'Voice message: update to hear it' })
-  t.match(said('audio/ogg', 'a.ogg', 'Listen!'), {
+  t.strictSame(said('image/png', 'a.png'), { ...text, text: 'Photo: update to see it' })
+  matches(t, said('application/pdf', 'plan.pdf'), { text: 'File "plan.pdf": update to see it' })
+  matches(t, said('audio/ogg', ''), { text: 'Voice message: update to hear it' })
+  matches(t, said('audio/ogg', 'a.ogg', 'Listen!'), {
     text: 'File "a.ogg": update to see it\nListen!',
   })
 })
@@ -258,9 +259,9 @@ t.test('earlier programs read that there is a file', async (t) => {
 t.test('an inner says what it is', async (t) => {
   const message = filled(9, 5)
   t.equal(bytesToHex(encodeInner(message)), '01010909090909')
-  t.same(decodeInner(encodeInner(message)), { kind: 'mls', message })
-  t.same(decodeInner(Uint8Array.of(2, 1, 0)), { kind: 'unknown', version: 2, number: 1 })
-  t.same(decodeInner(Uint8Array.of(1, 7, 0)), { kind: 'unknown', version: 1, number: 7 })
+  t.strictSame(decodeInner(encodeInner(message)), { kind: 'mls', message })
+  t.strictSame(decodeInner(Uint8Array.of(2, 1, 0)), { kind: 'unknown', version: 2, number: 1 })
+  t.strictSame(decodeInner(Uint8Array.of(1, 7, 0)), { kind: 'unknown', version: 1, number: 7 })
   for (const short of [[], [1], [1, 1]]) t.equal(decodeInner(Uint8Array.from(short)), undefined)
 })
 
@@ -291,9 +292,9 @@ function withNote(jpeg: Uint8Array): Uint8Array {
 
 t.test('the picture of a profile is a small JPEG, and nothing else', async (t) => {
   const plain = smallJpeg()
-  t.same(barePicture(plain), plain)
-  t.same(barePicture(withNote(plain)), plain, 'without place and camera')
-  t.same(barePicture(concatBytes(plain, filled(1, 500))), plain, 'nothing hides behind it')
+  t.strictSame(barePicture(plain), plain)
+  t.strictSame(barePicture(withNote(plain)), plain, 'without place and camera')
+  t.strictSame(barePicture(concatBytes(plain, filled(1, 500))), plain, 'nothing hides behind it')
   t.ok(barePicture(smallJpeg(0, profilePixelsMax)))
   t.equal(barePicture(smallJpeg(0, profilePixelsMax + 1)), undefined, 'too many pixels')
   const first = plain.subarray(0, 2)
@@ -314,6 +315,7 @@ t.test('the picture of a profile is a small JPEG, and nothing else', async (t) =
       const bare = barePicture(damaged)
       return bare === undefined || bare.length <= damaged.length
     }),
+    { seed: 71 },
   )
 })
 

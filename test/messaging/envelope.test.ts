@@ -30,20 +30,17 @@ function sealing(count: number, inner: Uint8Array): Sealing {
   return { ...recipient, deviceKeys, inner, random: (length) => random.bytes(length) }
 }
 
-// The machine may be busy, and every step waits for WebCrypto's threads.
-t.setTimeout(300_000)
-
 t.test('each device of the name opens it, a stranger does not', async (t) => {
   for (const count of [1, 2, devicesMax]) {
     const inner = random.bytes(333)
     const envelope = await seal(sealing(count, inner))
     for (const { opener } of devices.slice(0, count)) {
-      t.same(await open(envelope, recipient, [opener]), inner)
+      t.strictSame(await open(envelope, recipient, [opener]), inner)
     }
     t.equal(await open(envelope, recipient, [stranger.opener]), undefined)
     t.equal(await open(envelope, recipient, []), undefined)
     const some = [stranger.opener, devices[count - 1]?.opener ?? stranger.opener]
-    t.same(await open(envelope, recipient, some), inner)
+    t.strictSame(await open(envelope, recipient, some), inner)
   }
   const envelope = await seal(sealing(1, random.bytes(10)))
   const outsider = devices[7]?.opener ?? stranger.opener
@@ -60,7 +57,7 @@ t.test('every size ends in the smallest bucket that holds it', async (t) => {
       const largest = random.bytes(bucket - overhead)
       const envelope = await seal(sealing(count, largest))
       t.equal(envelope.length, bucket)
-      t.same(await open(envelope, recipient, [opener]), largest)
+      t.strictSame(await open(envelope, recipient, [opener]), largest)
       if (i === 0) continue
       const smallest = random.bytes((envelopeBuckets[i - 1] ?? 0) - overhead + 1)
       t.equal((await seal(sealing(count, smallest))).length, bucket)

@@ -23,10 +23,8 @@ import {
 } from '../../client/messaging/mls/versions.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { type Device, dayMs, hear, nowMs, restarted, say, textOf, World } from './world.js'
-
-// The machine may be busy, and every step waits for WebCrypto's threads.
-t.setTimeout(300_000)
 
 t.test('three devices: who is in a group, and what it is, is the same for all', async (t) => {
   const world = new World(1)
@@ -41,8 +39,8 @@ t.test('three devices: who is in a group, and what it is, is the same for all', 
   const { commit: bytes, welcome, next } = await commit(ada.engine, made, change)
   if (welcome === undefined) throw new Error('nobody is welcome')
   const refs = messageFacts(welcome)
-  t.match(refs, { kind: 'welcome', keyPackageRefs: packages.map(({ ref }) => ref) })
-  t.match(messageFacts(bytes), { kind: 'private', groupId, epoch: 0, contentType: 'commit' })
+  matches(t, refs, { kind: 'welcome', keyPackageRefs: packages.map(({ ref }) => ref) })
+  matches(t, messageFacts(bytes), { kind: 'private', groupId, epoch: 0, contentType: 'commit' })
   const bobs = await join(bob.engine, welcome, packages[0])
   const phones = await join(bobsPhone.engine, welcome, packages[1])
   t.strictSame(bobs.inviter, { leafIndex: 0, name: 'ada', deviceKey: ada.signer.publicKey })
@@ -53,12 +51,12 @@ t.test('three devices: who is in a group, and what it is, is the same for all', 
   }))
   for (const [ownLeaf, group] of [next, bobs.group, phones.group].entries()) {
     const told = describe(group)
-    t.same(told, { ...facts, groupId, epoch: 1, members, ownLeaf, isActive: true })
+    t.strictSame(told, { ...facts, groupId, epoch: 1, members, ownLeaf, isActive: true })
   }
   const [, hello] = await say(bobsPhone, phones.group, 'hello')
   const heard = await hear(ada, next, hello, 'application')
   t.equal(textOf(heard.content), 'hello')
-  t.same(heard.sender, members[2])
+  t.strictSame(heard.sender, members[2])
   t.ok(heard.isSenderMember)
   t.equal(heard.epoch, 1)
 })
@@ -81,11 +79,11 @@ t.test(
     const told = await hear(bob, bobs, removal.commit, 'commit')
     bobs = told.group
     t.equal(told.committer.name, 'ada')
-    t.same(
+    t.strictSame(
       told.removed.map(({ name, leafIndex }) => [name, leafIndex]),
       [['eve', 2]],
     )
-    t.same([told.added, told.isSelfRemoved], [[], false])
+    t.strictSame([told.added, told.isSelfRemoved], [[], false])
     const gone = await hear(eve, eves2, removal.commit, 'commit')
     t.ok(gone.isSelfRemoved)
     t.notOk(describe(restarted(eve, gone.group)).isActive)
@@ -93,11 +91,11 @@ t.test(
       code: 'not-owner',
     })
     const [adas2, secret] = await say(ada, adas, 'without eve')
-    t.match(await receive(eve.engine, gone.group, secret), { kind: 'undecryptable' })
+    matches(t, await receive(eve.engine, gone.group, secret), { kind: 'undecryptable' })
     const before = await hear(bob, bobs, late, 'application')
-    t.same([textOf(before.content), before.sender.name], ['sent before', 'eve'])
+    t.strictSame([textOf(before.content), before.sender.name], ['sent before', 'eve'])
     t.notOk(before.isSenderMember, 'it is told that she is a member no more')
-    t.same(
+    t.strictSame(
       before.audience.map(({ name }) => name),
       ['ada', 'bob', 'eve'],
     )
@@ -106,13 +104,13 @@ t.test(
     const carls = await world.keyPackage(carl)
     const adding = await commit(bob.engine, before.group, { add: [carls.package] })
     const added = await hear(ada, adas2, adding.commit, 'commit')
-    t.same(
+    t.strictSame(
       added.added.map(({ name, leafIndex }) => [name, leafIndex]),
       [['carl', 2]],
     )
     const joined = await join(carl.engine, adding.welcome ?? new Uint8Array(), carls)
     t.equal(joined.inviter.name, 'bob')
-    t.match(await receive(carl.engine, joined.group, secret), { kind: 'old-epoch' })
+    matches(t, await receive(carl.engine, joined.group, secret), { kind: 'old-epoch' })
     await hear(bob, adding.next, secret, 'application')
   },
 )
@@ -141,11 +139,11 @@ t.test(
     forget(won.current)
     const heard = await hear(ada, won.next, meanwhile, 'application')
     const seen = await hear(ada, heard.group, again.commit, 'commit')
-    t.same(
+    t.strictSame(
       seen.added.map(({ name }) => name),
       ['emil'],
     )
-    t.same(
+    t.strictSame(
       seen.removed.map(({ name }) => name),
       ['carl'],
     )
@@ -174,7 +172,7 @@ t.test('the key of a commit is used once, also when the commit is given up', asy
   const second = await commit(ada.engine, restarted(ada, first.current), {})
   const heard = await hear(bob, bobs, second.commit, 'commit')
   t.equal(describe(heard.group).epoch, 2)
-  t.match(await receive(bob.engine, heard.group, first.commit), { kind: 'old-epoch' })
+  matches(t, await receive(bob.engine, heard.group, first.commit), { kind: 'old-epoch' })
   const [, message] = await say(bob, heard.group, 'ok')
   t.equal(textOf((await hear(ada, second.next, message, 'application')).content), 'ok')
 })
@@ -190,7 +188,7 @@ t.test('a spent state is not used again', async (t) => {
   const [alone] = await world.groupOf([ada])
   if (!alone) throw new Error('no group')
   const both = await Promise.allSettled([say(ada, alone, 'this'), say(ada, alone, 'and that')])
-  t.same(
+  t.strictSame(
     both.map(({ status }) => status),
     ['fulfilled', 'rejected'],
     'nor by two at once',
@@ -210,7 +208,7 @@ t.test('saved groups hold no private key of the device, and damage is refused', 
   if (!adas) throw new Error('no group')
   const bytes = encodeGroup(adas)
   t.notMatch(bytesToHex(bytes), bytesToHex(ada.privateKey))
-  t.same(encodeGroup(decodeGroup(ada.engine, bytes)), bytes)
+  t.strictSame(encodeGroup(decodeGroup(ada.engine, bytes)), bytes)
   const before = bytesToHex(bytes)
   await say(ada, decodeGroup(ada.engine, bytes), 'this overwrites a key')
   t.equal(bytesToHex(bytes), before, 'but not in the bytes that are the caller’s')
@@ -236,7 +234,7 @@ t.test(
     const renewal = await commit(ada.engine, adding.next, {})
     for (const each of [ada, eve]) world.revoke(each)
     const added = await hear(bob, bobs, adding.commit, 'commit')
-    t.same(
+    t.strictSame(
       added.added.map(({ name }) => name),
       ['eve', 'dan'],
     )
@@ -312,7 +310,7 @@ t.test('facts that nobody would take make no group', async (t) => {
     { code: 'malformed' },
   )
   const longest = { title: '語'.repeat(64), creatorName: 'x'.repeat(64) }
-  t.same(describe(await world.newGroup(ada, longest)).title, longest.title)
+  t.strictSame(describe(await world.newGroup(ada, longest)).title, longest.title)
   t.equal(describe(await world.newGroup(ada, { kind: 'pair', title: '' })).kind, 'pair')
 })
 
@@ -337,7 +335,7 @@ t.test('places among the changes of a group have ids that only members can know'
     return [await orderOf(ada.engine, adas), await orderOf(bob.engine, bobs)] as const
   }
   const [first, ofBob] = await placesOf(groups)
-  t.same(ofBob, first, 'both ask for the same place')
+  t.strictSame(ofBob, first, 'both ask for the same place')
 
   const next = async ([adas, bobs]: readonly Group[], add: readonly Uint8Array[] = []) => {
     if (adas === undefined || bobs === undefined) throw new Error('two are in it')
@@ -347,7 +345,7 @@ t.test('places among the changes of a group have ids that only members can know'
   }
   const second = await next(groups)
   const [place, again] = await placesOf(second)
-  t.same(again, place)
+  t.strictSame(again, place)
   t.notSame(place, first, 'another one after each change')
   const { groupId } = describe(second[0])
   t.notSame(place.group, groupId)
@@ -355,13 +353,13 @@ t.test('places among the changes of a group have ids that only members can know'
   const { package: old } = await earlierPackage(await world.device('old'))
   t.notOk(allTakeWholeTexts([old]), 'nor titles')
   const withOld = await next(second, [old])
-  t.same(
+  t.strictSame(
     [0, 1, 2, 3].map((leaf) => hasEarlierVersion(withOld[0], leaf)),
     [false, false, true, false],
   )
   const places = await placesOf(withOld)
   const known = { group: groupId, epoch: 3 }
-  t.same(places, [known, known], 'with a device of an earlier version all ask as it does')
+  t.strictSame(places, [known, known], 'with a device of an earlier version all ask as it does')
 })
 
 t.test('whoever renews its keys says what its program can do by now', async (t) => {
@@ -370,14 +368,14 @@ t.test('whoever renews its keys says what its program can do by now', async (t) 
   const own = await earlierPackage(bob)
   const made = await commit(ada.engine, await world.newGroup(ada), { add: [own.package] })
   const { group: bobs } = await join(bob.engine, made.welcome ?? new Uint8Array(), own)
-  t.same([hasEarlierVersion(made.next, 1), knowsTextStates(made.next, 1)], [true, false])
+  t.strictSame([hasEarlierVersion(made.next, 1), knowsTextStates(made.next, 1)], [true, false])
   const carol = await world.keyPackage(await world.device('carol'))
   const adding = await commit(bob.engine, bobs, { add: [carol.package] })
   const { group: after } = await hear(ada, made.next, adding.commit, 'commit')
   t.ok(hasEarlierVersion(after, 1), 'who only adds has no new leaf')
   const renewal = await commit(bob.engine, adding.next, {})
   const { group: adas } = await hear(ada, after, renewal.commit, 'commit')
-  t.same([hasEarlierVersion(adas, 1), knowsTextStates(adas, 1)], [false, true])
+  t.strictSame([hasEarlierVersion(adas, 1), knowsTextStates(adas, 1)], [false, true])
   const [, answer] = await say(bob, renewal.next, 'here')
   t.equal(textOf((await hear(ada, adas, answer, 'application')).content), 'here')
 })
@@ -392,7 +390,7 @@ t.test('two devices that missed changes come in again by one commit', async (t) 
   const add = packages.map((one) => one.package)
   const renewal = await commit(ada.engine, adas, { add, remove: [2, 3] })
   const heard = await hear(bob, bobs, renewal.commit, 'commit')
-  t.same(
+  t.strictSame(
     heard.added.map(({ leafIndex }) => leafIndex),
     [2, 3],
   )

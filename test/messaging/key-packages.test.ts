@@ -23,6 +23,7 @@ import { messageFacts } from '../../client/messaging/mls/messages.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { refusedBy } from '../../proto/errors.js'
 import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../proto/limits.js'
+import { matches } from '../support/matches.js'
 import { type Device, dayMs, nowMs, World } from './world.js'
 
 function keyPackageOf(bytes: Uint8Array): KeyPackage {
@@ -59,9 +60,6 @@ async function odd(world: World, { engine }: Device, odd: Odd): Promise<Uint8Arr
   return encoded(publicPackage)
 }
 
-// The machine may be busy, and every step waits for WebCrypto's threads.
-t.setTimeout(300_000)
-
 t.test('a key package opens to who made it', async (t) => {
   const world = new World(40)
   const ada = await world.device('ada')
@@ -69,8 +67,8 @@ t.test('a key package opens to who made it', async (t) => {
   for (const isLastResort of [false, true]) {
     const own = await world.keyPackage(bob, isLastResort)
     const opened = await openKeyPackage(ada.engine, own.package, nowMs)
-    t.match(opened, { name: bob.name, deviceKey: bob.signer.publicKey, isLastResort })
-    t.same(opened.bytes, own.package)
+    matches(t, opened, { name: bob.name, deviceKey: bob.signer.publicKey, isLastResort })
+    t.strictSame(opened.bytes, own.package)
     const { lifetime } = decodeKeyPackage(own.package).leafNode
     const lastDayMs = Math.floor(nowMs / dayMs + 30) * dayMs
     t.equal(opened.notAfterMs, lastDayMs, 'tells no node at which second it was made')
@@ -177,23 +175,24 @@ t.test('no changed key package opens', async (t) => {
     cut: fc.option(fc.nat(bytes.length - 1), { nil: undefined }),
     more: fc.uint8Array({ maxLength: 2 }),
   })
-  await fc.assert(
-    fc.asyncProperty(mutation, async ({ at, flip, cut, more }) => {
-      const changed = Uint8Array.from([...bytes.subarray(0, cut), ...more])
-      if (at < changed.length) changed[at] = (changed[at] ?? 0) ^ flip
-      else if (cut === undefined && more.length === 0) return
-      const outcome = await openKeyPackage(ada.engine, changed, nowMs).then(
-        () => 'opened',
-        (error) =>
-          refusedBy(() => {
-            throw error
-          }) && 'refused',
-      )
-      if (outcome !== 'refused') throw new Error(`${outcome}`)
-    }),
-    { seed: 42, numRuns: 400 },
+  await t.resolves(
+    fc.assert(
+      fc.asyncProperty(mutation, async ({ at, flip, cut, more }) => {
+        const changed = Uint8Array.from([...bytes.subarray(0, cut), ...more])
+        if (at < changed.length) changed[at] = (changed[at] ?? 0) ^ flip
+        else if (cut === undefined && more.length === 0) return
+        const outcome = await openKeyPackage(ada.engine, changed, nowMs).then(
+          () => 'opened',
+          (error) =>
+            refusedBy(() => {
+              throw error
+            }) && 'refused',
+        )
+        if (outcome !== 'refused') throw new Error(`${outcome}`)
+      }),
+      { seed: 42, numRuns: 400 },
+    ),
   )
-  t.pass()
 })
 
 t.test('a Welcome opens with its own key package, on its own device', async (t) => {

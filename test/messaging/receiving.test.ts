@@ -18,6 +18,7 @@ import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import { messageFacts, receive } from '../../client/messaging/mls/messages.js'
 import { encryptedMax } from '../../client/messaging/talk/state/limits.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
+import { matches } from '../support/matches.js'
 import { type Device, hear, restarted, say, textOf, World } from './world.js'
 
 async function pair(seed: number) {
@@ -31,9 +32,6 @@ async function pair(seed: number) {
 function encoded(privateMessage: PrivateMessage): Uint8Array {
   return encodeMlsMessage({ version: 'mls10', wireformat: 'mls_private_message', privateMessage })
 }
-
-// The machine may be busy, and every step waits for WebCrypto's threads.
-t.setTimeout(300_000)
 
 t.test('within an epoch messages come in any order, with gaps, and each only once', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(20)
@@ -109,11 +107,11 @@ t.test('what comes before its commit waits; an echo is told', async (t) => {
   const { ada, bob, adas, bobs } = await pair(23)
   const renewal = await commit(ada.engine, adas, {})
   const [next, early] = await say(ada, renewal.next, 'early')
-  t.same(await receive(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
+  t.strictSame(await receive(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
   const renewed = await hear(bob, bobs, renewal.commit, 'commit')
   t.equal(textOf((await hear(bob, renewed.group, early, 'application')).content), 'early')
-  t.same(await receive(ada.engine, next, early), { kind: 'own' })
-  t.same(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
+  t.strictSame(await receive(ada.engine, next, early), { kind: 'own' })
+  t.strictSame(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
 })
 
 t.test('a member cannot speak for another, even with that one’s keys', async (t) => {
@@ -126,12 +124,12 @@ t.test('a member cannot speak for another, even with that one’s keys', async (
   const [adas, bobs, eves] = await world.groupOf([ada, bob, eve])
   if (!adas || !bobs || !eves) throw new Error('no group')
   const forged = await forge(eve, eves, 0, 'I am ada')
-  t.same(await receive(bob.engine, bobs, forged), {
+  t.strictSame(await receive(bob.engine, bobs, forged), {
     kind: 'undecryptable',
     reason: 'Signature invalid',
   })
   const mirrored = await forge(eve, eves, 1, 'I am you')
-  t.same(await receive(bob.engine, bobs, mirrored), { kind: 'own' })
+  t.strictSame(await receive(bob.engine, bobs, mirrored), { kind: 'own' })
   const nobody = await forge(eve, eves, 3, 'I am nobody')
   t.equal((await receive(bob.engine, bobs, nobody)).kind, 'undecryptable')
   const [, message] = await say(ada, adas, 'I am')
@@ -228,7 +226,7 @@ t.test('a commit cannot make its maker somebody else, even one that is certified
   }
   const made = await createCommit({ state: lying, cipherSuite: suite })
   const received = await receive(bob.engine, bobs, encodeMlsMessage(made.commit))
-  t.same(received, { kind: 'undecryptable', reason: 'It changes who its maker is.' })
+  t.strictSame(received, { kind: 'undecryptable', reason: 'It changes who its maker is.' })
 })
 
 t.test('a commit that adds two whom nobody takes ends no process', async (t) => {
@@ -250,7 +248,7 @@ t.test('a commit that adds two whom nobody takes ends no process', async (t) => 
   const state = restarted(ada, adas).mls
   const made = await createCommit({ state, cipherSuite: suite }, { extraProposals })
   const received = await receive(bob.engine, bobs, encodeMlsMessage(made.commit))
-  t.same(received, { kind: 'undecryptable', reason: 'Could not verify leaf node signature' })
+  t.strictSame(received, { kind: 'undecryptable', reason: 'Could not verify leaf node signature' })
 })
 
 t.test('hostile bytes change nothing and throw nothing', async (t) => {
@@ -283,9 +281,9 @@ t.test('hostile bytes change nothing and throw nothing', async (t) => {
     }),
     { seed: 28, numRuns: 200 },
   )
-  t.same(encodeGroup(bobs), saved)
+  t.strictSame(encodeGroup(bobs), saved)
   const heard = await hear(bob, bobs, message, 'application')
-  t.same((await hear(bob, heard.group, renewal.commit, 'commit')).added, [])
+  t.strictSame((await hear(bob, heard.group, renewal.commit, 'commit')).added, [])
 })
 
 t.test('a message of another group is not read', async (t) => {
@@ -293,6 +291,6 @@ t.test('a message of another group is not read', async (t) => {
   const [others] = await world.groupOf([ada, bob])
   if (!others) throw new Error('no group')
   const [, message] = await say(ada, others, 'elsewhere')
-  t.match(await receive(bob.engine, bobs, message), { kind: 'undecryptable', reason: /another/ })
+  matches(t, await receive(bob.engine, bobs, message), { kind: 'undecryptable', reason: /another/ })
   t.ok(adas)
 })

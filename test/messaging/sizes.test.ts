@@ -17,9 +17,6 @@ import { encrypt } from '../../client/messaging/mls/messages.js'
 import { devicesMax, groupDevicesMax, textLengthMax } from '../../proto/limits.js'
 import { hear, nowMs, World } from './world.js'
 
-// The machine may be busy, and every step waits for WebCrypto's threads.
-t.setTimeout(300_000)
-
 t.test('the whole way of a text: content, MLS, inner, envelope, and back', async (t) => {
   const world = new World(80)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]

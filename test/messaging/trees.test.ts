@@ -10,6 +10,7 @@ import { join } from '../../client/messaging/mls/joining.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import { receive } from '../../client/messaging/mls/messages.js'
 import { expectValidTree } from '../../client/messaging/mls/tree-checks.js'
+import { matches } from '../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from './copied-key.js'
 import { type Device, hear, World } from './world.js'
 
@@ -46,8 +47,6 @@ async function grownGroup(world: World) {
   return { first, ratchetTree, groupContext, change }
 }
 
-t.setTimeout(300_000)
-
 const world = new World(90)
 const grown = await grownGroup(world)
 
@@ -60,7 +59,7 @@ t.test(
     const world = new World(90)
     const { ratchetTree, change } = await grownGroup(world)
     const unmerged = [3, 7].map((i) => (ratchetTree[i] as Parent).parent.unmergedLeaves)
-    t.same(unmerged, [[3], []])
+    t.strictSame(unmerged, [[3], []])
     const joiner = await world.device('joiner')
     const own = await world.keyPackage(joiner)
     const { welcome } = await change(5, { add: [own.package] })
@@ -131,7 +130,7 @@ t.test('who has copied the key of a member comes into no group', async (t) => {
   const context = { state: adas.mls, cipherSuite: ada.engine.suite }
   const earlier = await createCommit(context, { extraProposals: [proposal] })
   const refused = await receive(bob.engine, bobs, encodeMlsMessage(earlier.commit))
-  t.match(refused, { kind: 'undecryptable', reason: fault })
+  matches(t, refused, { kind: 'undecryptable', reason: fault })
 
   const broken: Group = { mls: earlier.newState }
   await t.rejects(
@@ -152,7 +151,7 @@ t.test('a group is saved with the bytes that ts-mls would write, after each chan
   const packages = [(await world.keyPackage(newcomer)).package]
   for (const make of [{ add: packages }, {}, { remove: [1] }]) {
     const { next } = await change(0, make)
-    t.same(encodeGroup(next).subarray(1), encodeGroupState(next.mls))
+    t.strictSame(encodeGroup(next).subarray(1), encodeGroupState(next.mls))
     t.equal(next.mls.historicalReceiverData.size > 0, true)
   }
 })

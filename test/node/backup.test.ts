@@ -21,13 +21,13 @@ import type { RunningNode } from '../../node/compose.js'
 import { type DataPaths, dataPaths } from '../../node/keys/data-directory.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
 import { runHere } from './support/program.js'
-import { foundSeveral, until } from './support/several.js'
-
-t.setTimeout(300_000)
+import { foundSeveral } from './support/several.js'
 
 const back = (paths: DataPaths, file: string, more: Partial<MakeBackupOptions> = {}) =>
   makeBackup({
@@ -81,18 +81,18 @@ t.test(
       claimed += 1
     }
     const made = await making
-    t.match(made, { epoch: 0, isOnlyMember: false })
+    matches(t, made, { epoch: 0, isOnlyMember: false })
     t.notOk(made.files.some(({ name }) => name.startsWith('voting-')))
     t.equal(statSync(file).mode & 0o777, 0o600)
     await claim(first, 'after')
     await first.close()
     rmSync(paths.directory, { recursive: true })
 
-    t.match(await restore(file, paths.directory), { names: made.names, nodeKey: made.nodeKey })
+    matches(t, await restore(file, paths.directory), { names: made.names, nodeKey: made.nodeKey })
     const restored = await several.start(paths.directory)
     await until(() => restored.status().names === claimed + 1, 'it has what it missed')
     t.match(restored.status().voting, /voting key of epoch 0 is missing/)
-    t.match(restored.status().warnings, [/cannot vote: .* rookery-node propose renew/])
+    matches(t, restored.status().warnings, [/cannot vote: .* rookery-node propose renew/])
     await claim(restored, 'others-decide')
 
     const announced = () =>
@@ -109,7 +109,7 @@ t.test(
     await until(() => restored.status().voting === true, 'and votes')
     await claim(restored, 'together')
     for (const node of [restored, second, third, fourth]) {
-      t.match(node.status(), { exposed: [], contradicted: 0 }, 'nobody has contradicted anybody')
+      matches(t, node.status(), { exposed: [], contradicted: 0 }, 'nobody has contradicted anybody')
     }
   },
 )
@@ -142,7 +142,7 @@ t.test(
     writeFileSync(join(paths.directory, 'mixnet-identity'), 'an identity', { mode: 0o600 })
 
     const file = join(directory, 'alone.backup')
-    t.match(await back(paths, file), { isOnlyMember: true, names: 1 })
+    matches(t, await back(paths, file), { isOnlyMember: true, names: 1 })
     const place = join(directory, 'new')
     await t.rejects(restore(file, place), {
       message: /only member of its federation .* names could get two owners.* --only-member/,
@@ -159,15 +159,15 @@ t.test(
     )
 
     const again = await startTestNode(t, { clock, dataDirectory: place })
-    t.same([again.nodeKey, again.federationId], [node.nodeKey, node.federationId])
+    t.strictSame([again.nodeKey, again.federationId], [node.nodeKey, node.federationId])
     const later = new Caller(again, clock)
     await later.session('login', 'ada', device)
     const fetched = await later.ask({ kind: 'fetch', after: 0, bytesMax: 1_000_000 })
-    t.match(fetched, { messages: [{ messageId, envelope }] })
+    matches(t, fetched, { messages: [{ messageId, envelope }] })
     const taken = await new Caller(again, clock).ask({ kind: 'take-key-package', name: 'ada' })
     const given = { package: lastResort, isLastResort: true }
-    t.match(taken, { packages: [given] }, 'none that may have been given out since')
-    t.match(await new Caller(again, clock).claim('bob', newOwner()), { outcome: 'certified' })
+    matches(t, taken, { packages: [given] }, 'none that may have been given out since')
+    matches(t, await new Caller(again, clock).claim('bob', newOwner()), { outcome: 'certified' })
   },
 )
 
@@ -232,8 +232,12 @@ t.test(
     mkdirSync(place)
     truncateSync(file, good.length - 1)
     await t.rejects(restore(file, place, { passphrase, onlyMember: true }))
-    t.same(readdirSync(place), [], 'a folder that was there is as empty as before')
-    t.same(readdirSync(directory).sort(), ['bad', 'data', 'good', 'new'], 'nothing is left over')
+    t.strictSame(readdirSync(place), [], 'a folder that was there is as empty as before')
+    t.strictSame(
+      readdirSync(directory).sort(),
+      ['bad', 'data', 'good', 'new'],
+      'nothing is left over',
+    )
   },
 )
 
@@ -245,7 +249,7 @@ t.test('by the command line, and on a full disk', async (t) => {
   writeFileSync(passphrase, 'correct\n')
   const secret = ['--passphrase-file', passphrase]
   const runs = (...args: string[]) => runHere([...args, ...secret])
-  t.match(await runs('init', '--data', data), { code: 0 })
+  matches(t, await runs('init', '--data', data), { code: 0 })
 
   const program = fileURLToPath(repositoryFile('dist/node/main.js'))
   const command = ['backup', file, '--data', data, ...secret]
@@ -260,38 +264,43 @@ t.test('by the command line, and on a full disk', async (t) => {
   full.stderr.on('data', (chunk: Buffer) => {
     told += chunk
   })
-  t.same(await once(full, 'close'), [1, null])
+  t.strictSame(await once(full, 'close'), [1, null])
   t.match(told, /^rookery-node: .*file cannot be written: .* Nothing was changed\.\n$/)
-  t.same(readdirSync(directory).sort(), ['data', 'passphrase'])
+  t.strictSame(readdirSync(directory).sort(), ['data', 'passphrase'])
 
   const made = await runHere([...command, '--json'])
-  t.match(JSON.parse(made.stdout), { file, names: 0, isUnderPassphrase: true, isOnlyMember: true })
-  t.match(await runHere(command), { code: 2, stderr: /already exists.*--force/ })
-  t.match(await runs('backup', file, '--data', data, '--force'), {
+  matches(t, JSON.parse(made.stdout), {
+    file,
+    names: 0,
+    isUnderPassphrase: true,
+    isOnlyMember: true,
+  })
+  matches(t, await runHere(command), { code: 2, stderr: /already exists.*--force/ })
+  matches(t, await runs('backup', file, '--data', data, '--force'), {
     code: 0,
     stderr: /in .*file\n$/,
   })
-  t.match(await runs('restore', file, '--data', other), { code: 1, stderr: /--only-member/ })
+  matches(t, await runs('restore', file, '--data', other), { code: 1, stderr: /--only-member/ })
   const restored = await runs('restore', file, '--data', other, '--only-member')
-  t.match(restored, {
+  matches(t, restored, {
     code: 0,
     stdout: '',
     stderr: /^0 names up to epoch 0, as of .*Never run it at the same time/,
   })
-  t.match(await runHere(['status', '--data', other]), { code: 3, stdout: /running: false/ })
+  matches(t, await runHere(['status', '--data', other]), { code: 3, stdout: /running: false/ })
 
   const run = `'${process.execPath}' '${program}'`
   const piped = join(directory, 'piped')
   const pipe =
     `${run} backup - --data '${data}' --passphrase-file '${passphrase}' | ` +
     `${run} restore - --data '${piped}' --passphrase-file '${passphrase}' --only-member`
-  t.match(spawnSync('sh', ['-c', pipe], { cwd: directory, encoding: 'utf8' }), {
+  matches(t, spawnSync('sh', ['-c', pipe], { cwd: directory, encoding: 'utf8' }), {
     status: 0,
     stdout: '',
     stderr: /mailboxes and keys, in stdout\n[\s\S]*0 names up to epoch 0, as of /,
   })
   t.notOk(existsSync(join(directory, '-')), 'there is no file of this name')
-  t.match(await runHere(['verify', '--data', piped]), { code: 0 })
+  matches(t, await runHere(['verify', '--data', piped]), { code: 0 })
 })
 
 t.test('also with a passphrase that an earlier version read otherwise', async (t) => {
@@ -306,7 +315,7 @@ t.test('also with a passphrase that an earlier version read otherwise', async (t
     const passphrase = Buffer.from(line)
     initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0, passphrase })
     const runs = (...args: string[]) => runHere([...args, '--passphrase-file', secret])
-    t.match(await runs('backup', file, '--data', data), { code: 0 })
-    t.match(await runs('restore', file, '--data', other, '--only-member'), { code: 0 })
+    matches(t, await runs('backup', file, '--data', data), { code: 0 })
+    matches(t, await runs('restore', file, '--data', other, '--only-member'), { code: 0 })
   }
 })

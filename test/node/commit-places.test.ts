@@ -48,11 +48,15 @@ t.test('whoever comes back after a year finds the commit that has the place', as
     const nowMs = startMs + days * dayMs + 1
     await box.sweepAll(nowMs)
     if (days === 180) box.reopen()
-    t.same(await rival(box, 1, nowMs), fetched.messageId, `after ${days} days`)
-    t.same(await rival(box, 2, nowMs), unfetched.messageId, 'also one that nobody fetched')
+    t.strictSame(await rival(box, 1, nowMs), fetched.messageId, `after ${days} days`)
+    t.strictSame(await rival(box, 2, nowMs), unfetched.messageId, 'also one that nobody fetched')
   }
   await box.sweepAll(startMs + retentionMs + defaultMailboxSettings.placesKnownMs + 31 * dayMs)
-  t.same([box.count('places'), box.count('kept_commits')], [0, 0], 'in the end it is forgotten')
+  t.strictSame(
+    [box.count('places'), box.count('kept_commits')],
+    [0, 0],
+    'in the end it is forgotten',
+  )
 })
 
 t.test('of the commits of one name the oldest go, and their places stay taken', async (t) => {
@@ -62,8 +66,8 @@ t.test('of the commits of one name the oldest go, and their places stay taken', 
   const others = await place(box, 0, { recipient: 'bob' })
   await place(box, 2)
   t.equal(await rival(box, 0), 'superseded')
-  t.same(await rival(box, 1), second.messageId)
-  t.same(await rival(box, 0, startMs, 'bob'), others.messageId, "not another name's")
+  t.strictSame(await rival(box, 1), second.messageId)
+  t.strictSame(await rival(box, 0, startMs, 'bob'), others.messageId, "not another name's")
 })
 
 t.test('whoever takes ever more places is the first to lose them', async (t) => {
@@ -71,13 +75,13 @@ t.test('whoever takes ever more places is the first to lose them', async (t) => 
   const kept = await place(box, 0, { recipient: 'bob' })
   for (let epoch = 0; epoch < 10; epoch++) await place(box, epoch)
   t.equal(box.count('places'), 5)
-  t.same(await rival(box, 0, startMs, 'bob'), kept.messageId, 'nobody else does')
+  t.strictSame(await rival(box, 0, startMs, 'bob'), kept.messageId, 'nobody else does')
   t.type(await rival(box, 0), Uint8Array, 'nor those that came first')
   const nowMs = startMs + retentionMs + 31 * dayMs
   await box.sweepAll(nowMs)
   t.equal(box.count('places'), 3, 'the further ones are known for a month')
   box.reopen()
-  t.same(await rival(box, 0, nowMs, 'bob'), kept.messageId)
+  t.strictSame(await rival(box, 0, nowMs, 'bob'), kept.messageId)
 })
 
 t.test('commits that are kept make room for messages and key packages', async (t) => {
@@ -96,7 +100,7 @@ t.test('commits that are kept make room for messages and key packages', async (t
   t.equal(box.count('kept_commits'), 2)
   await box.mailboxes.publish('cleo', phone, packages, startMs)
   t.equal(box.count('kept_commits'), 1)
-  t.same([await rival(box, 1), await rival(box, 2)], ['superseded', commits[2]?.messageId])
+  t.strictSame([await rival(box, 1), await rival(box, 2)], ['superseded', commits[2]?.messageId])
   await box.mailboxes.publish('dora', phone, packages, startMs)
   t.equal(box.count('kept_commits'), 0)
   t.equal(await rival(box, 2), 'superseded', 'its place is known all the same')

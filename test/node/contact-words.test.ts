@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { rowBytes } from '../../node/mailboxes/totals.js'
 import { type ContactWord, contactMessageId } from '../../proto/requests/contact-words.js'
+import { matches } from '../support/matches.js'
 import { adaAtHome } from './support/ada.js'
 import {
   codeOf,
@@ -45,7 +46,12 @@ t.test('strangers share half of the room, and contacts have all of it', async (t
   const [first] = strangers
   if (first === undefined) throw new Error('There are three.')
   await box.mailboxes.acknowledge('ada', phone, [first.messageId])
-  t.match(await store(box, messageTo('ada')), { outcome: { outcome: 'stored' } }, 'there is room')
+  matches(
+    t,
+    await store(box, messageTo('ada')),
+    { outcome: { outcome: 'stored' } },
+    'there is room',
+  )
   await box.sweepAll(startMs + 40 * 86_400_000)
   t.equal(box.count('mailboxes'), 0, 'counted to the end')
 })
@@ -67,7 +73,8 @@ t.test('a name that has left no word has all of its room for everybody', async (
   await box.mailboxes.acknowledge('ada', phone, [
     box.fetch('ada').messages[0]?.messageId ?? randomBytes(16),
   ])
-  t.match(
+  matches(
+    t,
     await store(box, messageTo('ada')),
     { outcome: { outcome: 'stored' } },
     'what came before counts for nobody',
@@ -78,25 +85,25 @@ t.test('the last two words count, in whichever order they come', async (t) => {
   const box = openTestMailboxes(t)
   const [one, two, three] = [wordOf(1), wordOf(2), wordOf(3)]
   const leave = (...words: ContactWord[]) => box.mailboxes.leaveWords('ada', phone, words)
-  t.same(await leave(), [], 'a device may only ask')
-  t.same(await leave(two), [two])
-  t.same(await leave(one), [two, one], 'one that was away brings the one before')
-  t.same(await leave(three, two), [three, two])
-  t.same(await leave(one), [three, two])
+  t.strictSame(await leave(), [], 'a device may only ask')
+  t.strictSame(await leave(two), [two])
+  t.strictSame(await leave(one), [two, one], 'one that was away brings the one before')
+  t.strictSame(await leave(three, two), [three, two])
+  t.strictSame(await leave(one), [three, two])
   const other = wordOf(3)
   const both = await leave(other)
-  t.same(
+  t.strictSame(
     both.map(({ number }) => number),
     [3, 2],
     'two devices made one at once',
   )
-  t.same(
+  t.strictSame(
     await box.mailboxes.leaveWords('bob', phone, [one, wordOf(1)]).then((all) => all.length),
     2,
   )
   box.reopen()
   const areStrange = [one, two, three].map((word) => box.mailboxes.isByStranger(fitting(word)))
-  t.same(areStrange.slice(0, 2), [true, false])
+  t.strictSame(areStrange.slice(0, 2), [true, false])
   const forBob = { ...fitting(two, 'bob'), recipient: 'ada' }
   t.ok(box.mailboxes.isByStranger(forBob), 'one for somebody else')
   const copied = { ...fitting(two), receiptHash: new Uint8Array(32) }
@@ -110,9 +117,13 @@ t.test('words go with the devices that left them', async (t) => {
   await box.mailboxes.publish('ada', laptop, packages, startMs)
   await box.mailboxes.leaveWords('ada', phone, [word])
   await box.mailboxes.keepOnly('ada', [laptop, tablet])
-  t.same(await box.mailboxes.leaveWords('ada', laptop, []), [word], 'another one is still here')
+  t.strictSame(
+    await box.mailboxes.leaveWords('ada', laptop, []),
+    [word],
+    'another one is still here',
+  )
   await box.mailboxes.keepOnly('ada', [tablet])
-  t.same(await box.mailboxes.leaveWords('ada', tablet, []), [], 'it may be somebody else')
+  t.strictSame(await box.mailboxes.leaveWords('ada', tablet, []), [], 'it may be somebody else')
 })
 
 t.test('strangers do not push out what contacts wrote to a device that is away', async (t) => {
@@ -131,7 +142,7 @@ t.test('strangers do not push out what contacts wrote to a device that is away',
   await store(box, next, { devices, nowMs })
   const [, second] = ofStrangers
   if (second === undefined) throw new Error('There are two.')
-  t.same(idsOf(box.fetch('ada', laptop)), ids(ofFriend, second, next))
+  t.strictSame(idsOf(box.fetch('ada', laptop)), ids(ofFriend, second, next))
 })
 
 t.test('a device in a drawer shuts nobody out while another one fetches', async (t) => {
@@ -190,12 +201,12 @@ t.test('strangers have half of the rate, and a flood of contacts is told to devi
   const mailboxes = { recipientMessageBurst: 10, recipientMessagesPerSecond: 0.001 }
   const { caller, phone: device, loggedIn } = await adaAtHome(t, { mailboxes })
   const refused = await caller.ask({ kind: 'contact-words', words: [] })
-  t.match(refused, { kind: 'refusal', code: 'no-session' })
+  matches(t, refused, { kind: 'refusal', code: 'no-session' })
   const onPhone = await loggedIn(device)
   const leave = async (...words: ContactWord[]) =>
     expectKind(await onPhone.ask({ kind: 'contact-words', words }), 'contact-words')
   const [one, two] = [wordOf(1), wordOf(2)]
-  t.match(await leave(one), { words: [{ number: 1 }], isFlooded: false })
+  matches(t, await leave(one), { words: [{ number: 1 }], isFlooded: false })
   const send = async ({ messageId, envelope, receiptHash }: ReturnType<typeof messageTo>) => {
     const body = { kind: 'send', recipient: 'ada', messageId, envelope, receiptHash } as const
     const answer = await caller.ask(body)
@@ -206,9 +217,9 @@ t.test('strangers have half of the rate, and a flood of contacts is told to devi
   const friend = () => send(fitting(one, 'ada', { envelope }))
   for (let i = 0; i < 5; i++) t.equal(await stranger(), 'send')
   t.equal(await stranger(), 'rate-limited')
-  t.match(await leave(one), { isFlooded: false })
+  matches(t, await leave(one), { isFlooded: false })
   for (let i = 0; i < 5; i++) t.equal(await friend(), 'send')
   t.equal(await friend(), 'rate-limited')
-  t.match(await leave(one), { isFlooded: true })
-  t.match(await leave(two, one), { words: [{ number: 2 }, { number: 1 }], isFlooded: false })
+  matches(t, await leave(one), { isFlooded: true })
+  matches(t, await leave(two, one), { words: [{ number: 2 }, { number: 1 }], isFlooded: false })
 })

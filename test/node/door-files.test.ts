@@ -9,10 +9,11 @@ import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultShelfSettings } from '../../node/shelf/settings.js'
 import type { ShelveBody } from '../../proto/requests/files.js'
 import { encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { adaAtHome } from './support/ada.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, newTag, refusal, startTestNode } from './support/node.js'
-import { until } from './support/several.js'
 
 const dayMs = 86_400_000
 
@@ -34,23 +35,23 @@ t.test('anybody leaves a file for ada, and whoever knows its id takes it', async
   const one = pieceFor('ada', { number: 1, pieces: 2 })
   const { fileId } = one
   const state = { kind: 'shelf-state', fileId } as const
-  t.same(await caller.ask(state), { kind: 'shelf-state', file: undefined })
+  t.strictSame(await caller.ask(state), { kind: 'shelf-state', file: undefined })
   const { untilMs } = expectKind(await caller.ask(one), 'shelve')
   t.ok(untilMs >= clock() + 14 * dayMs && untilMs <= clock() + 14 * dayMs + 3_600_000)
-  t.same(await caller.ask(one), { kind: 'shelve', untilMs }, 'the same again')
+  t.strictSame(await caller.ask(one), { kind: 'shelve', untilMs }, 'the same again')
   const reader = new Caller(node, clock)
-  t.same((await reader.ask(state)) as object, {
+  t.strictSame((await reader.ask(state)) as object, {
     kind: 'shelf-state',
     file: { isThere: [false, true], untilMs },
   })
   const taken = expectKind(await reader.ask(takeOf(one)), 'take-piece')
-  t.same([...(taken.piece ?? [])], [...one.piece])
+  t.strictSame([...(taken.piece ?? [])], [...one.piece])
   const first = { ...takeOf(one), number: 0 }
-  t.same(await reader.ask(first), { kind: 'take-piece', piece: undefined }, 'not there yet')
+  t.strictSame(await reader.ask(first), { kind: 'take-piece', piece: undefined }, 'not there yet')
   t.equal(await codeOf(reader.ask({ ...takeOf(one), bytesMax: 23_999 })), 'oversized')
   t.equal(await codeOf(reader.ask(takeOf(pieceFor('ada')))), 'stale')
-  t.match(node.status().shelf, { files: 1, bytes: 24_000, percentFull: 0 })
-  t.match(node.status().messages, { waiting: 0, bytes: 0 }, 'texts have room of their own')
+  matches(t, node.status().shelf, { files: 1, bytes: 24_000, percentFull: 0 })
+  matches(t, node.status().messages, { waiting: 0, bytes: 0 }, 'texts have room of their own')
 })
 
 t.test('a repeated request is answered by what is now, and not from memory', async (t) => {
@@ -83,7 +84,7 @@ t.test('strangers fill the room of a name slowly, and of no other', async (t) =>
   const first = pieceFor('ada')
   for (const one of [first, pieceFor('ada')]) t.equal((await ask(one)).kind, 'shelve')
   const third = pieceFor('ada')
-  t.match(refusal(await ask(third)), { code: 'rate-limited', retryAfterMs: 1_000 })
+  matches(t, refusal(await ask(third)), { code: 'rate-limited', retryAfterMs: 1_000 })
   t.equal((await ask(first)).kind, 'shelve', 'what is there already costs nothing')
   t.equal((await ask(pieceFor('bob'))).kind, 'shelve')
   clock.advance(1_000)

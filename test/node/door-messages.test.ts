@@ -9,11 +9,12 @@ import { initialise } from '../../node/membership/new-data-directory.js'
 import { createRateLimits } from '../../node/requests/rate-limits.js'
 import type { SendBody } from '../../proto/requests/messages.js'
 import { decodeResponse, encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { adaAtHome } from './support/ada.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 import { dayMs } from './support/numbered-messages.js'
-import { until } from './support/several.js'
 
 interface Sent extends SendBody {
   readonly receiptKey: Uint8Array
@@ -53,24 +54,24 @@ t.test('a message from anybody comes to every device, and its sender can ask for
   }
   t.equal(await status(), 'unknown')
   const untilMs = clock() + 14 * 86_400_000
-  t.match(await sender.ask(message), { kind: 'send', outcome: 'stored', untilMs })
-  t.match(await new Caller(node, clock).ask(message), { outcome: 'stored', untilMs }, 'again')
+  matches(t, await sender.ask(message), { kind: 'send', outcome: 'stored', untilMs })
+  matches(t, await new Caller(node, clock).ask(message), { outcome: 'stored', untilMs }, 'again')
   t.equal(await status(), 'stored')
   const onPhone = new Caller(node, clock)
-  t.match(await onPhone.session('login', 'ada', phone), { kind: 'login', waiting: 1 })
+  matches(t, await onPhone.session('login', 'ada', phone), { kind: 'login', waiting: 1 })
   const onLaptop = await loggedIn(laptop)
   for (const device of [onPhone, onLaptop]) {
     const { messages, waiting, more } = await fetched(device)
-    t.match(messages, [{ messageId, envelope: message.envelope }])
-    t.same([waiting, more], [1, false])
+    matches(t, messages, [{ messageId, envelope: message.envelope }])
+    t.strictSame([waiting, more], [1, false])
   }
   const acknowledge = { kind: 'acknowledge', messageIds: [messageId] } as const
-  t.match(await onPhone.ask(acknowledge), { kind: 'acknowledge', waiting: 0 })
-  t.match(await onPhone.ask(acknowledge), { kind: 'acknowledge', waiting: 0 })
+  matches(t, await onPhone.ask(acknowledge), { kind: 'acknowledge', waiting: 0 })
+  matches(t, await onPhone.ask(acknowledge), { kind: 'acknowledge', waiting: 0 })
   t.equal(await status(), 'fetched')
   t.equal((await fetched(onPhone)).messages.length, 0)
   t.equal((await fetched(onLaptop)).messages.length, 1)
-  t.match(node.status().messages, { names: 1, waiting: 1, bytes: 1_400, stored: 1, refused: 0 })
+  matches(t, node.status().messages, { names: 1, waiting: 1, bytes: 1_400, stored: 1, refused: 0 })
 })
 
 t.test('a repeated request is answered by what is now, not by what was', async (t) => {
@@ -88,21 +89,21 @@ t.test('what a sender may not do', async (t) => {
   t.equal(await codeOf(ask(sendTo('nobody'))), 'unknown-name')
   const homeless = newOwner()
   await caller.claim('bob', homeless, { homeNodes: [] })
-  t.match(refusal(await ask(sendTo('bob'))), { code: 'not-home', sentence: /no home node/ })
+  matches(t, refusal(await ask(sendTo('bob'))), { code: 'not-home', sentence: /no home node/ })
   const elsewhere = newOwner()
   await caller.claim('cleo', elsewhere, { homeNodes: [new Uint8Array(randomBytes(32))] })
   const order = { group: new Uint8Array(32), epoch: 1 }
-  t.match(refusal(await ask(sendTo('cleo', { order }))), { code: 'not-home', sentence: /order/ })
+  matches(t, refusal(await ask(sendTo('cleo', { order }))), { code: 'not-home', sentence: /order/ })
   const { receiptKey, ...relayed } = sendTo('cleo')
-  t.match(await ask(relayed), { kind: 'send', outcome: 'queued' })
+  matches(t, await ask(relayed), { kind: 'send', outcome: 'queued' })
   const { messageId } = relayed
   const status = { kind: 'status', recipient: 'cleo', messageId, receiptKey } as const
-  t.match(await new Caller(node, clock).ask(status), { state: 'queued' })
+  matches(t, await new Caller(node, clock).ask(status), { state: 'queued' })
   t.equal((await ask(sendTo('ada', { order }))).kind, 'send')
   const second = sendTo('ada', { order })
-  t.match(await ask(second), { kind: 'send', outcome: 'conflict' })
+  matches(t, await ask(second), { kind: 'send', outcome: 'conflict' })
   const other = sendTo('ada', { messageId: second.messageId })
-  t.match(await ask(other), { outcome: 'stored' })
+  matches(t, await ask(other), { outcome: 'stored' })
   t.equal(
     await codeOf(ask({ ...second, messageId: other.messageId, order: undefined })),
     'malformed',
@@ -118,10 +119,10 @@ t.test(
     const ask = (body: SendBody) => new Caller(node, clock).ask(body)
     const order = { group: new Uint8Array(32), epoch: 1 }
     const first = sendTo('ada', { order })
-    t.match(await ask(first), { outcome: 'stored' })
+    matches(t, await ask(first), { outcome: 'stored' })
     await supersede('update', [phone], [new Uint8Array(randomBytes(32))])
-    t.match(await ask(first), { outcome: 'stored' }, 'again')
-    t.match(await ask(sendTo('ada', { order })), {
+    matches(t, await ask(first), { outcome: 'stored' }, 'again')
+    matches(t, await ask(sendTo('ada', { order })), {
       outcome: 'conflict',
       messageId: first.messageId,
     })
@@ -133,13 +134,13 @@ t.test('an answer costs what it weighs, not what it was asked with', (t) => {
   const rates = { requestsPerMinute: 60, requestBurst: 20 }
   const gate = createRateLimits({ ...rates, nodeRequestsPerSecond: 1_000, nodeRequestBurst: 1_000 })
   const [reader, other] = ['reader' as SenderTag, 'other' as SenderTag]
-  t.same(gate.admit(reader, 100, 1_000), { kind: 'admitted' })
+  t.strictSame(gate.admit(reader, 100, 1_000), { kind: 'admitted' })
   gate.answered(reader, 8_192, 1_000)
-  t.same(gate.admit(reader, 100, 1_000), { kind: 'admitted' }, 'a short one costs no more')
+  t.strictSame(gate.admit(reader, 100, 1_000), { kind: 'admitted' }, 'a short one costs no more')
   gate.answered(reader, 200_000, 1_000)
-  t.same(gate.admit(reader, 100, 1_000), { kind: 'refused', waitMs: 7_000 })
-  t.same(gate.admit(other, 100, 1_000), { kind: 'admitted' })
-  t.same(gate.admit(reader, 100, 8_000), { kind: 'admitted' })
+  t.strictSame(gate.admit(reader, 100, 1_000), { kind: 'refused', waitMs: 7_000 })
+  t.strictSame(gate.admit(other, 100, 1_000), { kind: 'admitted' })
+  t.strictSame(gate.admit(reader, 100, 8_000), { kind: 'admitted' })
   t.end()
 })
 
@@ -192,7 +193,7 @@ t.test('key packages: published by devices, taken by anybody, never used up', as
   const { node, clock, caller, owner, phone, laptop, loggedIn } = await adaAtHome(t, { mailboxes })
   const take = (more: object = {}, by = new Caller(node, clock)) =>
     by.ask({ kind: 'take-key-package', name: 'ada', ...more })
-  t.match(await take(), { kind: 'take-key-package', packages: [] })
+  matches(t, await take(), { kind: 'take-key-package', packages: [] })
   const onPhone = await loggedIn(phone)
   const onLaptop = await loggedIn(laptop)
   const published = {
@@ -202,10 +203,10 @@ t.test('key packages: published by devices, taken by anybody, never used up', as
     lifetimeSeconds: dayMs / 1_000,
     replace: false,
   }
-  t.match(await onPhone.ask(published), { kind: 'publish-key-packages', available: 3 })
+  matches(t, await onPhone.ask(published), { kind: 'publish-key-packages', available: 3 })
   await onLaptop.ask({ ...published, lastResort: undefined })
   const { packages } = expectKind(await take(), 'take-key-package')
-  t.same(
+  t.strictSame(
     packages.map((one) => [one.package[0], one.isLastResort]),
     [
       [1, false],
@@ -214,16 +215,16 @@ t.test('key packages: published by devices, taken by anybody, never used up', as
   )
   const ofPhone = { device: phone.publicKey }
   const one = expectKind(await take(ofPhone), 'take-key-package').packages
-  t.match(one, [{ device: phone.publicKey, isLastResort: false }])
+  matches(t, one, [{ device: phone.publicKey, isLastResort: false }])
   const scarce = expectKind(await take(), 'take-key-package').packages
-  t.same(
+  t.strictSame(
     scarce.map((each) => each.isLastResort),
     [true],
     'the name was asked for too often',
   )
   t.equal(await codeOf(take({ device: laptop.publicKey })), 'rate-limited', 'without a last resort')
   clock.advance(dayMs)
-  t.match(await take(ofPhone), { packages: [{ isLastResort: true }] }, 'expired')
+  matches(t, await take(ofPhone), { packages: [{ isLastResort: true }] }, 'expired')
   t.equal(await codeOf(take({ device: owner.publicKey })), 'unknown-device')
   t.equal(await codeOf(take({ name: 'nobody' })), 'unknown-name')
   const greedy = new Caller(node, clock)
@@ -248,11 +249,11 @@ t.test('a flood to one name costs other names nothing', async (t) => {
   t.equal(answers.filter(({ kind }) => kind === 'send').length, 5)
   const last = answers.at(-1)
   if (last === undefined) throw new Error('twenty answers')
-  t.match(refusal(last), { code: 'rate-limited', retry: true, retryAfterMs: 1_000 })
+  matches(t, refusal(last), { code: 'rate-limited', retry: true, retryAfterMs: 1_000 })
   t.equal((await caller.ask(sendTo('bob'))).kind, 'send')
   clock.advance(1_000)
   t.equal((await caller.ask(sendTo('ada'))).kind, 'send')
-  t.match(node.status().messages, { stored: 7, refused: 15 })
+  matches(t, node.status().messages, { stored: 7, refused: 15 })
 })
 
 t.test('a flood from one sender is paid for by bytes, and by nobody else', async (t) => {
@@ -273,19 +274,19 @@ t.test('nobody fills a mailbox with envelopes that hold nothing', async (t) => {
   const { node, caller } = await adaAtHome(t)
   const ask = (...envelope: number[]) =>
     caller.ask(sendTo('ada', { envelope: Uint8Array.from(envelope) }))
-  t.match(refusal(await ask(1)), { code: 'malformed', sentence: /No envelope has 1 bytes/ })
-  t.match(node.status().messages, { waiting: 0, bytes: 0 })
+  matches(t, refusal(await ask(1)), { code: 'malformed', sentence: /No envelope has 1 bytes/ })
+  matches(t, node.status().messages, { waiting: 0, bytes: 0 })
   t.equal((await ask(2)).kind, 'send', 'one of nymCHAT may be short')
-  t.match(node.status().messages, { waiting: 1, bytes: 1_400 }, 'and counts like one of ours')
+  matches(t, node.status().messages, { waiting: 1, bytes: 1_400 }, 'and counts like one of ours')
 })
 
 t.test('questions after states are limited', async (t) => {
   const { node, clock, caller } = await adaAtHome(t, { mailboxes: { stateBurst: 2 } })
   const { recipient, messageId, receiptKey } = sendTo('ada')
   const asked = { kind: 'status', recipient, messageId, receiptKey } as const
-  for (let i = 0; i < 2; i++) t.match(await caller.ask(asked), { state: 'unknown' })
+  for (let i = 0; i < 2; i++) matches(t, await caller.ask(asked), { state: 'unknown' })
   t.equal(await codeOf(caller.ask(asked)), 'rate-limited')
-  t.match(await new Caller(node, clock).ask(asked), { state: 'unknown' })
+  matches(t, await new Caller(node, clock).ask(asked), { state: 'unknown' })
 })
 
 t.test(
@@ -302,12 +303,12 @@ t.test(
     await first.node.close()
     const node = await startTestNode(t, { dataDirectory, clock: first.clock })
     const onPhone = new Caller(node, first.clock)
-    t.match(await onPhone.session('login', 'ada', first.phone), { waiting: 1 })
-    t.match((await fetched(onPhone)).messages, [{ messageId: message.messageId }])
+    matches(t, await onPhone.session('login', 'ada', first.phone), { waiting: 1 })
+    matches(t, (await fetched(onPhone)).messages, [{ messageId: message.messageId }])
     await node.close()
     for (const one of [file, `${file}-wal`, `${file}-shm`]) rmSync(one, { force: true })
     const third = await startTestNode(t, { dataDirectory, clock: first.clock })
-    t.match(await new Caller(third, first.clock).session('login', 'ada', first.phone), {
+    matches(t, await new Caller(third, first.clock).session('login', 'ada', first.phone), {
       waiting: 0,
     })
   },
@@ -317,7 +318,7 @@ t.test('while it stops a node answers what it took, and refuses the rest', async
   const { node, caller } = await adaAtHome(t)
   const taken = caller.ask(sendTo('ada'))
   const closed = node.close()
-  t.match(await taken, { kind: 'send', outcome: 'stored' })
+  matches(t, await taken, { kind: 'send', outcome: 'stored' })
   t.equal(await codeOf(caller.ask(sendTo('ada'))), 'stopping-down')
   await closed
 })
@@ -363,7 +364,7 @@ t.test(
     await caller.ask(first)
     // An answer that comes later shows that everything pushed before it has come.
     await device.ask({ kind: 'ping' })
-    t.match(pushed, [
+    matches(t, pushed, [
       {
         kind: 'arrived',
         waiting: 1,
@@ -395,7 +396,7 @@ t.test(
     const { clock, caller, device, pushed } = await deviceOnMixnet(t, 10)
     await caller.ask(sendTo('ada', { envelope: new Uint8Array(65_536) }))
     await device.ask({ kind: 'ping' })
-    t.match(pushed, [{ kind: 'arrived', waiting: 1 }])
+    matches(t, pushed, [{ kind: 'arrived', waiting: 1 }])
     t.notOk(pushed[0]?.kind === 'arrived' && pushed[0].message)
     clock.advance(60_000)
     await caller.ask(sendTo('ada'))
@@ -410,9 +411,9 @@ t.test('nothing is pushed into reply blocks that have ended, and no login mends 
   clock.advance(600_000)
   await caller.ask(sendTo('ada'))
   keys.replyBlocksEndMs += 86_400_000
-  t.match(await device.ask({ kind: 'ping' }), { sessionSeconds: 23 * 3_600 + 3_000 })
-  t.same(pushed, [])
+  matches(t, await device.ask({ kind: 'ping' }), { sessionSeconds: 23 * 3_600 + 3_000 })
+  t.strictSame(pushed, [])
   await caller.ask(sendTo('ada'))
   await device.ask({ kind: 'ping' })
-  t.match(pushed, [{ kind: 'arrived', waiting: 2 }], 'the ping has brought others')
+  matches(t, pushed, [{ kind: 'arrived', waiting: 2 }], 'the ping has brought others')
 })

@@ -28,6 +28,7 @@ import {
 } from '../../proto/requests/requests.js'
 import * as wire from '../../proto/wire.js'
 import { extendFederation, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import {
   Caller,
   expectKind,
@@ -56,7 +57,7 @@ t.test('Hello, Presence and Challenge', async (t) => {
     await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6] }),
     'hello',
   )
-  t.match(hello, {
+  matches(t, hello, {
     version: 5,
     more: false,
     timeMs: clock(),
@@ -64,9 +65,9 @@ t.test('Hello, Presence and Challenge', async (t) => {
   })
   t.equal(hello.manifests.length, 1)
   const known = await caller.ask({ kind: 'hello', versions: [1], knownEpoch: 0 })
-  t.match(known, { version: 1, manifests: [] }, 'a client of an earlier version')
-  t.same(expectKind(known, 'hello').manifests, [])
-  t.match(refusal(await caller.ask({ kind: 'hello', versions: [6] })), {
+  matches(t, known, { version: 1, manifests: [] }, 'a client of an earlier version')
+  t.strictSame(expectKind(known, 'hello').manifests, [])
+  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [6] })), {
     code: 'unsupported-version',
     retry: false,
   })
@@ -75,13 +76,13 @@ t.test('Hello, Presence and Challenge', async (t) => {
   const [self] = nodes
   if (self === undefined) throw new Error('a node knows itself')
   verifyPresence(self, nodeSignatures)
-  t.match(self, { mixnetAddress: node.address, role: 'member', state: 'serving', namesCount: 0 })
+  matches(t, self, { mixnetAddress: node.address, role: 'member', state: 'serving', namesCount: 0 })
 
   const challenge = expectKind(
     await caller.ask({ kind: 'challenge', purpose: 'register' }),
     'challenge',
   )
-  t.match(challenge, { validMs: 120_000, admissionBits: 7 })
+  matches(t, challenge, { validMs: 120_000, admissionBits: 7 })
 })
 
 t.test('presence tells of new names, at the pace of a heartbeat', async (t) => {
@@ -99,7 +100,7 @@ t.test('presence tells of new names, at the pace of a heartbeat', async (t) => {
   const before = await presence()
   t.equal(Buffer.from(before.namesRoot ?? []).toString('hex'), empty)
   await caller.claim('ada', newOwner())
-  t.same((await presence()).bytes, before.bytes)
+  t.strictSame((await presence()).bytes, before.bytes)
   await otherRoot(empty)
   clock.advance(5_000)
   const after = await presence()
@@ -124,12 +125,12 @@ t.test('manifests come in pages that fit, and at least one at a time', async (t)
     const { manifests, more } = manifestPage(chain, known, bytesMax)
     return [manifests.map((one) => one.manifest.epoch), more]
   }
-  t.same(epochs(undefined, 1_000_000), [[0, 1, 2, 3, 4], false])
-  t.same(epochs(undefined, 1), [[0], true])
-  t.same(epochs(2, 1), [[3], true])
-  t.same(epochs(3, 1), [[4], false])
-  t.same(epochs(4, 1_000), [[], false])
-  t.same(epochs(9, 1_000), [[], false])
+  t.strictSame(epochs(undefined, 1_000_000), [[0, 1, 2, 3, 4], false])
+  t.strictSame(epochs(undefined, 1), [[0], true])
+  t.strictSame(epochs(2, 1), [[3], true])
+  t.strictSame(epochs(3, 1), [[4], false])
+  t.strictSame(epochs(4, 1_000), [[], false])
+  t.strictSame(epochs(9, 1_000), [[], false])
   t.equal(newestOf(chain).manifest.epoch, 4)
 })
 
@@ -165,7 +166,7 @@ t.test('presence comes in pages that fit, by rising node key', async (t) => {
     after = page.nodes.at(-1)?.nodeKey
     more = page.more
   }
-  t.same(listed, nodes.map(({ nodeKey }) => bytesToHex(nodeKey)).sort())
+  t.strictSame(listed, nodes.map(({ nodeKey }) => bytesToHex(nodeKey)).sort())
   t.equal(presencePage(nodes, undefined, 1).nodes.length, 1, 'at least one at a time')
 })
 
@@ -180,8 +181,8 @@ t.test('a lookup of nobody is answered by a signed absence of this request', asy
     readAbsence({ absence: found.absence.bytes, signature: found.absence.signature }),
     nodeSignatures,
   )
-  t.same(absence.requestId, new Uint8Array(id))
-  t.match(absence, { name: 'nobody', epoch: 0 })
+  t.strictSame(absence.requestId, new Uint8Array(id))
+  matches(t, absence, { name: 'nobody', epoch: 0 })
 })
 
 t.test('a lookup of several names answers as many as one reply packet carries', async (t) => {
@@ -199,18 +200,23 @@ t.test('a lookup of several names answers as many as one reply packet carries', 
     const bytes = (await node.handle(frame, caller.tag)) ?? new Uint8Array()
     const { kind, more: further = [], ...first } = expectKind(decodeResponse(bytes).body, 'lookup')
     const names = [first, ...further].map((one) => {
-      if (one.outcome === 'absent') t.same(one.absence.requestId, new Uint8Array(id))
+      if (one.outcome === 'absent') t.strictSame(one.absence.requestId, new Uint8Array(id))
       if (one.outcome === 'absent') return one.absence.name
       return one.outcome === 'found' ? one.certificate.registration.name : one.outcome
     })
     t.ok(bytes.length <= replyPacketBytes, `${names.length} names in ${bytes.length} bytes`)
     return names
   }
-  t.same(await ask('small', 'nobody', 'none', 'no-one'), ['small', 'nobody', 'none', 'no-one'])
-  t.same(await ask('nobody', 'small'), ['nobody', 'small'])
+  t.strictSame(await ask('small', 'nobody', 'none', 'no-one'), [
+    'small',
+    'nobody',
+    'none',
+    'no-one',
+  ])
+  t.strictSame(await ask('nobody', 'small'), ['nobody', 'small'])
   const three = ['large', 'larger', 'small'] as const
-  t.same(await ask(...three), three)
-  t.same(await ask(...three, 'nobody'), three, 'the last does not fit')
+  t.strictSame(await ask(...three), three)
+  t.strictSame(await ask(...three, 'nobody'), three, 'the last does not fit')
 })
 
 t.test('what cannot be read', async (t) => {
@@ -220,7 +226,7 @@ t.test('what cannot be read', async (t) => {
     const answer = await node.handle(bytes, newTag())
     if (answer === undefined) return 'no answer'
     const { requestId, body } = decodeResponse(answer)
-    t.same(requestId, new Uint8Array(id), 'the refusal names its request')
+    t.strictSame(requestId, new Uint8Array(id), 'the refusal names its request')
     return refusal(body).code
   }
   const ping = { id, ping: {} }
@@ -253,7 +259,7 @@ t.test('what is not for us, and who cannot be answered', async (t) => {
   t.equal(await node.handle(new Uint8Array(), newTag()), undefined)
   t.equal(await node.handle(ping, undefined), undefined)
   t.equal(await node.handle(Buffer.from('{"action":"query"}'), undefined), undefined)
-  t.match(node.status().requests, { requests: 0, foreign: 2, dropped: { anonymous: 2 } })
+  matches(t, node.status().requests, { requests: 0, foreign: 2, dropped: { anonymous: 2 } })
 })
 
 t.test('a repeated request gets the same answer, each sender its own', async (t) => {
@@ -263,7 +269,7 @@ t.test('a repeated request gets the same answer, each sender its own', async (t)
   const id = randomBytes(16)
   const frame = encodeRequest({ id, body: { kind: 'challenge', purpose: 'login' } })
   const first = await node.handle(frame, caller.tag)
-  t.same(await node.handle(frame, caller.tag), first)
+  t.strictSame(await node.handle(frame, caller.tag), first)
   t.equal(node.status().requests.repeats, 1)
   t.notSame(await node.handle(frame, newTag()), first)
   clock.advance(60_001)
@@ -280,14 +286,14 @@ t.test('a registration repeated while it is being decided is decided once', asyn
     caller.claim('ada', owner),
     caller.claim('ada', owner),
   ])
-  t.same([first, second].map((body) => body.kind === 'register' && body.outcome).sort(), [
+  t.strictSame([first, second].map((body) => body.kind === 'register' && body.outcome).sort(), [
     'certified',
     'taken',
   ])
   const frame = encodeRequest({ id, body: { kind: 'lookup', name: 'ada' } })
   const answers = await Promise.all([1, 2, 3].map(() => node.handle(frame, caller.tag)))
-  t.same(answers[1], answers[0])
-  t.same(answers[2], answers[0])
+  t.strictSame(answers[1], answers[0])
+  t.strictSame(answers[2], answers[0])
 })
 
 t.test('a rate counts names, and names beyond it are left out', async (t) => {
@@ -298,7 +304,7 @@ t.test('a rate counts names, and names beyond it are left out', async (t) => {
   const more = ['b', 'c', 'd']
   const ask = () => caller.ask({ kind: 'lookup', name: 'a', more })
   t.equal(expectKind(await ask(), 'lookup').more?.length, 2)
-  t.match(refusal(await ask()), { code: 'rate-limited', retryAfterMs: 1_000 })
+  matches(t, refusal(await ask()), { code: 'rate-limited', retryAfterMs: 1_000 })
   clock.advance(1_000)
   t.equal(expectKind(await ask(), 'lookup').more, undefined)
   clock.advance(2_000)
@@ -312,7 +318,7 @@ t.test('rates of one sender and of all', async (t) => {
   const caller = new Caller(node, clock)
   const ping = () => caller.ask({ kind: 'ping' })
   for (let i = 0; i < 3; i++) t.equal((await ping()).kind, 'ping')
-  t.match(refusal(await ping()), { code: 'rate-limited', retry: true, retryAfterMs: 1_000 })
+  matches(t, refusal(await ping()), { code: 'rate-limited', retry: true, retryAfterMs: 1_000 })
   await t.rejects(ping(), /no answer/, 'a flood is told once a second')
   t.equal(node.status().requests.dropped.flooding, 1)
   t.equal((await new Caller(node, clock).ask({ kind: 'ping' })).kind, 'ping', 'others go on')
@@ -335,7 +341,7 @@ t.test('rates of one sender and of all', async (t) => {
   })
   const answers = []
   for (let i = 0; i < 3; i++) answers.push(await new Caller(busy, clock).ask({ kind: 'ping' }))
-  t.same(
+  t.strictSame(
     answers.map(({ kind }) => kind),
     ['ping', 'ping', 'refusal'],
   )
@@ -357,9 +363,12 @@ t.test(
     const id = randomBytes(16)
     const offer = () =>
       caller.ask({ kind: 'register', registration: second, challenge, signature }, id)
-    t.match(refusal(await offer()), { code: 'not-ready', retry: true, retryAfterMs: 2_000 })
-    t.match(expectKind(await caller.register(first, owner), 'register'), { outcome: 'certified' })
-    t.match(
+    matches(t, refusal(await offer()), { code: 'not-ready', retry: true, retryAfterMs: 2_000 })
+    matches(t, expectKind(await caller.register(first, owner), 'register'), {
+      outcome: 'certified',
+    })
+    matches(
+      t,
       expectKind(await offer(), 'register'),
       { outcome: 'certified' },
       'the very same request',
@@ -378,7 +387,7 @@ t.test('a slot below a certified one is decided, also where its certificate is n
   const database = new Database(node.paths.store)
   database.exec('DELETE FROM certificates WHERE sequence = 0')
   database.close()
-  t.match(refusal(await caller.claim('ada', newOwner())), { code: 'superseded', retry: false })
+  matches(t, refusal(await caller.claim('ada', newOwner())), { code: 'superseded', retry: false })
 })
 
 t.test('floods are told to the operator in numbers', async (t) => {
@@ -388,7 +397,7 @@ t.test('floods are told to the operator in numbers', async (t) => {
   const counts = { requests: 10, answers: 0, refusals: 1, repeats: 0, foreign: 0, dropped }
   const report = createRateLimitReport(counts, loggers.door)
   report.tell()
-  t.same(lines, [])
+  t.strictSame(lines, [])
   Object.assign(counts, { requests: 40, refusals: 3 })
   dropped.flooding = 25
   report.tell()
@@ -397,7 +406,8 @@ t.test('floods are told to the operator in numbers', async (t) => {
   counts.requests = 50
   report.tell()
   report.tell()
-  t.match(
+  matches(
+    t,
     lines.map((line) => JSON.parse(line)),
     [
       { dropped: 20, refused: 2, requests: 30, msg: /rate limit reached/ },
@@ -419,7 +429,7 @@ t.test('a full queue of claims is busy for now', async (t) => {
   const answers = await Promise.all(callers.map((one, i) => one.claim(`name${i}`, newOwner())))
   const busy = answers.filter((body) => body.kind === 'refusal')
   t.equal(busy.length, 2)
-  for (const body of busy) t.match(body, { code: 'busy', retry: true })
+  for (const body of busy) matches(t, body, { code: 'busy', retry: true })
 })
 
 t.test('logs and status name no sender, no name and no key', async (t) => {

@@ -11,6 +11,7 @@ import { verifySnapshot } from '../../node/names/snapshot.js'
 import { verifyStore } from '../../node/names/verify-store.js'
 import { openStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, nodeOptions } from './support/node.js'
@@ -43,7 +44,7 @@ for (const { name: version } of versions) {
       t.equal(chain.length, expected.epoch + 1)
       const snapshot = createReadStream(join(directory, 'names.snapshot'))
       const { certificates, epoch } = await verifySnapshot(snapshot, nodeSignatures)
-      t.same({ certificates, epoch }, pick(expected, 'certificates', 'epoch'))
+      t.strictSame({ certificates, epoch }, pick(expected, 'certificates', 'epoch'))
     })
 
     t.test('its store holds, and is brought up to date', async (t) => {
@@ -51,8 +52,8 @@ for (const { name: version } of versions) {
       t.teardown(() => store.close())
       t.equal(openChain(store.manifests(), nodeSignatures).length, expected.epoch + 1)
       const { faults, gaps } = verifyStore(store, nodeSignatures)
-      t.same({ faults, gaps }, { faults: [], gaps: 0 })
-      t.same(store.counts(), pick(expected, 'names', 'certificates'))
+      t.strictSame({ faults, gaps }, { faults: [], gaps: 0 })
+      t.strictSame(store.counts(), pick(expected, 'names', 'certificates'))
       store.advanceNamesRoot(Number.POSITIVE_INFINITY)
       t.equal(bytesToHex(store.namesRoot()), expected.namesRoot)
     })
@@ -60,7 +61,7 @@ for (const { name: version } of versions) {
     t.test('its node serves', async (t) => {
       const node = await startNode(nodeOptions(directory))
       t.teardown(() => node.close())
-      t.match(node.status(), { role: 'member', ...pick(expected, 'epoch', 'federationId') })
+      matches(t, node.status(), { role: 'member', ...pick(expected, 'epoch', 'federationId') })
       for (const [name, owner] of Object.entries(expected.owners)) {
         const asked = await new Caller(node, Date.now).ask({ kind: 'lookup', name })
         const answer = expectKind(asked, 'lookup')

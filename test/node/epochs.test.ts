@@ -21,9 +21,10 @@ import { openCertificate } from '../../proto/names/certificate.js'
 import { verifyClaim } from '../../proto/names/claim.js'
 import { syntheticCertificates } from '../../tools/bench/names.js'
 import { nameOf } from '../../tools/bench/synthetic-names.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, testClock } from './support/node.js'
-import { until } from './support/several.js'
 
 /** A driver on a data directory, as long as no node runs there. */
 function drive(t: CleanUp, directory: string) {
@@ -93,7 +94,7 @@ t.test('the key of a closed epoch is gone, and the node goes on in the next', as
   await first.close()
   t.ok(existsSync(paths.votingKey(0)))
 
-  t.match(await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
+  matches(t, await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
   t.notOk(existsSync(paths.votingKey(0)), 'erased as soon as the CLOSE was durable')
 
   // A crash may come between the two.
@@ -101,12 +102,12 @@ t.test('the key of a closed epoch is gone, and the node goes on in the next', as
   const second = await startNode(options)
   t.teardown(() => second.close())
   t.notOk(existsSync(paths.votingKey(0)), 'and erased at the next start')
-  t.match(second.status(), { epoch: 1, settled: true, voting: true, undecided: 0, exposed: [] })
+  matches(t, second.status(), { epoch: 1, settled: true, voting: true, undecided: 0, exposed: [] })
 
   const caller = new Caller(second, clock)
   const hello = expectKind(await caller.ask({ kind: 'hello', versions: [1] }), 'hello')
   t.equal(hello.manifests.length, 2)
-  t.match(hello.self, { epoch: 1, state: 'serving' })
+  matches(t, hello.self, { epoch: 1, state: 'serving' })
   const look = openStore(paths.store, { readonly: true })
   t.teardown(() => look.close())
   const chain = openChain(look.manifests(), nodeSignatures)
@@ -136,7 +137,7 @@ t.test(
     store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
     await close()
 
-    t.match(await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
+    matches(t, await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
     const paths = dataPaths(dataDirectory)
     t.ok(existsSync(paths.votingKey(0)), 'it has stopped before its CLOSE was whole')
 
@@ -147,7 +148,7 @@ t.test(
     const found = expectKind(await caller.ask({ kind: 'lookup', name: nameOf(7) }), 'lookup')
     t.equal(found.outcome, 'found')
     await until(() => node.status().voting === true, 'the new epoch')
-    t.match(node.status(), { settled: true, epochChange: undefined, epoch: 1 })
+    matches(t, node.status(), { settled: true, epochChange: undefined, epoch: 1 })
     t.notOk(existsSync(paths.votingKey(0)))
     expectKind(await caller.claim('ada', newOwner(), { epoch: 1 }), 'register')
     const look = openStore(paths.store, { readonly: true })

@@ -7,10 +7,10 @@ import { loadOptions, makeLoad } from '../../node/faults/load.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
-import { foundSeveral, type Several, until } from './support/several.js'
-
-t.setTimeout(300_000)
+import { foundSeveral, type Several } from './support/several.js'
 
 async function startAll(several: Several, faultInjection = false): Promise<RunningNode[]> {
   const nodes = await Promise.all(
@@ -50,12 +50,12 @@ t.test('a member that is restored from a copy notices, and says what to do', asy
   const restored = await several.start(directory)
   await until(() => /restored/.test(String(restored.status().voting)), 'it notices')
   const { warnings } = restored.status()
-  t.match(warnings, [
+  matches(t, warnings, [
     /restored from an old copy.*Stop this node, and rejoin with a new key.*propose replace/,
   ])
   await claim(restored, 'others-decide')
   await until(() => restored.status().names === 4, 'it catches up all the same')
-  t.same(second.status().exposed, [], 'it has contradicted nobody')
+  t.strictSame(second.status().exposed, [], 'it has contradicted nobody')
 })
 
 t.test('a node that is cut off turns unhealthy, and recovers', async (t) => {
@@ -66,8 +66,9 @@ t.test('a node that is cut off turns unhealthy, and recovers', async (t) => {
   if (first === undefined) throw new RangeError('four nodes')
   const health = () => askOperatorJson(first.paths.operatorSocket, 'health')
   await until(() => first.status().peers.every((one) => one.state === 'serving'), 'all are heard')
-  t.same(await health(), { healthy: true, reasons: [] })
-  t.match(
+  t.strictSame(await health(), { healthy: true, reasons: [] })
+  matches(
+    t,
     first.status().peers.map(({ member, connected, role, state, names }) => {
       return { member, connected, role, state, names }
     }),
@@ -79,8 +80,11 @@ t.test('a node that is cut off turns unhealthy, and recovers', async (t) => {
   const block = { nodes: others.map(keyOf) }
   await askOperatorJson(first.paths.operatorSocket, 'block', block)
   clock.aheadMs += 30_000
-  t.match(await health(), { healthy: false, reasons: [/No other member has answered for 3\d s/] })
-  t.match(first.status().warnings, [/reaches only 1 of 4 members/, /Fault injection/])
+  matches(t, await health(), {
+    healthy: false,
+    reasons: [/No other member has answered for 3\d s/],
+  })
+  matches(t, first.status().warnings, [/reaches only 1 of 4 members/, /Fault injection/])
   const [second, third] = others
   if (second === undefined || third === undefined) throw new RangeError('four nodes')
   await until(() => {
@@ -88,13 +92,13 @@ t.test('a node that is cut off turns unhealthy, and recovers', async (t) => {
     return heard !== undefined && (heard.lagMs ?? 60_000) < 10_000
   }, 'the others hear each other')
   const others2 = await askOperatorJson(second.paths.operatorSocket, 'health')
-  t.same(others2, { healthy: true, reasons: [] })
+  t.strictSame(others2, { healthy: true, reasons: [] })
   await claim(second, 'without')
 
   await askOperatorJson(first.paths.operatorSocket, 'block', { nodes: [] })
   await until(() => first.status().names === 1, 'it catches up')
   await until(() => first.status().warnings.length === 1, 'it is together with others')
-  t.same(await health(), { healthy: true, reasons: [] })
+  t.strictSame(await health(), { healthy: true, reasons: [] })
 })
 
 t.test('faults are for nodes that were started for them', async (t) => {
@@ -115,12 +119,19 @@ t.test('load: synthetic owners, and what came of their claims', async (t) => {
     askOperatorJson(node.paths.operatorSocket, 'load', given, (progress) => told.push(progress))
   const told: unknown[] = []
   const made = await load(first, { rate: 100, seconds: 1.5, seed: 'x' }, told)
-  t.match(made, { submitted: 150, certified: 150, taken: 0, refused: 0, unanswered: 0, rate: 100 })
-  t.match(made?.latencyMs, { p50: Number, p99: Number, max: Number })
+  matches(t, made, {
+    submitted: 150,
+    certified: 150,
+    taken: 0,
+    refused: 0,
+    unanswered: 0,
+    rate: 100,
+  })
+  matches(t, made?.latencyMs, { p50: Number, p99: Number, max: Number })
   t.ok(told.length > 0, 'with progress')
   await until(() => second.status().names === 150, 'everywhere')
   const again = await load(second, { rate: 1_000, seconds: 0.05, seed: 'x' })
-  t.match(again, { submitted: 50, certified: 0, taken: 50 })
+  matches(t, again, { submitted: 50, certified: 0, taken: 50 })
   for (const given of [{}, { rate: 0, seconds: 1 }, { rate: 1, seconds: 'x' }]) {
     await t.rejects(load(first, given), { message: /must be a number above 0/ })
   }
@@ -152,7 +163,7 @@ t.test(
       loadOptions({ rate: 1, seconds: 0.01 }),
     )
     for (let i = 0; i < 2; i++) {
-      t.match(await made.next(), {
+      matches(t, await made.next(), {
         done: false,
         value: { progress: { submitted: 1, certified: 0 } },
       })

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import t from 'tap'
 import { signRegistration } from '../../proto/names/registration.js'
 import { decodeResponse, encodeRequest, type RequestBody } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import { Caller, newOwner, newTag, startTestNode, testClock } from './support/node.js'
 
 t.test('mutated requests of every kind are answered or dropped', async (t) => {
@@ -78,5 +79,5 @@ t.test('mutated requests of every kind are answered or dropped', async (t) => {
     }),
     { numRuns: 2_000, seed: 2 },
   )
-  t.match(node.status(), { state: 'serving', certificates: 1 })
+  matches(t, node.status(), { state: 'serving', certificates: 1 })
 })

@@ -9,6 +9,7 @@ import { openFederation } from '../../node/membership/federation.js'
 import { createMessageRates } from '../../node/messages/message-rates.js'
 import { RefusedError } from '../../proto/errors.js'
 import { certify, claimName, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import type { CleanUp } from './support/directory.js'
 import { messageTo, openTestMailboxes, type TestMailboxesOptions } from './support/mailboxes.js'
 import { testClock } from './support/node.js'
@@ -48,11 +49,11 @@ t.test('a relayed message is stored like one from a client, once', async (t) => 
   const { home, told, box } = homeOf(t, { ada }, {})
   const message = messageTo('ada')
   const { recipient, messageId } = message
-  t.same(await home.takeRelayed(message), { recipient, messageId })
-  t.same(await home.takeRelayed(message), { recipient, messageId }, 'again')
+  t.strictSame(await home.takeRelayed(message), { recipient, messageId })
+  t.strictSame(await home.takeRelayed(message), { recipient, messageId }, 'again')
   t.equal(told.length, 1, 'its devices are told once')
   t.equal(box.count('messages'), 1)
-  t.same(home.counts, { stored: 1, refused: 0 })
+  t.strictSame(home.counts, { stored: 1, refused: 0 })
 })
 
 t.test(
@@ -69,14 +70,14 @@ t.test(
     const { home, clock } = homeOf(t, known, { settings })
     const refusalOf = async (recipient: string, sentAtMs = clock()) =>
       (await home.takeRelayed(messageTo(recipient, { sentAtMs }))).refusal
-    t.match(await refusalOf('nobody'), { code: 'unknown-name', retry: false })
-    t.match(await refusalOf('moved'), { code: 'not-home', retry: false })
-    t.match(await refusalOf('late'), { code: 'not-ready', retry: true })
-    t.match(await refusalOf('early'), { code: 'not-ready', retry: true })
-    t.match(await refusalOf('ada', 1), { code: 'stale', retry: false })
+    matches(t, await refusalOf('nobody'), { code: 'unknown-name', retry: false })
+    matches(t, await refusalOf('moved'), { code: 'not-home', retry: false })
+    matches(t, await refusalOf('late'), { code: 'not-ready', retry: true })
+    matches(t, await refusalOf('early'), { code: 'not-ready', retry: true })
+    matches(t, await refusalOf('ada', 1), { code: 'stale', retry: false })
     t.equal(await refusalOf('ada'), undefined)
-    t.match(await refusalOf('ada'), { code: 'mailbox-full', retry: true })
-    t.match(await refusalOf('ada'), { code: 'rate-limited', retry: true })
+    matches(t, await refusalOf('ada'), { code: 'mailbox-full', retry: true })
+    matches(t, await refusalOf('ada'), { code: 'rate-limited', retry: true })
   },
 )
 
@@ -102,6 +103,6 @@ t.test('what a client is told of a name that may yet be known', (t) => {
     }
     return 'known'
   }
-  t.same(['late', 'early', 'nobody'].map(codeOf), ['not-ready', 'not-ready', 'unknown-name'])
+  t.strictSame(['late', 'early', 'nobody'].map(codeOf), ['not-ready', 'not-ready', 'unknown-name'])
   t.end()
 })

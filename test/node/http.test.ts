@@ -13,6 +13,7 @@ import { chooseOptions } from '../../node/cli/options.js'
 import type { HttpChoice } from '../../node/http/choice.js'
 import { createLoggers } from '../../node/loggers.js'
 import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
+import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
 import { foundSeveral } from './support/several.js'
@@ -47,17 +48,17 @@ t.test('everything that the document lists is answered', async (t) => {
     if (path !== '/metrics') t.type(JSON.parse(text), 'object')
   }
   const get = async (path: string) => JSON.parse((await answerOf(base + path)).text)
-  t.match(await get('api/status'), {
+  matches(t, await get('api/status'), {
     summary: 'The node is running.',
     healthy: true,
     role: 'alone',
   })
-  t.match(await get('api/counts'), { names: 1, certificates: 1 })
-  t.match(await get('api/keys'), { members: [{ nodeKey: /^[0-9a-f]{64}$/ }] })
+  matches(t, await get('api/counts'), { names: 1, certificates: 1 })
+  matches(t, await get('api/keys'), { members: [{ nodeKey: /^[0-9a-f]{64}$/ }] })
   t.match((await answerOf(`${base}metrics`)).text, /^rookery_names 1$/m)
-  t.match(await answerOf(`${base}api/names/zoe`), { status: 404 }, 'names are not looked up')
-  t.match(await answerOf(`${base}api/`), { status: 200, text: /swagger-ui-bundle/ })
-  t.match(await answerOf(`${base}elsewhere`), { status: 404, text: /Not found\. See \/api\// })
+  matches(t, await answerOf(`${base}api/names/zoe`), { status: 404 }, 'names are not looked up')
+  matches(t, await answerOf(`${base}api/`), { status: 200, text: /swagger-ui-bundle/ })
+  matches(t, await answerOf(`${base}elsewhere`), { status: 404, text: /Not found\. See \/api\// })
 })
 
 t.test('names are looked up where the operator wants that', async (t) => {
@@ -74,7 +75,7 @@ t.test('names are looked up where the operator wants that', async (t) => {
   for (const [typed, status, answer] of table) {
     const answered = await answerOf(`${node.http}api/names/${typed}`)
     t.equal(answered.status, status, typed)
-    t.match(JSON.parse(answered.text), answer)
+    matches(t, JSON.parse(answered.text), answer)
   }
 })
 
@@ -137,10 +138,10 @@ t.test('who is answered', async (t) => {
       t.equal((await answerOf(`${base}${path}`, headers)).status, status, `${who}: /${path}`)
     }
   }
-  t.match(await fetch(`${open.http}health`, { method: 'POST' }), { status: 405 })
+  matches(t, await fetch(`${open.http}health`, { method: 'POST' }), { status: 405 })
   const socket = new WebSocket(`${guarded.http?.replace('http', 'ws')}api/live`)
   const [error] = await once(socket, 'error')
-  t.match(error, { message: /401/ })
+  matches(t, error, { message: /401/ })
 })
 
 t.test('a name that leads here is no way in for web sites', async (t) => {
@@ -204,7 +205,7 @@ t.test('options', async (t) => {
   for (const [flags, choice] of good) {
     const chosen = httpChoice(chooseOptions({ ...flags }, {}))
     if (choice === undefined) t.equal(chosen, undefined)
-    else t.match(chosen, choice)
+    else matches(t, chosen, choice)
   }
   const bad: readonly [object, RegExp][] = [
     [{ http: 'here' }, /must be a port, or an address and a port: .* not "here"/],
@@ -235,12 +236,12 @@ t.test('any node shows the whole federation, and names that are contested', asyn
   const get = async (path: string) =>
     JSON.parse((await answerOf(`${running[0]?.http}${path}`)).text)
   while ((await get('api/sync')).agreeing < 3) await setTimeout(20)
-  t.match(await get('api/status'), {
+  matches(t, await get('api/status'), {
     summary: 'The node is running and has the same names as 3 of 3 other members.',
   })
   const { nodes } = await get('api/presence')
   t.equal(nodes.length, 4)
-  t.same(
+  t.strictSame(
     nodes.map(({ member }: { member: number }) => member),
     [0, 1, 2, 3],
   )
@@ -252,7 +253,7 @@ t.test('any node shows the whole federation, and names that are contested', asyn
   }
   const contests = async () => (await get('api/contests')).contests
   while ((await contests())[0]?.claims !== 2) await setTimeout(20)
-  t.match(await contests(), [{ name: 'wanted', claims: 2, round: Number, voters: Number }])
+  matches(t, await contests(), [{ name: 'wanted', claims: 2, round: Number, voters: Number }])
   several.wire.partition()
   while ((await contests()).length > 0) await setTimeout(20)
 })

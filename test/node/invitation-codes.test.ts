@@ -57,10 +57,10 @@ t.test('a clock that was far ahead for a while', async (t) => {
     const { day, number } = invitations.vouch({ code, registrationId }, nowMs)
     return { day, number }
   }
-  t.same(vouch(one, ann), { day: today, number: 1 })
-  t.same(vouch(two, bob, aheadMs), { day: today + 365, number: 1 })
-  t.same(vouch(three, cay), { day: today, number: 2 }, 'no number of today is used twice')
-  t.same(vouch(two, bob), { day: today, number: 3 }, 'members take this one')
+  t.strictSame(vouch(one, ann), { day: today, number: 1 })
+  t.strictSame(vouch(two, bob, aheadMs), { day: today + 365, number: 1 })
+  t.strictSame(vouch(three, cay), { day: today, number: 2 }, 'no number of today is used twice')
+  t.strictSame(vouch(two, bob), { day: today, number: 3 }, 'members take this one')
   vouch(two, bob, aheadMs)
   t.ok(vouch(two, labelBytes('dan')), 'the code is not lost for a year')
 })

@@ -13,6 +13,8 @@ import { parseInvitationCode } from '../../proto/invites/invitation-code.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   Caller,
   expectKind,
@@ -23,7 +25,7 @@ import {
   testClock,
 } from './support/node.js'
 import { runHere } from './support/program.js'
-import { foundSeveral, until } from './support/several.js'
+import { foundSeveral } from './support/several.js'
 
 const dayMs = 86_400_000
 
@@ -86,7 +88,8 @@ t.test('a code lets one person in, and nobody comes in without', async (t) => {
   const [code, other] = await codesOf(node, 2)
   if (code === undefined || other === undefined) throw new Error('two codes')
   const epoch = 1
-  t.match(
+  matches(
+    t,
     refusal(await new Caller(node, clock).claim('ann', newOwner(), { epoch })),
     {
       code: 'invalid-registration',
@@ -98,11 +101,11 @@ t.test('a code lets one person in, and nobody comes in without', async (t) => {
 
   const ann = newcomer()
   const registration = ann.sign('ann')
-  t.match(await ann.enter(code, registration), { outcome: 'certified' })
+  matches(t, await ann.enter(code, registration), { outcome: 'certified' })
   const late = newcomer()
-  t.match(refusal(await late.enter(code, late.sign('bob'))), { sentence: /was already used/ })
-  t.match(await late.enter(other, late.sign('bob')), { outcome: 'certified' })
-  t.match(node.status().invitations, {
+  matches(t, refusal(await late.enter(code, late.sign('bob'))), { sentence: /was already used/ })
+  matches(t, await late.enter(other, late.sign('bob')), { outcome: 'certified' })
+  matches(t, node.status().invitations, {
     open: 0,
     used: 2,
     vouchedToday: 2,
@@ -117,13 +120,22 @@ t.test('two people at once: the first goes on, the other may tomorrow', async (t
   const [ann, bob] = [newcomer(), newcomer()]
   const registration = ann.sign('ann')
   const first = expectKind(await ann.show(code, registration), 'vouch')
-  t.match(refusal(await bob.show(code, bob.sign('bob'))), {
+  matches(t, refusal(await bob.show(code, bob.sign('bob'))), {
     code: 'not-invited',
     sentence: /is being used right now\. .* tomorrow/,
   })
-  t.same(expectKind(await ann.show(code, registration), 'vouch'), first, 'the same voucher again')
+  t.strictSame(
+    expectKind(await ann.show(code, registration), 'vouch'),
+    first,
+    'the same voucher again',
+  )
   clock.advance(2 * dayMs)
-  t.match(await bob.enter(code, bob.sign('bob')), { outcome: 'certified' }, 'she never came back')
+  matches(
+    t,
+    await bob.enter(code, bob.sign('bob')),
+    { outcome: 'certified' },
+    'she never came back',
+  )
 })
 
 t.test('a race for a name costs no invitation', async (t) => {
@@ -133,12 +145,12 @@ t.test('a race for a name costs no invitation', async (t) => {
   const [ann, bob] = [newcomer(), newcomer()]
   const lost = ann.sign('star')
   await ann.show(code, lost)
-  t.match(await bob.enter(other, bob.sign('star')), { outcome: 'certified' })
+  matches(t, await bob.enter(other, bob.sign('star')), { outcome: 'certified' })
   const again = ann.sign('starling')
-  t.match(refusal(await ann.show(code, again)), { code: 'not-invited' })
+  matches(t, refusal(await ann.show(code, again)), { code: 'not-invited' })
   expectKind(await ann.show(code, again, lost), 'vouch')
-  t.match(await ann.enter(code, again), { outcome: 'certified' })
-  t.match(refusal(await ann.show(code, ann.sign('more'), again)), { sentence: /already used/ })
+  matches(t, await ann.enter(code, again), { outcome: 'certified' })
+  matches(t, refusal(await ann.show(code, ann.sign('more'), again)), { sentence: /already used/ })
 })
 
 t.test('a voucher runs out, and the same code gives another', async (t) => {
@@ -154,8 +166,8 @@ t.test('a voucher runs out, and the same code gives another', async (t) => {
   const message = registerSigningBytes(node.federationId, node.nodeKey, challenge, registration.id)
   const signature = ann.owner.sign(message)
   const old = { kind: 'register', registration, challenge, signature, voucher } as const
-  t.match(refusal(await ann.ask(old)), { code: 'not-invited', sentence: /has expired/ })
-  t.match(await ann.enter(code, later), { outcome: 'certified' })
+  matches(t, refusal(await ann.ask(old)), { code: 'not-invited', sentence: /has expired/ })
+  matches(t, await ann.enter(code, later), { outcome: 'certified' })
 })
 
 t.test('codes of another federation, and codes that were taken back', async (t) => {
@@ -165,15 +177,15 @@ t.test('codes of another federation, and codes that were taken back', async (t) 
   if (!foreign || !one || !two || !three) throw new Error('codes')
   const ann = here.newcomer()
   const registration = ann.sign('ann')
-  t.match(refusal(await ann.show(foreign, registration)), {
+  matches(t, refusal(await ann.show(foreign, registration)), {
     sentence: /This invitation is not valid/,
   })
   const { codes } = await ask(here.node, 'invitations', { make: 1 })
-  t.match(await ask(here.node, 'invitations', { stop: codes }), { stopped: 1 })
-  t.match(await ask(here.node, 'invitations'), { open: 3 })
-  t.match(await ask(here.node, 'invitations', { stop: ['all'] }), { stopped: 3 })
-  t.match(refusal(await ann.show(one, registration)), { sentence: /was cancelled/ })
-  t.match(await ask(here.node, 'invitations', { allow: ['all'] }), { stopped: [] })
+  matches(t, await ask(here.node, 'invitations', { stop: codes }), { stopped: 1 })
+  matches(t, await ask(here.node, 'invitations'), { open: 3 })
+  matches(t, await ask(here.node, 'invitations', { stop: ['all'] }), { stopped: 3 })
+  matches(t, refusal(await ann.show(one, registration)), { sentence: /was cancelled/ })
+  matches(t, await ask(here.node, 'invitations', { allow: ['all'] }), { stopped: [] })
 })
 
 t.test('a name that is a month old invites three friends a month', async (t) => {
@@ -186,22 +198,22 @@ t.test('a name that is a month old invites three friends a month', async (t) => 
     const hashes = Array.from({ length: count }, (_, i) => new Uint8Array(32).fill(first + i + 1))
     return ann.ask({ kind: 'leave-invitations', hashes })
   }
-  t.match(refusal(await leave(0)), { code: 'no-session' })
+  matches(t, refusal(await leave(0)), { code: 'no-session' })
   await ann.session('login', 'ann', ann.owner)
-  t.match(refusal(await leave(1)), { sentence: /30 days old/ })
+  matches(t, refusal(await leave(1)), { sentence: /30 days old/ })
   clock.advance(31 * dayMs)
   await ann.session('login', 'ann', ann.owner)
-  t.match(await leave(0), { left: 3 })
-  t.match(await leave(2), { left: 1 })
-  t.match(await leave(2), { left: 1 }, 'the same again counts once')
-  t.match(refusal(await leave(2, 50)), { sentence: /1 more of them/ })
+  matches(t, await leave(0), { left: 3 })
+  matches(t, await leave(2), { left: 1 })
+  matches(t, await leave(2), { left: 1 }, 'the same again counts once')
+  matches(t, refusal(await leave(2, 50)), { sentence: /1 more of them/ })
   await t.rejects(ask(node, 'invitations', { stop: ['Ann', 'ABCDE'] }), {
     message: /"ABCDE" is neither/,
   })
-  t.match(await leave(0), { left: 1 }, 'nothing was changed')
+  matches(t, await leave(0), { left: 1 }, 'nothing was changed')
   await ask(node, 'invitations', { stop: ['Ann'] })
-  t.match(refusal(await leave(1, 50)), { sentence: /no more invitations/ })
-  t.match(node.status().invitations, { openOfMembers: 2, stopped: ['ann'] })
+  matches(t, refusal(await leave(1, 50)), { sentence: /no more invitations/ })
+  matches(t, node.status().invitations, { openOfMembers: 2, stopped: ['ann'] })
 })
 
 t.test(
@@ -221,16 +233,16 @@ t.test(
     const again = await startNode(nodeOptions(node.paths.directory, options))
     t.teardown(() => again.close())
     const back = new Newcomer(again, clock)
-    t.same(expectKind(await back.show(code, registration), 'vouch').voucher, voucher)
+    t.strictSame(expectKind(await back.show(code, registration), 'vouch').voucher, voucher)
     const [next] = await codesOf(again, 1)
     if (next === undefined) throw new Error('a code')
     const bob = new Newcomer(again, clock)
     const other = bob.sign('bob')
-    t.match(expectKind(await bob.show(next, other), 'vouch').voucher, {
+    matches(t, expectKind(await bob.show(next, other), 'vouch').voucher, {
       day: dayOf(clock()) + 1,
       number: 1,
     })
-    t.match(await bob.enter(next, other), { outcome: 'certified' })
+    matches(t, await bob.enter(next, other), { outcome: 'certified' })
   },
 )
 
@@ -255,7 +267,7 @@ t.test('four members: the code is good at one, the voucher at all', async (t) =>
   const registration = ann.sign('ann')
   const { voucher } = expectKind(await ann.show(code, registration), 'vouch')
   const there = new Caller(second, Date.now)
-  t.match(refusal(await there.ask({ kind: 'vouch', code, registrationId: registration.id })), {
+  matches(t, refusal(await there.ask({ kind: 'vouch', code, registrationId: registration.id })), {
     code: 'not-invited',
   })
   await first.close()
@@ -268,7 +280,7 @@ t.test('four members: the code is good at one, the voucher at all', async (t) =>
   )
   const signature = ann.owner.sign(message)
   const answer = await there.ask({ kind: 'register', registration, challenge, signature, voucher })
-  t.match(answer, { outcome: 'certified' }, 'also while the one that vouched is down')
+  matches(t, answer, { outcome: 'certified' }, 'also while the one that vouched is down')
   await until(() => third.status().invitations?.vouchers[0]?.given === 1, 'each sees who vouched')
 })
 
@@ -289,7 +301,7 @@ t.test('an operator prints invitations, and keeps names for the community', asyn
   )
   const listed = await run('invitations', '2', '--json', '--page', 'https://chat.example/')
   const { invitations } = JSON.parse(listed.stdout)
-  t.match(invitations[0], {
+  matches(t, invitations[0], {
     code: /^[A-Z2-7]{40}$/,
     link: /^https:\/\/chat\.example\/#\/\?rookery:.*-[A-Z2-7]{40}$/,
   })
@@ -299,12 +311,12 @@ t.test('an operator prints invitations, and keeps names for the community', asyn
 
   const reserved = await run('reserve', 'admin', 'Support', 'x', '--json')
   const names = JSON.parse(reserved.stdout).reserved
-  t.match(names, [
+  matches(t, names, [
     { name: 'admin', outcome: 'reserved', words: /^([a-z]+ ){23}[a-z]+$/ },
     { name: 'support', outcome: 'reserved' },
     { name: 'x', outcome: 'refused', reason: /2/ },
   ])
   const again = JSON.parse((await run('reserve', 'admin', '--json')).stdout).reserved
-  t.same(again, names.slice(0, 1), 'the words can be shown again')
+  t.strictSame(again, names.slice(0, 1), 'the words can be shown again')
   t.match((await run('status')).stdout, /new names by [0-9a-f]{8} in a week: 2/)
 })

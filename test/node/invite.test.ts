@@ -6,6 +6,7 @@ import t from 'tap'
 import { run } from '../../node/cli/program.js'
 import { formatInvite, inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 
 const key = (byte: number) => new Uint8Array(32).fill(byte)
@@ -57,10 +58,10 @@ function photograph(lines: readonly string[]) {
 t.test('one line for programs, and a QR code where a person reads', async (t) => {
   const { tell, invite } = await stoppedNode(t)
   const line = `${formatInvite(invite)}\n`
-  t.match(await tell(['invite']), { code: 0, data: line, notices: '' })
+  matches(t, await tell(['invite']), { code: 0, data: line, notices: '' })
   const json = JSON.parse((await tell(['invite', '--json'])).data)
-  t.same(parseInvite(json.invite), invite)
-  t.same(parseInvite(json.short), invite)
+  t.strictSame(parseInvite(json.invite), invite)
+  t.strictSame(parseInvite(json.short), invite)
 
   const shown = await tell(['invite'], 80)
   t.equal(shown.data, line)
@@ -71,7 +72,7 @@ t.test('one line for programs, and a QR code where a person reads', async (t) =>
   t.ok(code.length > 0 && code.length < 30, 'it fits on a screen')
   t.equal(decodeQR(photograph(code)), json.short)
   const narrow = await tell(['invite'], 40)
-  t.match(narrow.notices, json.short)
+  matches(t, narrow.notices, json.short)
   t.notMatch(narrow.notices, /█/)
 })
 
@@ -82,13 +83,13 @@ t.test('a file for a web site: of a site, or by name, and never in place of anot
   const published = join(site, inviteFilePath)
   for (const out of [site, published]) {
     const told = await tell(['invite', '--out', out])
-    t.match(told, { code: 0, notices: /rookery init YOUR\.SITE/ })
-    t.same(parseInvite(readFileSync(published, 'utf8')), invite)
+    matches(t, told, { code: 0, notices: /rookery init YOUR\.SITE/ })
+    t.strictSame(parseInvite(readFileSync(published, 'utf8')), invite)
   }
   t.equal(statSync(published).mode & 0o044, 0o044, 'the web server may read it')
   const page = join(site, 'index.html')
   writeFileSync(page, '<h1>Welcome</h1>')
-  t.match(await tell(['invite', '--out', page]), {
+  matches(t, await tell(['invite', '--out', page]), {
     code: 2,
     data: '',
     notices: /not an invite\. Nothing/,

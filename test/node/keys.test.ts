@@ -10,6 +10,7 @@ import { votingKeyFiles } from '../../node/keys/voting-keys.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { extendFederation, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import { nodeOptions, startTestNode } from './support/node.js'
 
@@ -22,7 +23,7 @@ t.test('a key comes back as it was, plain or under a passphrase', async (t) => {
     const made = createKeyFile(path, 'node key', secret)
     t.equal(statSync(path).mode & 0o777, 0o600)
     const opened = openKeyFile(path, 'node key', secret)
-    t.same(opened.publicKey, made.publicKey)
+    t.strictSame(opened.publicKey, made.publicKey)
     t.ok(nodeSignatures.verifyEd25519(made.publicKey, message, opened.sign(message)))
   }
 })
@@ -32,7 +33,7 @@ t.test('an existing file is never replaced', async (t) => {
   createKeyFile(path, 'node key')
   const before = readFileSync(path)
   t.throws(() => createKeyFile(path, 'node key'), { code: 'EEXIST' })
-  t.same(readFileSync(path), before)
+  t.strictSame(readFileSync(path), before)
   t.notOk(existsSync(`${path}.new`))
 })
 
@@ -41,7 +42,7 @@ t.test('a key file is there as a whole or not at all', async (t) => {
   // What a crash in the middle of it leaves.
   writeFileSync(`${path}.new`, '{"rookery": "node', { mode: 0o600 })
   const made = createKeyFile(path, 'node key')
-  t.same(openKeyFile(path, 'node key').publicKey, made.publicKey)
+  t.strictSame(openKeyFile(path, 'node key').publicKey, made.publicKey)
   t.notOk(existsSync(`${path}.new`))
 })
 
@@ -95,7 +96,7 @@ t.test('a node under a passphrase starts with it only', async (t) => {
   const options = nodeOptions(dataDirectory)
   await t.rejects(startNode(options), { name: 'KeyFileError' })
   const node = await startNode({ ...options, passphrase })
-  t.same(node.federationId, federationId)
+  t.strictSame(node.federationId, federationId)
   await node.close()
 })
 
@@ -106,7 +107,7 @@ t.test('a passphrase for a node whose keys are plain is told to be none', async 
   const loggers = createLoggers('warn', { write: (line) => lines.push(line) })
   const node = await startNode({ ...nodeOptions(dataDirectory), loggers, passphrase })
   await node.close()
-  t.match(lines, [/not encrypted/])
+  matches(t, lines, [/not encrypted/])
 })
 
 t.test('init refuses to overwrite, and a node refuses keys that are not its own', async (t) => {
@@ -150,11 +151,11 @@ t.test('a voting key is announced for its own epoch only', async (t) => {
   const next = createNextVotingKey({ keys, nodeKey, isMirror: false })
   t.equal(next.publicKeyFor(1), undefined)
   next.enter(federation.chain)
-  t.same(next.publicKeyFor(1), keys.publicKey(1))
+  t.strictSame(next.publicKeyFor(1), keys.publicKey(1))
   // A manifest is known a moment before its epoch is entered here.
   t.equal(next.publicKeyFor(2), undefined)
   next.enter(extendFederation(federation).chain)
-  t.same(next.publicKeyFor(2), keys.publicKey(2))
+  t.strictSame(next.publicKeyFor(2), keys.publicKey(2))
   t.equal(next.publicKeyFor(1), undefined)
 })
 
@@ -166,8 +167,8 @@ t.test('voting keys are found by epoch, and erased for good', async (t) => {
     })
     createKeyFile(paths.nodeKey, 'node key', secret)
     const keys = votingKeyFiles(paths, secret)
-    t.same(keys.epochs(), [0, 2, 10])
-    t.same(keys.signer(2)?.publicKey, made[1]?.publicKey)
+    t.strictSame(keys.epochs(), [0, 2, 10])
+    t.strictSame(keys.signer(2)?.publicKey, made[1]?.publicKey)
     t.equal(keys.signer(2), keys.signer(2), 'opened once')
     t.equal(keys.signer(1), undefined)
 
@@ -175,9 +176,9 @@ t.test('voting keys are found by epoch, and erased for good', async (t) => {
     t.equal(keys.signer(2), undefined, 'not from memory either')
     t.notOk(existsSync(paths.votingKey(2)))
     keys.erase(2)
-    t.same(keys.epochs(), [0, 10])
+    t.strictSame(keys.epochs(), [0, 10])
     t.equal(votingKeyFiles(paths, secret).signer(2), undefined)
-    t.same(keys.signer(0)?.publicKey, made[0]?.publicKey)
+    t.strictSame(keys.signer(0)?.publicKey, made[0]?.publicKey)
   }
 })
 

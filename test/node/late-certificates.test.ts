@@ -75,5 +75,5 @@ t.test('what is kept for a new device stays', async (t) => {
   await Promise.all([database.settled(), ringDatabase.settled()])
   t.equal(messages.mailboxes.waiting('ada', laptop), 1)
   t.equal(rings.counts().devices, 1)
-  t.same(faults, [])
+  t.strictSame(faults, [])
 })

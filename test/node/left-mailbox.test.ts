@@ -24,9 +24,6 @@ import {
   type World,
 } from './support/relay-world.js'
 
-// Only a world that stands still fails.
-t.setTimeout(300_000)
-
 const minuteMs = 60_000
 const { leftMs } = defaultMailboxSettings
 
@@ -106,16 +103,16 @@ t.test('what a device has not fetched goes on some minutes after the change', as
   await move('new')
   await pass(leftMs - minuteMs)
   t.equal(mailboxes.waiting('ada', phone), 1, 'a device that knows of it can still fetch its own')
-  t.same(idsAt(world, 'new'), [])
+  t.strictSame(idsAt(world, 'new'), [])
   await pass(3 * minuteMs)
-  t.same(idsAt(world, 'new'), idsOf('first', 'second'), 'the oldest first, each once')
+  t.strictSame(idsAt(world, 'new'), idsOf('first', 'second'), 'the oldest first, each once')
   for (const { message } of world.node('new').brought) {
     t.equal(message.sentAtMs + retentionMs, untilMs, 'it lives no longer there')
   }
   t.equal(mailboxes.counts().waiting, 0)
-  t.same(['first', 'both have it', 'second'].map(stateOf), ['fetched', 'fetched', 'stored'])
+  t.strictSame(['first', 'both have it', 'second'].map(stateOf), ['fetched', 'fetched', 'stored'])
   await pass(dayMs + 2 * hourMs, hourMs)
-  t.same(
+  t.strictSame(
     ['first', 'both have it', 'second'].map(stateOf),
     ['fetched', 'fetched', 'unknown'],
     'whoever took it knows the rest',
@@ -135,15 +132,15 @@ t.test('a home that is silent or full, and a node that is killed, lose nothing',
   leaving.crash()
   await pass(dayMs, hourMs)
   t.equal(world.relay.counts().queued, 40)
-  t.same([stateOf('text 0'), stateOf('text 39')], ['fetched', 'stored'], 'as before')
+  t.strictSame([stateOf('text 0'), stateOf('text 39')], ['fetched', 'stored'], 'as before')
   world.node('new').refusal = refusalOf('mailbox-full')
   world.connect('new')
   await pass(dayMs, hourMs)
   t.equal(world.relay.counts().queued, 40)
   world.node('new').refusal = undefined
   await pass(hourMs)
-  t.same(new Set(world.node('new').has.keys()), new Set(idsOf(...labels)))
-  t.same(world.faults, [])
+  t.strictSame(new Set(world.node('new').has.keys()), new Set(idsOf(...labels)))
+  t.strictSame(world.faults, [])
 })
 
 t.test('what no home takes expires when it would have', async (t) => {
@@ -153,12 +150,12 @@ t.test('what no home takes expires when it would have', async (t) => {
   await fetch(phone, 'one')
   await move('new')
   await pass(dayMs - hourMs, hourMs)
-  t.same([stateOf('one'), stateOf('another')], ['fetched', 'stored'])
+  t.strictSame([stateOf('one'), stateOf('another')], ['fetched', 'stored'])
   await pass(2 * hourMs)
-  t.same([stateOf('one'), stateOf('another')], ['fetched', 'expired'])
+  t.strictSame([stateOf('one'), stateOf('another')], ['fetched', 'expired'])
   world.connect('new')
   await pass(hourMs)
-  t.same(idsAt(world, 'new'), [])
+  t.strictSame(idsAt(world, 'new'), [])
 })
 
 t.test('a name that moves on, or back, is followed', async (t) => {
@@ -177,7 +174,7 @@ t.test('a name that moves on, or back, is followed', async (t) => {
   world.connect('third')
   await move('third')
   await pass(minuteMs)
-  t.same([idsAt(world, 'second'), idsAt(world, 'third')], [[], idsOf('one')])
+  t.strictSame([idsAt(world, 'second'), idsAt(world, 'third')], [[], idsOf('one')])
 
   await move(selfLabel)
   await store(['one'])
@@ -185,7 +182,7 @@ t.test('a name that moves on, or back, is followed', async (t) => {
   t.equal(stateOf('one'), 'fetched')
   await move('third')
   await pass(leftMs + minuteMs)
-  t.same(idsAt(world, 'third'), idsOf('one', 'one'), 'and gets it once more')
+  t.strictSame(idsAt(world, 'third'), idsOf('one', 'one'), 'and gets it once more')
   t.equal(stateOf('one'), 'fetched', 'as it was long ago')
 
   await move(selfLabel)
@@ -195,7 +192,7 @@ t.test('a name that moves on, or back, is followed', async (t) => {
   await pass(leftMs + minuteMs)
   await move(selfLabel)
   await pass(minuteMs)
-  t.same([...world.here.has.keys()], idsOf('two'), 'what waits to leave comes back')
+  t.strictSame([...world.here.has.keys()], idsOf('two'), 'what waits to leave comes back')
 })
 
 t.test('a clock that is set holds up nothing, and loses nothing', async (t) => {
@@ -207,7 +204,7 @@ t.test('a clock that is set holds up nothing, and loses nothing', async (t) => {
     await move('new')
     world.setClock(setMs)
     await pass(leftMs + minuteMs)
-    t.same(idsAt(world, 'new'), idsOf('one'))
+    t.strictSame(idsAt(world, 'new'), idsOf('one'))
   }
 })
 
@@ -223,7 +220,7 @@ t.test('more than the relay has room for goes on by and by', async (t) => {
   t.equal(leaving.mailboxes.waiting('ada', tablet), 7)
   world.connect('new')
   await pass(3 * leftMs)
-  t.same(idsAt(world, 'new'), idsOf(...labels))
+  t.strictSame(idsAt(world, 'new'), idsOf(...labels))
 })
 
 t.test('names and devices that are gone hand nothing on', async (t) => {
@@ -241,7 +238,7 @@ t.test('names and devices that are gone hand nothing on', async (t) => {
   t.equal(mailboxes.waiting('ada', phone), 1, 'without home nodes it stays')
   world.register('ada', [], 'retire')
   await pass(hourMs)
-  t.same(idsAt(world, 'new'), [])
+  t.strictSame(idsAt(world, 'new'), [])
 })
 
 t.test('a queue that counts more than it has comes to an end', async (t) => {
@@ -252,7 +249,7 @@ t.test('a queue that counts more than it has comes to an end', async (t) => {
   world.database.sql.exec('UPDATE queues SET waiting = waiting + 1')
   await move('new')
   await pass(leftMs + minuteMs)
-  t.same(idsAt(world, 'new'), idsOf('one'))
+  t.strictSame(idsAt(world, 'new'), idsOf('one'))
 })
 
 t.test('an id that another message has holds up nothing', async (t) => {
@@ -266,5 +263,5 @@ t.test('an id that another message has holds up nothing', async (t) => {
   await pass(leftMs + minuteMs)
   world.connect('new')
   await pass(minuteMs)
-  t.same(new Set(idsAt(world, 'new')), new Set(idsOf('one', 'two')))
+  t.strictSame(new Set(idsAt(world, 'new')), new Set(idsOf('one', 'two')))
 })

@@ -8,6 +8,7 @@ import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import { toWholeHours } from '../../node/mailboxes/message-traces.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { defaultOutboxLimits, openOutbox } from '../../node/relay/outbox.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import {
@@ -62,27 +63,27 @@ async function takesOver(t: Test, version: string): Promise<void> {
   leavePackages(path, expiresAtMs)
   const takenOver: number[] = []
   openMailboxDatabase(path, (messages) => takenOver.push(messages)).close()
-  t.same(takenOver, [7], 'an operator who waits for that is told')
+  t.strictSame(takenOver, [7], 'an operator who waits for that is told')
   const box = openTestMailboxes(t, { path })
   const { mailboxes, database } = box
   t.equal(database.sql.pragma('integrity_check', { simple: true }), 'ok')
-  t.same(database.sql.pragma('foreign_key_check'), [])
+  t.strictSame(database.sql.pragma('foreign_key_check'), [])
 
-  t.same(idsOf(box.fetch('ada', phone)), ids(numbered(1), numbered(7)))
-  t.same(idsOf(box.fetch('ada', laptop)), ids(numbered(1), numbered(2), numbered(7)))
+  t.strictSame(idsOf(box.fetch('ada', phone)), ids(numbered(1), numbered(7)))
+  t.strictSame(idsOf(box.fetch('ada', laptop)), ids(numbered(1), numbered(2), numbered(7)))
   const [earliest] = box.fetch('ada', phone).messages
   t.ok((earliest?.place ?? 0) > 2 ** 42, 'its place tells no time any more')
-  t.match(mailboxes.counts(), { names: 1, waiting: 3, bytes: 300, atRest: 4 })
+  matches(t, mailboxes.counts(), { names: 1, waiting: 3, bytes: 300, atRest: 4 })
   const states = [1, 2, 3, 4, 5, 6, 7].map((number) => {
     const { messageId, receiptKey } = numbered(number)
     return mailboxes.stateOf('ada', messageId, receiptKey)
   })
   const [stored, fetched] = ['stored', 'fetched']
-  t.same(states, [stored, fetched, fetched, 'expired', fetched, fetched, stored])
+  t.strictSame(states, [stored, fetched, fetched, 'expired', fetched, fetched, stored])
   for (const number of [1, 3]) {
     const { outcome, arrivals } = await box.store(numbered(number))
-    t.match(outcome, { outcome: 'stored' })
-    t.same(arrivals, [], 'a repeat is known')
+    matches(t, outcome, { outcome: 'stored' })
+    t.strictSame(arrivals, [], 'a repeat is known')
   }
 
   const rival = (epoch: number) =>
@@ -93,11 +94,11 @@ async function takesOver(t: Test, version: string): Promise<void> {
     [2, 7],
   ] as const) {
     const { messageId, envelope } = numbered(number)
-    t.same((await rival(epoch)).outcome, { outcome: 'conflict', messageId, envelope })
+    t.strictSame((await rival(epoch)).outcome, { outcome: 'conflict', messageId, envelope })
   }
 
   const [lastResort, first, second] = packagesOf(box)
-  t.same([lastResort?.position, lastResort?.expiresAtMs], [0, null])
+  t.strictSame([lastResort?.position, lastResort?.expiresAtMs], [0, null])
   t.ok((first?.position ?? 0) > 2 ** 42, 'nor how many key packages were given out')
   t.equal(second?.position, (first?.position ?? 0) + 1)
   t.equal(first?.expiresAtMs, Math.floor(expiresAtMs / dayMs) * dayMs)
@@ -107,8 +108,8 @@ async function takesOver(t: Test, version: string): Promise<void> {
     const { messageId, receiptKey } = numbered(number)
     return outbox.stateOf('bob', messageId, receiptKey)
   })
-  t.same(onTheirWay, ['queued', 'stored', 'expired'])
-  t.match(outbox.next('bob', 0, startMs), { message: { envelope: numbered(8).envelope } })
+  t.strictSame(onTheirWay, ['queued', 'stored', 'expired'])
+  matches(t, outbox.next('bob', 0, startMs), { message: { envelope: numbered(8).envelope } })
 
   await box.sweepAll()
   t.notOk(box.holds(orderGroup), 'no group is left')
@@ -130,7 +131,7 @@ t.test('a message that is over leaves no name, group, size or time', async (t) =
   await box.mailboxes.acknowledge('ada', phone, [text.messageId, messageId])
   await box.sweepAll(startMs + retentionMs)
 
-  t.same([box.count('messages'), box.count('mailboxes'), box.count('at_rest')], [0, 0, 3])
+  t.strictSame([box.count('messages'), box.count('mailboxes'), box.count('at_rest')], [0, 0, 3])
   t.notOk(valuesOf(box, 'at_rest').includes('ada'))
   for (const one of [text, commit, lost]) {
     t.notOk(box.holds(one.messageId))
@@ -149,7 +150,7 @@ t.test('what keeps a place is sealed, and opened to who comes second', async (t)
   t.notOk(box.holds(messageId))
   t.notOk(box.holds(envelope))
   const second = await box.store(messageTo('ada'), { order })
-  t.same(second.outcome, { outcome: 'conflict', messageId, envelope })
+  t.strictSame(second.outcome, { outcome: 'conflict', messageId, envelope })
 })
 
 t.test('a queue tells neither how much came nor when', async (t) => {
@@ -187,7 +188,7 @@ t.test(
     const positions = rows.map(({ position }) => position)
     t.ok(Math.max(...positions) - Math.min(...positions) > 2 ** 40, 'positions begin anywhere')
     const lastDay = Math.floor(startMs / dayMs + 30) * dayMs
-    t.same(new Set(rows.map(({ expiresAtMs }) => expiresAtMs)), new Set([lastDay]))
+    t.strictSame(new Set(rows.map(({ expiresAtMs }) => expiresAtMs)), new Set([lastDay]))
   },
 )
 
@@ -198,9 +199,9 @@ t.test('times of what is over are whole hours', async (t) => {
   await box.mailboxes.acknowledge('ada', phone, [message.messageId])
   const endMs = startMs - 12_345 + retentionMs
   const untilMs = toWholeHours(endMs)
-  t.same((await box.store(message)).outcome, { outcome: 'stored', untilMs })
+  t.strictSame((await box.store(message)).outcome, { outcome: 'stored', untilMs })
   const times = box.database.sql.prepare('SELECT until_ms, forget_at_ms FROM at_rest').raw().get()
-  t.same(times, [untilMs, toWholeHours(endMs + defaultMailboxSettings.finishedKnownMs)])
+  t.strictSame(times, [untilMs, toWholeHours(endMs + defaultMailboxSettings.finishedKnownMs)])
 })
 
 t.test('the outbox forgets for whom a message was once a home has it', async (t) => {
@@ -216,6 +217,10 @@ t.test('the outbox forgets for whom a message was once a home has it', async (t)
   t.notOk(valuesOf(box, 'outbox').includes(String(message.sentAtMs)))
   t.equal(outbox.stateOf(recipient, messageId, receiptKey), 'stored', 'its sender can ask')
   const untilMs = toWholeHours(startMs + retentionMs - 12_345)
-  t.same(await outbox.take(message, startMs + retentionMs), { untilMs }, 'and a repeat is known')
+  t.strictSame(
+    await outbox.take(message, startMs + retentionMs),
+    { untilMs },
+    'and a repeat is known',
+  )
   t.equal(outbox.counts().queued, 0)
 })

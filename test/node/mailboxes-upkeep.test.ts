@@ -6,6 +6,7 @@ import { toWholeHours } from '../../node/mailboxes/message-traces.js'
 import { fetchedMax, fetchStatement } from '../../node/mailboxes/queues.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
+import { matches } from '../support/matches.js'
 import {
   codeOf,
   laptop,
@@ -28,15 +29,15 @@ t.test('what has expired is gone, and known for a while to have expired', async 
     [fetched, half, lost].map((one) => box.mailboxes.stateOf('ada', one.messageId, one.receiptKey))
   const endMs = startMs + retentionMs
   await box.sweepAll(endMs - 1)
-  t.same(states(), ['fetched', 'fetched', 'stored'])
+  t.strictSame(states(), ['fetched', 'fetched', 'stored'])
   await box.sweepAll(endMs)
-  t.same(states(), ['fetched', 'fetched', 'expired'])
-  t.match(box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0 })
+  t.strictSame(states(), ['fetched', 'fetched', 'expired'])
+  matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0 })
   t.equal(box.mailboxes.waiting('ada', phone) + box.mailboxes.waiting('ada', laptop), 0)
-  t.same([box.count('envelopes'), box.count('waiting')], [0, 0])
+  t.strictSame([box.count('envelopes'), box.count('waiting')], [0, 0])
   await box.sweepAll(toWholeHours(endMs + 5_000))
-  t.same(states(), ['unknown', 'unknown', 'unknown'])
-  t.same([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
+  t.strictSame(states(), ['unknown', 'unknown', 'unknown'])
+  t.strictSame([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
 })
 
 t.test('what has expired can be sent again, and is not said to be there before', async (t) => {
@@ -51,14 +52,14 @@ t.test('what has expired can be sent again, and is not said to be there before',
   await box.sweepAll(nowMs)
   t.equal(await codeOf(box.store(lost, { nowMs })), 'stale', 'not by a node that was slow')
   const again = { ...lost, sentAtMs: nowMs }
-  t.match(await box.store(again, { nowMs }), {
+  matches(t, await box.store(again, { nowMs }), {
     outcome: { untilMs: nowMs + retentionMs },
     arrivals: [{ waiting: 1 }],
   })
   t.equal(box.mailboxes.stateOf('ada', lost.messageId, lost.receiptKey), 'stored')
-  t.same((await box.store({ ...fetched, sentAtMs: nowMs }, { nowMs })).arrivals, [])
+  t.strictSame((await box.store({ ...fetched, sentAtMs: nowMs }, { nowMs })).arrivals, [])
   const placed = await box.store({ ...commit, sentAtMs: nowMs }, { order, nowMs })
-  t.match(placed, { outcome: { outcome: 'stored' }, arrivals: [] }, 'a place is taken once')
+  matches(t, placed, { outcome: { outcome: 'stored' }, arrivals: [] }, 'a place is taken once')
   await box.mailboxes.acknowledge('ada', phone, [lost.messageId])
   t.equal(box.mailboxes.stateOf('ada', lost.messageId, lost.receiptKey), 'fetched')
   t.equal(box.mailboxes.counts().atRest, box.count('at_rest'))
@@ -80,7 +81,7 @@ t.test('sweeping is done in bounded steps', async (t) => {
   const box = openTestMailboxes(t)
   await Promise.all(Array.from({ length: 500 }, () => box.store(messageTo('ada'))))
   t.ok((await box.sweepAll(startMs + retentionMs)) >= 500 / 32)
-  t.match(box.mailboxes.counts(), { waiting: 0, atRest: 500 })
+  matches(t, box.mailboxes.counts(), { waiting: 0, atRest: 500 })
 })
 
 t.test('messages at rest are known in bounded numbers, of a name and of all', async (t) => {
@@ -96,7 +97,7 @@ t.test('messages at rest are known in bounded numbers, of a name and of all', as
   const states = [...ofAda, ...ofBob].map(({ recipient, messageId, receiptKey }) =>
     box.mailboxes.stateOf(recipient, messageId, receiptKey),
   )
-  t.same(states, ['unknown', 'unknown', 'fetched', 'fetched', 'fetched'])
+  t.strictSame(states, ['unknown', 'unknown', 'fetched', 'fetched', 'fetched'])
   t.equal(box.mailboxes.counts().atRest, 3)
 })
 
@@ -116,7 +117,7 @@ t.test('what is forgotten to make room for others while it is due is counted onc
   await box.sweepAll(nowMs)
   t.equal(box.mailboxes.counts().atRest, box.count('at_rest'))
   await box.sweepAll(toWholeHours(nowMs + finishedKnownMs))
-  t.same([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
+  t.strictSame([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
 })
 
 t.test('devices that are no longer listed lose their queues and packages', async (t) => {
@@ -128,9 +129,9 @@ t.test('devices that are no longer listed lose their queues and packages', async
   for (const device of devices) await box.mailboxes.publish('ada', device, packages, startMs)
 
   await box.mailboxes.keepOnly('ada', [laptop])
-  t.same(box.fetch('ada', phone), { messages: [], waiting: 0, more: false })
+  t.strictSame(box.fetch('ada', phone), { messages: [], waiting: 0, more: false })
   t.equal(box.fetch('ada', laptop).waiting, 200)
-  t.same(box.mailboxes.counts().keyPackageBytes, 9)
+  t.strictSame(box.mailboxes.counts().keyPackageBytes, 9)
   await box.sweepAll()
   t.equal(box.count('waiting'), 200)
   t.equal(box.count('queues'), 1)
@@ -139,11 +140,11 @@ t.test('devices that are no longer listed lose their queues and packages', async
   t.equal(box.fetch('ada', phone).waiting, 1, 'listed again it gets what comes from then on')
   await box.mailboxes.keepOnly('ada', [])
   await box.sweepAll()
-  t.match(box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0, keyPackageBytes: 0 })
+  matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0, keyPackageBytes: 0 })
   const [one] = messages
   if (one === undefined) throw new Error('there are 200')
   t.equal(box.mailboxes.stateOf('ada', one.messageId, one.receiptKey), 'expired')
-  t.same([box.count('waiting'), box.count('envelopes'), box.count('queues')], [0, 0, 0])
+  t.strictSame([box.count('waiting'), box.count('envelopes'), box.count('queues')], [0, 0, 0])
 })
 
 t.test('what was certified while nobody looked is made good after a start', async (t) => {
@@ -178,29 +179,33 @@ t.test('key packages are given out once, and the last resort when none is left',
     (await box.mailboxes.take('ada', devices, nowMs, isScarce)).map((one) => [
       ...[equalBytes(one.device, phone) ? 'phone' : 'laptop', one.package[0], one.isLastResort],
     ])
-  t.same(await take(), [], 'nothing is published')
+  t.strictSame(await take(), [], 'nothing is published')
   t.equal(await publish(pack(1, 2, 3)), 3)
   t.equal(await publish(pack(1, 2, 3)), 3, 'a repeat adds none')
   t.equal(await publish(pack(9), { lastResort: new Uint8Array(20).fill(200) }, laptop), 1)
   box.reopen()
-  t.same(
+  t.strictSame(
     await take(),
     [
       ['phone', 1, false],
       ['laptop', 9, false],
     ].map((one) => one),
   )
-  t.same(await take(), [
+  t.strictSame(await take(), [
     ['phone', 2, false],
     ['laptop', 200, true],
   ])
-  t.same(await take(startMs, true), [['laptop', 200, true]], 'scarce: nothing is used up')
+  t.strictSame(await take(startMs, true), [['laptop', 200, true]], 'scarce: nothing is used up')
   t.equal(await publish(pack(4, 5, 6, 7)), 4, 'the oldest go beyond the bound')
-  t.same(await take(startMs, false, [phone]), [['phone', 4, false]])
+  t.strictSame(await take(startMs, false, [phone]), [['phone', 4, false]])
   t.equal(await publish(pack(8), { replace: true }), 1)
-  t.same(await take(startMs + dayMs), [['laptop', 200, true]], 'expired ones are not given out')
+  t.strictSame(
+    await take(startMs + dayMs),
+    [['laptop', 200, true]],
+    'expired ones are not given out',
+  )
   t.equal(await publish([], { lastResort: new Uint8Array(20).fill(201) }, laptop), 0)
-  t.same(await take(startMs + dayMs), [['laptop', 201, true]])
+  t.strictSame(await take(startMs + dayMs), [['laptop', 201, true]])
   t.equal(box.mailboxes.counts().keyPackageBytes, 40)
   await box.sweepAll(startMs + dayMs)
   t.equal(box.mailboxes.counts().keyPackageBytes, 20)
@@ -252,7 +257,7 @@ t.test('a fetch reads what it brings, however much waits', async (t) => {
     .prepare(`EXPLAIN QUERY PLAN ${fetchStatement}`)
     .all(1, 0)
     .map((step) => String((step as { detail: unknown }).detail))
-  t.match(plan, [
+  matches(t, plan, [
     /^SEARCH waiting USING PRIMARY KEY \(queue=\? AND place>\?\)/,
     /^SEARCH messages USING INTEGER PRIMARY KEY/,
     /^SEARCH envelopes USING INTEGER PRIMARY KEY/,

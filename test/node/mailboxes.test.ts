@@ -2,6 +2,7 @@
 import t from 'tap'
 import { toWholeHours } from '../../node/mailboxes/message-traces.js'
 import { rowBytes } from '../../node/mailboxes/totals.js'
+import { matches } from '../support/matches.js'
 import {
   codeOf,
   ids,
@@ -23,15 +24,15 @@ t.test(
     const message = messageTo('ada')
     const { recipient, messageId, receiptKey } = message
     const stored = await box.store(message)
-    t.same(stored.outcome, { outcome: 'stored', untilMs: startMs + retentionMs })
+    t.strictSame(stored.outcome, { outcome: 'stored', untilMs: startMs + retentionMs })
     t.equal(stored.arrivals.length, 1)
     for (const where of ['at once', 'after a restart']) {
       const again = await box.store(message, { nowMs: startMs + 1_000 })
-      t.same(again.outcome, stored.outcome, `a repeat is answered alike ${where}`)
-      t.same(again.arrivals, [], 'and arrives nowhere')
+      t.strictSame(again.outcome, stored.outcome, `a repeat is answered alike ${where}`)
+      t.strictSame(again.arrivals, [], 'and arrives nowhere')
       const { messages, waiting, more } = box.fetch('ada')
-      t.same({ waiting, more }, { waiting: 1, more: false })
-      t.match(messages, [{ messageId, envelope: message.envelope, storedAtMs: startMs }])
+      t.strictSame({ waiting, more }, { waiting: 1, more: false })
+      matches(t, messages, [{ messageId, envelope: message.envelope, storedAtMs: startMs }])
       t.equal(box.mailboxes.stateOf(recipient, messageId, receiptKey), 'stored')
       box.reopen()
     }
@@ -39,10 +40,14 @@ t.test(
     for (const where of ['at once', 'after a restart']) {
       t.equal(await box.mailboxes.acknowledge('ada', phone, [messageId]), 0, `idempotent ${where}`)
       const untilMs = toWholeHours(startMs + retentionMs)
-      t.same((await box.store(message)).outcome, { outcome: 'stored', untilMs }, 'still known')
-      t.same(box.fetch('ada').messages, [], 'and not delivered again')
+      t.strictSame(
+        (await box.store(message)).outcome,
+        { outcome: 'stored', untilMs },
+        'still known',
+      )
+      t.strictSame(box.fetch('ada').messages, [], 'and not delivered again')
       t.equal(box.mailboxes.stateOf(recipient, messageId, receiptKey), 'fetched')
-      t.match(box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0, atRest: 1 })
+      matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0, atRest: 1 })
       t.equal(box.count('envelopes'), 0, 'its bytes are gone')
       box.reopen()
     }
@@ -73,7 +78,7 @@ t.test('an id that another message has is refused, not answered for it', async (
   t.equal((await first).outcome.outcome, 'stored')
   const third = { ...messageTo('cleo') }
   const [left, right] = await Promise.all([box.store(third), box.store(third)])
-  t.same(left.outcome, right.outcome, 'and one that comes twice at once is stored once')
+  t.strictSame(left.outcome, right.outcome, 'and one that comes twice at once is stored once')
   t.equal(left.arrivals.length + right.arrivals.length, 1)
 })
 
@@ -84,22 +89,26 @@ t.test('each device has a queue, by places that rise by one', async (t) => {
   await box.store(one, { devices })
   await box.store(two, { devices })
   await box.store(three, { devices: [phone, laptop, tablet] })
-  t.same(idsOf(box.fetch('ada', phone)), ids(one, two, three))
-  t.same(idsOf(box.fetch('ada', tablet)), ids(three), 'a new device gets what comes from then on')
+  t.strictSame(idsOf(box.fetch('ada', phone)), ids(one, two, three))
+  t.strictSame(
+    idsOf(box.fetch('ada', tablet)),
+    ids(three),
+    'a new device gets what comes from then on',
+  )
   const places = box.fetch('ada', phone).messages.map(({ place }) => place)
-  t.same(
+  t.strictSame(
     places,
     [0, 1, 2].map((more) => (places[0] ?? 0) + more),
   )
-  t.same(idsOf(box.fetch('ada', phone, places[0])), ids(two, three))
-  t.match(box.mailboxes.counts(), { waiting: 3, bytes: 300, names: 1 }, 'counted once')
+  t.strictSame(idsOf(box.fetch('ada', phone, places[0])), ids(two, three))
+  matches(t, box.mailboxes.counts(), { waiting: 3, bytes: 300, names: 1 }, 'counted once')
 
   await box.mailboxes.acknowledge('ada', phone, [one.messageId])
   t.equal(box.mailboxes.stateOf('ada', one.messageId, one.receiptKey), 'fetched')
-  t.same(idsOf(box.fetch('ada', laptop)), ids(one, two, three), 'the other still gets it')
+  t.strictSame(idsOf(box.fetch('ada', laptop)), ids(one, two, three), 'the other still gets it')
   t.equal(box.mailboxes.waiting('ada', phone), 2)
   await box.mailboxes.acknowledge('ada', laptop, [one.messageId, two.messageId])
-  t.match(box.mailboxes.counts(), { waiting: 2, atRest: 1 })
+  matches(t, box.mailboxes.counts(), { waiting: 2, atRest: 1 })
   t.equal(await box.mailboxes.acknowledge('bob', phone, [two.messageId]), 0, "not another's")
   t.equal(box.mailboxes.waiting('ada', phone), 2)
 })
@@ -124,12 +133,12 @@ t.test('a fetch brings at least one, and else as many bytes as are asked for', a
     const { messages: got, more, waiting } = box.mailboxes.fetch('ada', phone, 0, bytesMax)
     return [got.length, more, waiting]
   }
-  t.same(fetched(0), [1, true, 3])
-  t.same(fetched(599), [1, true, 3])
-  t.same(fetched(600), [2, true, 3])
-  t.same(fetched(900), [3, false, 3])
-  t.same(fetched(2 ** 32), [3, false, 3])
-  t.same(box.fetch('nobody'), { messages: [], waiting: 0, more: false })
+  t.strictSame(fetched(0), [1, true, 3])
+  t.strictSame(fetched(599), [1, true, 3])
+  t.strictSame(fetched(600), [2, true, 3])
+  t.strictSame(fetched(900), [3, false, 3])
+  t.strictSame(fetched(2 ** 32), [3, false, 3])
+  t.strictSame(box.fetch('nobody'), { messages: [], waiting: 0, more: false })
 })
 
 t.test('of those who want a place in an order the first gets it', async (t) => {
@@ -138,30 +147,36 @@ t.test('of those who want a place in an order the first gets it', async (t) => {
   const [first, second] = [messageTo('ada'), messageTo('ada')]
   // Both in one transaction.
   const outcomes = await Promise.all([box.store(first, { order }), box.store(second, { order })])
-  t.match(outcomes[0].outcome, { outcome: 'stored' })
+  matches(t, outcomes[0].outcome, { outcome: 'stored' })
   const lost = {
     outcome: 'conflict' as const,
     messageId: first.messageId,
     envelope: first.envelope,
   }
-  t.same(outcomes[1].outcome, lost)
+  t.strictSame(outcomes[1].outcome, lost)
   t.equal(box.mailboxes.waiting('ada', phone), 1)
-  t.match((await box.store(first, { order })).outcome, { outcome: 'stored' }, "the winner's repeat")
+  matches(
+    t,
+    (await box.store(first, { order })).outcome,
+    { outcome: 'stored' },
+    "the winner's repeat",
+  )
   for (const [what, other] of [
     ['another epoch', { ...order, epoch: 5 }],
     ['another group', { ...order, group: new Uint8Array(32).fill(8) }],
   ] as const) {
-    t.match(
+    matches(
+      t,
       (await box.store(messageTo('ada'), { order: other })).outcome,
       { outcome: 'stored' },
       what,
     )
   }
-  t.match((await box.store(messageTo('bob'), { order })).outcome, { outcome: 'stored' })
+  matches(t, (await box.store(messageTo('bob'), { order })).outcome, { outcome: 'stored' })
 
   await box.mailboxes.acknowledge('ada', phone, [first.messageId])
   box.reopen()
-  t.same((await box.store(second, { order })).outcome, lost, 'also once it was fetched')
+  t.strictSame((await box.store(second, { order })).outcome, lost, 'also once it was fetched')
 })
 
 t.test('a full mailbox refuses, and nothing changes', async (t) => {
@@ -173,13 +188,18 @@ t.test('a full mailbox refuses, and nothing changes', async (t) => {
   await box.store(two)
   const before = box.mailboxes.counts()
   const refused = await refusedWith(box.store(three))
-  t.match(refused, { code: 'mailbox-full', retry: true, retryAfterMs: 60_000 })
-  t.same(box.mailboxes.counts(), before)
-  t.same(idsOf(box.fetch('ada')), ids(one, two))
-  t.match((await box.store(one)).outcome, { outcome: 'stored' }, 'what is there is still answered')
-  t.match((await box.store(messageTo('bob'))).outcome, { outcome: 'stored' }, 'others have room')
+  matches(t, refused, { code: 'mailbox-full', retry: true, retryAfterMs: 60_000 })
+  t.strictSame(box.mailboxes.counts(), before)
+  t.strictSame(idsOf(box.fetch('ada')), ids(one, two))
+  matches(
+    t,
+    (await box.store(one)).outcome,
+    { outcome: 'stored' },
+    'what is there is still answered',
+  )
+  matches(t, (await box.store(messageTo('bob'))).outcome, { outcome: 'stored' }, 'others have room')
   await box.mailboxes.acknowledge('ada', phone, [one.messageId])
-  t.match((await box.store(three)).outcome, { outcome: 'stored' }, 'and so has it, once fetched')
+  matches(t, (await box.store(three)).outcome, { outcome: 'stored' }, 'and so has it, once fetched')
 })
 
 t.test('a node that is full refuses everybody', async (t) => {
@@ -194,7 +214,7 @@ t.test('a node that is full refuses everybody', async (t) => {
   box.reopen()
   t.equal(await codeOf(box.store(messageTo('cleo'))), 'mailbox-full', 'also after a restart')
   await box.mailboxes.acknowledge('ada', phone, [one.messageId])
-  t.match((await box.store(messageTo('cleo'))).outcome, { outcome: 'stored' })
+  matches(t, (await box.store(messageTo('cleo'))).outcome, { outcome: 'stored' })
 })
 
 t.test('names that fill a node leave room to those that have little', async (t) => {
@@ -237,12 +257,16 @@ t.test('a device that is away makes room for those that fetch', async (t) => {
   await box.mailboxes.see('ada', phone, nowMs)
   const fresh = messageTo('ada', { sentAtMs: nowMs })
   await box.store(fresh, { devices, nowMs })
-  t.same(idsOf(box.fetch('ada', laptop)), ids(second, ...unfetched, fresh), 'the oldest is missing')
-  t.same(idsOf(box.fetch('ada', phone)), ids(...unfetched, fresh), 'the other lost nothing')
+  t.strictSame(
+    idsOf(box.fetch('ada', laptop)),
+    ids(second, ...unfetched, fresh),
+    'the oldest is missing',
+  )
+  t.strictSame(idsOf(box.fetch('ada', phone)), ids(...unfetched, fresh), 'the other lost nothing')
   t.equal(box.mailboxes.waiting('ada', laptop), 4)
   const places = box.fetch('ada', laptop).messages.map(({ place }) => place - firstPlace)
-  t.same(places, [1, 2, 3, 4], 'and the place that is missing tells of it')
-  t.match((await box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })).outcome, {
+  t.strictSame(places, [1, 2, 3, 4], 'and the place that is missing tells of it')
+  matches(t, (await box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })).outcome, {
     outcome: 'stored',
   })
   const beyond = box.store(messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })

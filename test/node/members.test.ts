@@ -21,6 +21,7 @@ import {
   testFederation,
   testOwner,
 } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 
 const federation = testFederation(4, undefined, 'restarting')
@@ -216,14 +217,14 @@ function expectOneOwner(
     t.equal(new Set(owners).size, 1, `${name} has one owner`)
   }
   for (const { driver, store } of members) {
-    t.same(store.evidence(), [], 'nobody has contradicted itself')
-    t.match(driver.status, { undecided: 0, contradicted: 0, exposed: [] })
+    t.strictSame(store.evidence(), [], 'nobody has contradicted itself')
+    matches(t, driver.status, { undecided: 0, contradicted: 0, exposed: [] })
   }
   for (const answer of answers) {
     if (answer.outcome !== 'certified' && answer.outcome !== 'taken') continue
     const { name, id } = answer.certificate.registration
     const kept = members[0]?.store.newest(name)?.certificate.registration.id
-    t.same(kept, id, 'what an owner was told outlives every restart')
+    t.strictSame(kept, id, 'what an owner was told outlives every restart')
   }
 }
 
@@ -237,7 +238,7 @@ for (const seed of [1, 2, 3]) {
     )
 
     expectOneOwner(t, members, answers)
-    for (const { store } of members) t.same(store.slots(), [])
+    for (const { store } of members) t.strictSame(store.slots(), [])
   })
 
   t.test(`the same, while the next epoch is decided (seed ${seed})`, async (t) => {
@@ -260,12 +261,12 @@ for (const seed of [1, 2, 3]) {
     )
     expectOneOwner(t, members, answers)
     for (const { store, erased } of members) {
-      t.same(
+      t.strictSame(
         store.manifests().map(({ manifest: { epoch } }) => epoch),
         [0, 1],
       )
       t.ok(store.closings(0).length >= 3, 'what it has settled by')
-      t.same([...erased], [0])
+      t.strictSame([...erased], [0])
     }
   })
 }

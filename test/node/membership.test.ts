@@ -23,11 +23,11 @@ import { askOperatorJson } from '../../node/operator/client.js'
 import { openStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeManifest, encodeManifest, type Member } from '../../proto/members/manifest.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
-import { foundSeveral, type Several, until } from './support/several.js'
-
-t.setTimeout(300_000)
+import { foundSeveral, type Several } from './support/several.js'
 
 /** As its operator would, over the socket. */
 async function ask(node: RunningNode, what: string, given: object = {}) {
@@ -82,11 +82,11 @@ t.test('a federation of one grows to three, and one of three is replaced', async
   await claimEverywhere([first], 'ada')
   const second = await follower(several, 'second', first)
   const third = await follower(several, 'third', first)
-  t.match(first.status(), { role: 'alone', warnings: [] })
-  t.match(second.status(), { role: 'mirror', voting: 'This node is a mirror.' })
+  matches(t, first.status(), { role: 'alone', warnings: [] })
+  matches(t, second.status(), { role: 'mirror', voting: 'This node is a mirror.' })
   const secondCard = await ask(second, 'card')
   const thirdCard = await ask(third, 'card')
-  t.match(secondCard, { nodeKey: keyOf(second), votingKeyEpoch: 1 })
+  matches(t, secondCard, { nodeKey: keyOf(second), votingKeyEpoch: 1 })
 
   await t.rejects(ask(first, 'propose', { change: 'add', cards: [secondCard] }), {
     message: /With two members, .* Go from 1 member to 3/,
@@ -98,11 +98,11 @@ t.test('a federation of one grows to three, and one of three is replaced', async
   await t.rejects(ask(first, 'propose', { change: 'grow' }), { message: /Unknown change/ })
 
   const added = await ask(first, 'propose', { change: 'add', cards: [secondCard, thirdCard] })
-  t.match(added, { outcome: 'decided', epoch: 1, approvals: 1, needed: 1, notes: [] })
+  matches(t, added, { outcome: 'decided', epoch: 1, approvals: 1, needed: 1, notes: [] })
   const three = [first, second, third]
   await inEpoch(three, 1)
   await until(() => three.every((node) => node.status().voting === true), 'all three vote')
-  t.match(first.status(), { role: 'member', members: 3, quorum: 2, evidence: 0 })
+  matches(t, first.status(), { role: 'member', members: 3, quorum: 2, evidence: 0 })
   t.notOk(existsSync(first.paths.votingKey(0)), 'the key of the closed epoch is erased')
   t.ok(existsSync(first.paths.votingKey(2)), 'and the next one is there')
   await claimEverywhere(three, 'bob')
@@ -116,19 +116,19 @@ t.test('a federation of one grows to three, and one of three is replaced', async
   }
   await third.close()
   const proposed = await ask(first, 'propose', given)
-  t.match(proposed, { outcome: 'incomplete', epoch: 2, approvals: 1, needed: 2 })
+  matches(t, proposed, { outcome: 'incomplete', epoch: 2, approvals: 1, needed: 2 })
   await t.rejects(ask(fourth, 'approve', { proposal: proposed.proposal }), {
     message: /not a member/,
   })
   const again = await ask(first, 'approve', { proposal: proposed.proposal })
-  t.match(again, { outcome: 'incomplete', approvals: 1 }, 'an approval counts once')
+  matches(t, again, { outcome: 'incomplete', approvals: 1 }, 'an approval counts once')
   const approved = await ask(second, 'approve', { proposal: proposed.proposal })
-  t.match(approved, { outcome: 'decided', approvals: 2 })
+  matches(t, approved, { outcome: 'decided', approvals: 2 })
   const now = [first, second, fourth]
   await inEpoch(now, 2)
   await claimEverywhere(now, 'eve')
-  t.match(await ask(first, 'approve', { proposal: proposed.proposal }), { outcome: 'decided' })
-  t.match(fourth.status(), { role: 'member', voting: true })
+  matches(t, await ask(first, 'approve', { proposal: proposed.proposal }), { outcome: 'decided' })
+  matches(t, fourth.status(), { role: 'member', voting: true })
   await t.rejects(ask(first, 'propose', { change: 'remove', nodeKeys: [keyOf(third)] }), {
     message: /is not a member/,
   })
@@ -171,9 +171,11 @@ t.test('proposals that should not be are refused, each with its reason', async (
   })
 
   const removed = await propose({ change: 'remove', nodeKeys: [key(fourth)] })
-  t.match(removed.notes, [/With 3 members, the federation tolerates 0 dishonest ones instead of 1/])
+  matches(t, removed.notes, [
+    /With 3 members, the federation tolerates 0 dishonest ones instead of 1/,
+  ])
   const policy = await propose({ change: 'policy', policy: { quarantineMs: 5_000 } })
-  t.match(policy, { outcome: 'incomplete', needed: 3 })
+  matches(t, policy, { outcome: 'incomplete', needed: 3 })
   const good = policy.proposal as Record<string, unknown>
   const table: readonly [object, RegExp][] = [
     [{}, /not a proposal file of this version/],
@@ -211,10 +213,11 @@ t.test('proposals that should not be are refused, each with its reason', async (
     await ask(second, 'approve', { proposal: good }),
     await ask(second, 'approve', { proposal: removed.proposal }),
   ]
-  t.match([one, two], [{ approvals: 2 }, { approvals: 2 }])
-  t.match(await ask(third, 'approve', { proposal: one.proposal }), { outcome: 'decided' })
+  matches(t, [one, two], [{ approvals: 2 }, { approvals: 2 }])
+  matches(t, await ask(third, 'approve', { proposal: one.proposal }), { outcome: 'decided' })
   await inEpoch(nodes, 1)
-  t.match(
+  matches(
+    t,
     nodes.map((node) => node.status().voting),
     [true, true, true, true],
   )
@@ -238,11 +241,11 @@ t.test('whoever has announced no key is listed without, and named', async (t) =>
   await until(() => nodes.every((node) => node.status().voting === true), 'three vote')
   await untilHeard(first, [second, third])
   const renewed = await ask(first, 'propose', { change: 'renew' })
-  t.match(renewed.notes, [/has not announced a new voting key for epoch 1/])
+  matches(t, renewed.notes, [/has not announced a new voting key for epoch 1/])
   const more = await ask(second, 'approve', { proposal: renewed.proposal })
-  t.match(await ask(third, 'approve', { proposal: more.proposal }), { outcome: 'decided' })
+  matches(t, await ask(third, 'approve', { proposal: more.proposal }), { outcome: 'decided' })
   await inEpoch(nodes, 1)
-  t.match(first.status().warnings, [
+  matches(t, first.status().warnings, [
     /Member 3 has no voting key in epoch 1: only 3 of 4 members can vote/,
   ])
   const fourth = await several.start(several.directories[3] ?? '')
@@ -250,7 +253,7 @@ t.test('whoever has announced no key is listed without, and named', async (t) =>
   t.match(fourth.status().voting, /has no voting key/)
   await untilHeard(first, [second, third, fourth])
   const last = await ask(first, 'propose', { change: 'renew' })
-  t.same(last.notes, [])
+  t.strictSame(last.notes, [])
 })
 
 t.test('operators who share no keys found a federation', async (t) => {
@@ -283,7 +286,7 @@ t.test('operators who share no keys found a federation', async (t) => {
   })
   genesis = approveGenesis(third, genesis, passphrase)
   genesis = approveGenesis(second, approveGenesis(second, genesis, passphrase), passphrase)
-  t.same(
+  t.strictSame(
     genesis.approvals.map(({ member }) => member),
     [0, 1, 2],
   )
@@ -299,7 +302,7 @@ t.test('a card that was changed is refused', async (t) => {
   const directory = join(temporaryDirectory(t), 'founder')
   const card = initialiseFounder({ dataDirectory: directory, multiaddrs: [], issuedAtMs: 1 })
   const good = formatCard(card) as Record<string, unknown>
-  t.same(openCard(good, nodeSignatures, 'The card').nodeKey, card.nodeKey)
+  t.strictSame(openCard(good, nodeSignatures, 'The card').nodeKey, card.nodeKey)
   const table: readonly [unknown, RegExp][] = [
     [undefined, /not a member card/],
     [{ ...good, version: 2 }, /not a member card/],

@@ -6,12 +6,10 @@ import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import type { SendBody } from '../../proto/requests/messages.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
-import { foundSeveral, until } from './support/several.js'
-
-// A busy machine is no fault.
-t.setTimeout(300_000)
+import { foundSeveral } from './support/several.js'
 
 async function fourNodes(t: CleanUp, settings: Partial<NodeSettings> = {}) {
   const several = foundSeveral(t, 4)
@@ -93,11 +91,11 @@ t.test('what any node takes comes to the home node, once', async (t) => {
   await until(() => at(2).status().messages.outbox.queued === 0, 'and nothing is under way')
   t.equal(await stateOf(at(3), relayed), 'stored')
   t.equal(await stateOf(at(1), relayed), 'stored')
-  t.same(new Set(await collect(at(1), 'ada', ada)), new Set([home, relayed].map(idOf)))
+  t.strictSame(new Set(await collect(at(1), 'ada', ada)), new Set([home, relayed].map(idOf)))
   t.equal(await stateOf(at(1), relayed), 'fetched')
   t.equal(await outcomeOf(at(2), relayed), 'queued', 'a repeat after it was fetched')
   await until(() => at(2).status().messages.outbox.queued === 0, 'it was brought')
-  t.same(await collect(at(1), 'ada', ada), [], 'and is not there twice')
+  t.strictSame(await collect(at(1), 'ada', ada), [], 'and is not there twice')
   const order = { group: new Uint8Array(32), epoch: 1 }
   const { receiptKey: _, ...body } = sendTo('ada')
   const ordered = await new Caller(at(2), Date.now).ask({ ...body, order })
@@ -118,7 +116,7 @@ t.test('a home node that is down loses nothing, nor does the node that relays', 
   t.equal(at(3).status().messages.outbox.queued, 20, 'they outlast the node that took them')
   await restart(1)
   await until(() => at(1).status().messages.waiting === 20, 'all came home')
-  t.same(new Set(await collect(at(1), 'ada', ada)), new Set(messages.map(idOf)))
+  t.strictSame(new Set(await collect(at(1), 'ada', ada)), new Set(messages.map(idOf)))
 })
 
 t.test('the first home node is down, and the next one is used', async (t) => {
@@ -129,7 +127,7 @@ t.test('the first home node is down, and the next one is used', async (t) => {
   const message = sendTo('ada')
   t.equal(await outcomeOf(at(3), message), 'queued')
   await until(() => at(2).status().messages.waiting === 1, 'the second home has it')
-  t.same(await collect(at(2), 'ada', ada), [idOf(message)])
+  t.strictSame(await collect(at(2), 'ada', ada), [idOf(message)])
 })
 
 t.test('what waits for a device that is away follows its name to other home nodes', async (t) => {
@@ -155,7 +153,7 @@ t.test('what waits for a device that is away follows its name to other home node
   await until(() => nodes.every((node) => node.status().names > 0), 'the name is everywhere')
   const text = sendTo('ada')
   t.equal(await outcomeOf(at(1), text), 'stored')
-  t.same(await collect(at(1), 'ada', phone), [idOf(text)])
+  t.strictSame(await collect(at(1), 'ada', phone), [idOf(text)])
   for (const [from, to] of [
     [1, 2],
     [2, 3],
@@ -165,7 +163,7 @@ t.test('what waits for a device that is away follows its name to other home node
     await until(() => waitingAt(from) === 0 && waitingAt(to) === 1, `it comes to ${to}`)
     t.equal(await stateOf(at(1), text), 'fetched', 'the phone has it')
   }
-  t.same(await collect(at(1), 'ada', laptop), [idOf(text)])
-  t.same(await collect(at(1), 'ada', phone), [idOf(text)], 'which it recognises')
+  t.strictSame(await collect(at(1), 'ada', laptop), [idOf(text)])
+  t.strictSame(await collect(at(1), 'ada', phone), [idOf(text)], 'which it recognises')
   t.equal(waitingAt(1), 0)
 })

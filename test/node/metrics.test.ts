@@ -50,29 +50,29 @@ t.test('what few people do is counted in steps, and late', async (t) => {
     const counts = countsAnswer(all)
     const figures = figuresNow(facts, 0)
     const same = [counts.sessions, counts.answers, mailboxesAnswer(all).stored]
-    t.same(same, told, 'the API says the same as metrics')
-    t.same([figures.sessions, figures.requests], told.slice(0, 2), 'and so do the plots')
+    t.strictSame(same, told, 'the API says the same as metrics')
+    t.strictSame([figures.sessions, figures.requests], told.slice(0, 2), 'and so do the plots')
     return told
   }
-  t.same(await read(), [0, 1_200, 20])
+  t.strictSame(await read(), [0, 1_200, 20])
   const { oldestAt } = outboxAnswer({ status: facts.status() } as Parameters<
     typeof outboxAnswer
   >[0])
   t.equal(oldestAt, '1970-01-01T00:20:00.000Z')
   Object.assign(seen, { sessions: 8, requests: 1_777, stored: 44, packets: 1_000 })
   elapsedMs = 599_999
-  t.same(await read(), [0, 1_200, 20], 'not at once')
+  t.strictSame(await read(), [0, 1_200, 20], 'not at once')
   elapsedMs = 600_000
-  t.same(await read(), [10, 1_200, 20])
+  t.strictSame(await read(), [10, 1_200, 20])
   elapsedMs = 900_000
-  t.same(await read(), [10, 1_500, 30], 'evenly, so that rates are means')
+  t.strictSame(await read(), [10, 1_500, 30], 'evenly, so that rates are means')
   elapsedMs = 1_200_000
-  t.same(await read(), [10, 1_800, 40])
+  t.strictSame(await read(), [10, 1_800, 40])
   Object.assign(seen, { sessions: 100, requests: 1_801, stored: 44 })
-  t.same(await read(), [100, 1_801, 44], 'among many at once and exactly')
-  t.same(facts.packets().sent, 1_000)
+  t.strictSame(await read(), [100, 1_801, 44], 'among many at once and exactly')
+  t.strictSame(facts.packets().sent, 1_000)
   seen.sessions = 99
-  t.same(await read(), [10, 1_801, 44], 'no counter goes back')
+  t.strictSame(await read(), [10, 1_801, 44], 'no counter goes back')
 })
 
 t.test('packets of one second do not show among few that somebody asks', async (t) => {
@@ -81,8 +81,8 @@ t.test('packets of one second do not show among few that somebody asks', async (
   const given = { status: () => node.status(), packets: () => ({ sent, received: sent }) }
   const facts = amongFew(given as unknown as HttpFacts, () => elapsedMs)
   facts.status()
-  t.same(facts.packets(), { sent: 20, received: 20 })
+  t.strictSame(facts.packets(), { sent: 20, received: 20 })
   elapsedMs = 1_000
   sent = 40
-  t.same(facts.packets(), { sent: 20, received: 20 })
+  t.strictSame(facts.packets(), { sent: 20, received: 20 })
 })

@@ -20,9 +20,10 @@ import {
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, testClock } from './support/node.js'
-import { until } from './support/several.js'
 
 const dayMs = 86_400_000
 const hello = { kind: 'hello', versions: [1], knownEpoch: undefined } as const
@@ -155,41 +156,41 @@ t.test('both addresses are served, and the old one leads to the new', async (t) 
   const second = newKey()
   const moved = await move(node, second)
   t.not(node.address, old)
-  t.match(moved, {
+  matches(t, moved, {
     mixnetAddress: node.address,
     gateway: gatewayOf(node.address),
     invite: node.invite,
     former: { mixnetAddress: old, servedUntil: new Date(clock() + 30 * dayMs).toISOString() },
   })
-  t.match(node.status(), {
+  matches(t, node.status(), {
     mixnetAddress: node.address,
     mixnet: 'connected',
     warnings: [],
     formerAddresses: [{ mixnetAddress: old, gateway: gatewayOf(old), mixnet: 'connected' }],
   })
-  t.match(await askOperatorJson(node.paths.operatorSocket, 'invite'), { invite: node.invite })
+  matches(t, await askOperatorJson(node.paths.operatorSocket, 'invite'), { invite: node.invite })
 
   const { self, timeMs } = expectKind(await visitor.ask(old, hello), 'hello')
   t.equal(self.mixnetAddress, old, 'whoever asks there relies on it')
   t.equal(timeMs - self.issuedAtMs, 60_000, 'and sees that it is of the past')
   const { nodes } = expectKind(await visitor.ask(old, list), 'presence')
-  t.match(nodes, [{ mixnetAddress: node.address, issuedAtMs: clock() }])
+  matches(t, nodes, [{ mixnetAddress: node.address, issuedAtMs: clock() }])
   const newcomer = await Visitor.open(t, at(second))
-  t.match(await newcomer.ask(node.address, hello), { self: { mixnetAddress: node.address } })
+  matches(t, await newcomer.ask(node.address, hello), { self: { mixnetAddress: node.address } })
 
   clock.advance(dayMs - 300_000)
   await until(
     () => visitor.pushed.length > 0,
     'the session of before the move is told that it ends',
   )
-  t.match(visitor.pushed, [{ kind: 'expiring' }])
+  matches(t, visitor.pushed, [{ kind: 'expiring' }])
 
   clock.advance(29 * dayMs)
   t.equal(node.status().formerAddresses.length, 1)
   clock.advance(dayMs)
   await until(() => node.status().formerAddresses.length === 0, 'its time is over')
-  t.same(identitiesIn(directory), ['mixnet-identity-2'])
-  t.match(await newcomer.ask(node.address, hello), { kind: 'hello' })
+  t.strictSame(identitiesIn(directory), ['mixnet-identity-2'])
+  matches(t, await newcomer.ask(node.address, hello), { kind: 'hello' })
 })
 
 t.test('a restart keeps both, and the time that the old one has left', async (t) => {
@@ -204,14 +205,14 @@ t.test('a restart keeps both, and the time that the old one has left', async (t)
   t.equal(second.address, address)
   const visitor = await Visitor.open(t, at('first'))
   const { self, timeMs } = expectKind(await visitor.ask(old, hello), 'hello')
-  t.match(self, { mixnetAddress: old })
+  matches(t, self, { mixnetAddress: old })
   t.equal(timeMs - self.issuedAtMs, dayMs + 60_000)
   await second.close()
   clock.advance(dayMs)
   const third = await start()
-  t.same(third.status().formerAddresses, [])
+  t.strictSame(third.status().formerAddresses, [])
   t.equal(third.address, address)
-  t.same(identitiesIn(directory), ['mixnet-identity-2'])
+  t.strictSame(identitiesIn(directory), ['mixnet-identity-2'])
   await third.close()
   writeFileSync(third.paths.mixnetAddresses, '{"current":')
   await t.rejects(start(), { code: 'identity', message: /mixnet-addresses\.json is damaged/ })
@@ -237,8 +238,8 @@ t.test('a move that does not work changes nothing', async (t) => {
   await t.rejects(move(node, 'worst'), { message: /Missing gateway/ })
   await t.rejects(move(node, gatewayOf(address)), { message: /is already at gateway/ })
   t.equal(node.address, address)
-  t.same(node.status().formerAddresses, [])
-  t.same(readdirSync(directory).sort(), files)
+  t.strictSame(node.status().formerAddresses, [])
+  t.strictSame(readdirSync(directory).sort(), files)
 })
 
 t.test('one move at a time, and none for a nym-client', async (t) => {
@@ -270,10 +271,10 @@ t.test(
     clock.advance(1_000)
     await move(node, gatewayOf(old))
     t.equal(node.address, old)
-    t.match(node.status().formerAddresses, [{ mixnetAddress: between }])
+    matches(t, node.status().formerAddresses, [{ mixnetAddress: between }])
     t.equal(identitiesIn(directory).length, 2)
     const visitor = await Visitor.open(t, at('first'))
-    t.match(await visitor.ask(old, hello), { self: { mixnetAddress: old, issuedAtMs: clock() } })
+    matches(t, await visitor.ask(old, hello), { self: { mixnetAddress: old, issuedAtMs: clock() } })
   },
 )
 
@@ -286,8 +287,8 @@ t.test('of many addresses the oldest ends', async (t) => {
     addresses.push(node.address)
   }
   const former = node.status().formerAddresses.map(({ mixnetAddress }) => mixnetAddress)
-  t.same(former, addresses.slice(1, 4))
-  t.same(
+  t.strictSame(former, addresses.slice(1, 4))
+  t.strictSame(
     identitiesIn(directory).sort(),
     [2, 3, 4, 5].map((i) => `mixnet-identity-${i}`),
   )
@@ -303,15 +304,15 @@ t.test('while the new gateway is out of reach, others are told of the old addres
   const told = async () => expectKind(await visitor.ask(old, list), 'presence').nodes
   at(second).interrupt()
   clock.advance(31_000)
-  t.match(await told(), [{ mixnetAddress: old, issuedAtMs: clock() }])
-  t.match(await visitor.ask(old, hello), { self: { issuedAtMs: clock() } })
-  t.match(node.status(), { mixnetAddress: node.address, mixnet: 'reconnecting' })
+  matches(t, await told(), [{ mixnetAddress: old, issuedAtMs: clock() }])
+  matches(t, await visitor.ask(old, hello), { self: { issuedAtMs: clock() } })
+  matches(t, node.status(), { mixnetAddress: node.address, mixnet: 'reconnecting' })
   const health = await askOperatorJson(node.paths.operatorSocket, 'health')
-  t.match(health, { healthy: true }, 'clients reach it')
+  matches(t, health, { healthy: true }, 'clients reach it')
   at(second).restore()
   await until(() => node.status().mixnet === 'connected', 'the new one is back')
   clock.advance(5_000)
-  t.match(await told(), [{ mixnetAddress: node.address, issuedAtMs: clock() }])
+  matches(t, await told(), [{ mixnetAddress: node.address, issuedAtMs: clock() }])
   const { self } = expectKind(await visitor.ask(old, hello), 'hello')
   t.ok(self.issuedAtMs <= clock() - 60_000)
 })
@@ -329,7 +330,7 @@ t.test(
     await passing(clock, () => node.address !== old)
     t.ok(clock() - lostMs >= 3_600_000, 'it is patient')
     t.not(readFileSync(node.paths.mixnetAddress, 'utf8'), before)
-    t.match(node.status(), {
+    matches(t, node.status(), {
       mixnet: 'connected',
       warnings: [/new mixnet address since .*: the network is interrupted\. Publish/],
       formerAddresses: [{ mixnetAddress: old, mixnet: 'reconnecting' }],
@@ -338,7 +339,7 @@ t.test(
     clock.advance(3_600_000)
     await until(() => node.status().formerAddresses[0]?.mixnet === 'connected', 'both are served')
     const visitor = await Visitor.open(t, at('first'))
-    t.match(await visitor.ask(old, hello), { self: { mixnetAddress: old } })
+    matches(t, await visitor.ask(old, hello), { self: { mixnetAddress: old } })
   },
 )
 
@@ -347,13 +348,18 @@ t.test('a gateway that works and is not listed is left sooner, and served on', a
   const node = await start({ unlistedPatienceMs: 600_000 })
   const old = node.address
   list(old, false)
-  t.match(node.status(), { mixnet: 'reconnecting', mixnetReason: /does not list its gateway/ })
+  matches(t, node.status(), { mixnet: 'reconnecting', mixnetReason: /does not list its gateway/ })
   const unlistedMs = clock()
   await passing(clock, () => node.address !== old)
   t.ok(clock() - unlistedMs >= 600_000)
   t.ok(clock() - unlistedMs < 3_600_000, 'not as late as for one that is gone')
   const visitor = await Visitor.open(t, at('first'))
-  t.match(await visitor.ask(old, hello), { self: { mixnetAddress: old } }, 'who knows it goes on')
+  matches(
+    t,
+    await visitor.ask(old, hello),
+    { self: { mixnetAddress: old } },
+    'who knows it goes on',
+  )
   const [former] = node.status().formerAddresses
   t.ok(Date.parse(former?.servedUntil ?? '') - clock() > 300 * dayMs, 'old invites lead there')
 
@@ -363,7 +369,7 @@ t.test('a gateway that works and is not listed is left sooner, and served on', a
   clock.advance(3_600_000)
   await until(() => node.status().formerAddresses[0]?.mixnet === 'connected', 'the old one is back')
   const health = await askOperatorJson(node.paths.operatorSocket, 'health')
-  t.match(health, { healthy: true }, 'clients find it there')
+  matches(t, health, { healthy: true }, 'clients find it there')
   t.equal(node.address, address, 'so it needs no third one')
 })
 
@@ -376,7 +382,7 @@ t.test('a gateway that is gone at the start', async (t) => {
   const starting = start({ gatewayPatienceMs: 3_600_000 })
   const { operatorSocket } = node.paths
   const status = () => askOperatorJson(operatorSocket, 'status')
-  t.match(await status(), { state: 'starting', mixnetAddress: '' })
+  matches(t, await status(), { state: 'starting', mixnetAddress: '' })
   let isServing = false
   starting.then(() => {
     isServing = true
@@ -384,5 +390,5 @@ t.test('a gateway that is gone at the start', async (t) => {
   await passing(clock, () => isServing)
   const later = await starting
   t.not(later.address, old)
-  t.match(await status(), { state: 'serving', formerAddresses: [{ mixnetAddress: old }] })
+  matches(t, await status(), { state: 'serving', formerAddresses: [{ mixnetAddress: old }] })
 })

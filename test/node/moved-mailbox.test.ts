@@ -15,9 +15,10 @@ import { askOperatorJson } from '../../node/operator/client.js'
 import { loginKeys } from '../../proto/names/registration.js'
 import { hasty } from '../client/rig.js'
 import { letter } from '../messaging/post-office.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { silent, unhurried } from './support/node.js'
-import { until } from './support/several.js'
 
 const hourMs = 3_600_000
 
@@ -83,7 +84,7 @@ t.test('letters come before, during and after', async (t) => {
   const ann = createMail((await enter()).context)
   await ann.post(letter('bob', 1), within())
   await until(() => taken.length === 1, 'it comes through the session of before')
-  t.same(node.status().formerAddresses[0]?.mixnetAddress, old)
+  t.strictSame(node.status().formerAddresses[0]?.mixnetAddress, old)
 
   aheadMs += 13 * hourMs
   const { federation } = bob.context
@@ -95,6 +96,6 @@ t.test('letters come before, during and after', async (t) => {
   await until(() => node.status().formerAddresses.length === 0, 'the old one has ended')
   await ann.post(letter('bob', 2), within())
   await until(() => taken.length === 2, 'it comes through a session at the new address')
-  t.same(taken, [1, 2])
-  t.match(mailbox.homes, [{ state: 'live' }])
+  t.strictSame(taken, [1, 2])
+  matches(t, mailbox.homes, [{ state: 'live' }])
 })

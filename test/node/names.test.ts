@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { signRegistration } from '../../proto/names/registration.js'
 import { type ResponseBody, registerSigningBytes } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import {
   Caller,
   expectKind,
@@ -39,11 +40,11 @@ t.test(
     const registration = signRegistration(caller.content('ada', owner), owner, 0)
     const first = certified(await caller.register(registration, owner))
     const again = certified(await caller.register(registration, owner))
-    t.same(again.id, first.id)
+    t.strictSame(again.id, first.id)
     // Even days later, when it would be stale: its owner may have lost the answer.
     clock.advance(10 * 86_400_000)
-    t.same(certified(await caller.register(registration, owner)).id, first.id)
-    t.same(taken(await caller.claim('ada', owner)).id, first.id)
+    t.strictSame(certified(await caller.register(registration, owner)).id, first.id)
+    t.strictSame(taken(await caller.claim('ada', owner)).id, first.id)
   },
 )
 
@@ -99,16 +100,16 @@ t.test('update, rotate, retire, and claim again after the quarantine', async (t)
   const stranger = newOwner()
   const reclaim = { sequence: 4, previous: retirement.id, action: 'claim' } as const
   clock.advance(600_000)
-  t.match(refusal(await caller.claim('ada', stranger, reclaim)), {
+  matches(t, refusal(await caller.claim('ada', stranger, reclaim)), {
     code: 'quarantined',
     retry: true,
     retryAfterMs: 3_000_000,
   })
   t.equal(refusal(await caller.claim('ada', owner, reclaim)).code, 'quarantined', 'rotated away')
   clock.advance(3_000_000)
-  t.same(certified(await caller.claim('ada', stranger, reclaim)).ownerKey, stranger.publicKey)
+  t.strictSame(certified(await caller.claim('ada', stranger, reclaim)).ownerKey, stranger.publicKey)
   // A first claim is decided for ever, whatever became of the name.
-  t.same(taken(await caller.claim('ada', newOwner())).id, claim.id)
+  t.strictSame(taken(await caller.claim('ada', newOwner())).id, claim.id)
 })
 
 t.test(
@@ -128,7 +129,7 @@ t.test(
     const reclaim = { sequence: 2, previous: retirement.id, action: 'claim' } as const
     const later = new Caller(node, clock)
     const stranger = newOwner()
-    t.match(refusal(await later.claim('ada', stranger, reclaim)), {
+    matches(t, refusal(await later.claim('ada', stranger, reclaim)), {
       code: 'quarantined',
       retryAfterMs: 2 ** 32 - 1,
     })
@@ -147,7 +148,7 @@ t.test('whoever has given a name up gets it back during the quarantine', async (
   const retirement = certified(await caller.claim('ada', owner, retire))
   const reclaim = { sequence: 2, previous: retirement.id, action: 'claim' } as const
   t.equal(refusal(await caller.claim('ada', newOwner(), reclaim)).code, 'quarantined')
-  t.same(certified(await caller.claim('ada', owner, reclaim)).ownerKey, owner.publicKey)
+  t.strictSame(certified(await caller.claim('ada', owner, reclaim)).ownerKey, owner.publicKey)
   t.equal((await newest(caller, 'ada'))?.sequence, 2)
 })
 
@@ -183,7 +184,7 @@ t.test('what a registration is refused for', async (t) => {
     registerSigningBytes(node.federationId, node.nodeKey, challenge, good.id),
   )
   const unanswered = { kind: 'register', registration: good, challenge, signature: other } as const
-  t.match(refusal(await caller.ask(unanswered)), {
+  matches(t, refusal(await caller.ask(unanswered)), {
     code: 'bad-signature',
     sentence: /challenge/,
     retry: false,

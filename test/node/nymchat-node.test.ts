@@ -28,6 +28,8 @@ import {
   p256Signer,
   portableSignatures,
 } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import {
   Caller,
@@ -38,7 +40,6 @@ import {
   testClock,
 } from './support/node.js'
 import { drawSecrets, NymchatUser } from './support/nymchat-user.js'
-import { until } from './support/several.js'
 
 /** Longer than a pushed message takes to count as arrived when its reader is heard again. */
 const confirmedMs = 11_000
@@ -91,11 +92,11 @@ t.test('register, login, query and send at one node', async (t) => {
     'lookup',
   )
   const registration = found.outcome === 'found' ? found.certificate.registration : undefined
-  t.match(registration, { scheme: 'nymchat', action: 'claim', sequence: 0, name: 'alice' })
-  t.same(registration?.ownerKey, alice.signer.publicKey)
-  t.same(registration?.homeNodes, [node.nodeKey], 'its mail is kept here')
+  matches(t, registration, { scheme: 'nymchat', action: 'claim', sequence: 0, name: 'alice' })
+  t.strictSame(registration?.ownerKey, alice.signer.publicKey)
+  t.strictSame(registration?.homeNodes, [node.nodeKey], 'its mail is kept here')
   t.equal(await bob.login(server), 'success')
-  t.same(await alice.query(server, 'bob'), bob.signer.publicKey)
+  t.strictSame(await alice.query(server, 'bob'), bob.signer.publicKey)
   t.equal(await alice.query(server, 'nobody'), undefined)
   const thief = await NymchatUser.open(t, network, 'alice')
   t.equal(await thief.register(server), 'error: username already in use')
@@ -105,13 +106,13 @@ t.test('register, login, query and send at one node', async (t) => {
   const sending = alice.sending('bob', bob.signer.publicKey, 'good morning')
   t.equal(await alice.ask(server, sending), 'success')
   await until(() => bob.messages().length === 1, 'bob hears it')
-  t.same(
+  t.strictSame(
     alice.heard.slice(told).map(({ action }) => action),
     ['sendResponse'],
   )
-  t.same(bob.texts({ alice: alice.signer.publicKey }), ['alice: good morning'])
+  t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: good morning'])
   const [message] = bob.messages()
-  t.same([...parseJsonObject(message ?? '').keys()], ['sender', 'body'], 'and nothing else')
+  t.strictSame([...parseJsonObject(message ?? '').keys()], ['sender', 'body'], 'and nothing else')
   t.ok(signerOf([...alice.heard, ...bob.heard]), 'one key of the node signs everything')
   t.equal(node.status().requests.dropped.flooding, 0)
 })
@@ -131,7 +132,7 @@ t.test(
     await bob.start()
     t.equal(await bob.login(one.server), 'success')
     await until(() => bob.messages().length === 3, 'all three follow')
-    t.same(bob.texts(keys), ['alice: one', 'alice: two', 'alice: three'])
+    t.strictSame(bob.texts(keys), ['alice: one', 'alice: two', 'alice: three'])
     t.equal(
       bob.heard.findIndex(({ action }) => action === 'incomingMessage'),
       2,
@@ -145,7 +146,7 @@ t.test(
     await bob.start()
     t.equal(await bob.login(one.server), 'success')
     await bob.query(one.server, 'alice')
-    t.same(bob.messages(), [], 'and nothing comes twice')
+    t.strictSame(bob.messages(), [], 'and nothing comes twice')
   },
 )
 
@@ -162,10 +163,10 @@ t.test(
       alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, text))
     t.equal(await send('one'), 'success')
     t.equal(await send('two'), 'success')
-    t.same(bob.messages(), [])
+    t.strictSame(bob.messages(), [])
     await bob.query(one.server, 'alice')
     await until(() => bob.messages().length === 2, 'both follow')
-    t.same(bob.texts({ alice: alice.signer.publicKey }), ['alice: one', 'alice: two'])
+    t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: one', 'alice: two'])
   },
 )
 
@@ -195,12 +196,12 @@ t.test('a node that starts again has names, mailboxes and its key, and no routes
     'success',
     'who wrote it is told by the signature, without a login',
   )
-  t.same(await alice.query(one.server, 'bob'), bob.signer.publicKey)
-  t.same(signerOf(alice.heard.slice(heard)), key)
-  t.same(bob.messages(), [], 'nobody has told this node where bob is')
+  t.strictSame(await alice.query(one.server, 'bob'), bob.signer.publicKey)
+  t.strictSame(signerOf(alice.heard.slice(heard)), key)
+  t.strictSame(bob.messages(), [], 'nobody has told this node where bob is')
   t.equal(await bob.login(one.server), 'success')
   await until(() => bob.messages().length === 2, 'both follow the login')
-  t.same(bob.texts({ alice: alice.signer.publicKey }), ['alice: before', 'alice: after'])
+  t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: before', 'alice: after'])
 })
 
 t.test('a node stops while a message is being pushed, and loses nothing', async (t) => {
@@ -248,7 +249,7 @@ t.test('a repeated send is delivered once, and moves no route', async (t) => {
   t.equal(await bob.ask(one.server, answer), 'success')
   await until(() => alice.messages().length === 1, 'alice is still reached')
   await mallory.query(one.server, 'alice')
-  t.same(mallory.messages(), [], 'who repeats her words does not get her mail')
+  t.strictSame(mallory.messages(), [], 'who repeats her words does not get her mail')
 })
 
 t.test('a native user and a nymCHAT user write to each other', async (t) => {
@@ -273,11 +274,11 @@ t.test('a native user and a nymCHAT user write to each other', async (t) => {
   for (let i = 0; i < 2; i++)
     t.equal(expectKind(await caller.ask(letter), 'send').outcome, 'stored')
   await until(() => bob.messages().length === 1, 'bob hears it')
-  t.same(bob.texts({ ada: ada.publicKey }), ['ada: hello nymCHAT'])
+  t.strictSame(bob.texts({ ada: ada.publicKey }), ['ada: hello nymCHAT'])
   const status = { kind: 'status', recipient: 'bob', messageId, receiptKey } as const
   t.equal(expectKind(await caller.ask(status), 'status').state, 'stored')
   one.clock.advance(confirmedMs)
-  t.same(await bob.query(one.server, 'ada'), ada.publicKey)
+  t.strictSame(await bob.query(one.server, 'ada'), ada.publicKey)
   await until(() => one.waiting === 0, 'it has arrived')
   t.equal(expectKind(await caller.ask(status), 'status').state, 'fetched', 'and ada can know')
 
@@ -290,7 +291,7 @@ t.test('a native user and a nymCHAT user write to each other', async (t) => {
   const got = messages[0]?.envelope ?? new Uint8Array()
   t.ok(isStoredMessage(got))
   const read = decodeStoredMessage(got)
-  t.match(read, { sender: 'bob', recipient: 'ada' })
+  matches(t, read, { sender: 'bob', recipient: 'ada' })
   t.ok(isSignedText(portableSignatures, bob.signer.publicKey, read.content, read.signature))
   const said = openBody(
     read.fields.get('body'),
@@ -298,7 +299,7 @@ t.test('a native user and a nymCHAT user write to each other', async (t) => {
     privateKey,
     portableSignatures,
   )
-  t.same(said, { kind: 'chat', text: 'hello native' })
+  t.strictSame(said, { kind: 'chat', text: 'hello native' })
 })
 
 t.test('a forged envelope in a mailbox is not shown, and keeps nothing from coming', async (t) => {
@@ -319,7 +320,7 @@ t.test('a forged envelope in a mailbox is not shown, and keeps nothing from comi
   await bob.start()
   t.equal(await bob.login(one.server), 'success')
   await until(() => bob.messages().length === 1, 'the genuine one comes')
-  t.same(bob.texts({ alice: alice.signer.publicKey }), ['alice: genuine'])
+  t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: genuine'])
 })
 
 t.test('a flood from one sender is dropped, and nobody else notices', async (t) => {
@@ -333,7 +334,7 @@ t.test('a flood from one sender is dropped, and nobody else notices', async (t) 
   const rubbish = new Uint8Array(500_000).fill(0x7b)
   for (let i = 0; i < 10; i++) await alice.say(one.server, rubbish)
   await until(() => one.node.status().requests.dropped.flooding >= frames / 2, 'most is dropped')
-  t.same(await bob.query(one.server, 'alice'), alice.signer.publicKey)
+  t.strictSame(await bob.query(one.server, 'alice'), alice.signer.publicKey)
   const own = bob.sending('bob', bob.signer.publicKey, 'to myself')
   t.equal(await bob.ask(one.server, own), 'success')
   await until(() => bob.messages().length === 1, 'bob is served')

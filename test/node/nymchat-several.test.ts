@@ -1,9 +1,10 @@
 /** nymCHAT's clients at several nodes of one federation: names for all, mail by the relay, homes that are away. */
 import t from 'tap'
 import type { RunningNode } from '../../node/compose.js'
+import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { NymchatUser } from './support/nymchat-user.js'
-import { foundSeveral, until } from './support/several.js'
+import { foundSeveral } from './support/several.js'
 
 async function threeTowns(t: CleanUp) {
   const several = foundSeveral(t, 3)
@@ -39,8 +40,8 @@ t.test('users of two nodes write to each other, whoever is away', async (t) => {
   const [alice, bob] = [await user('alice', 0), await user('bob', 1)]
   const keys = { alice: alice.signer.publicKey, bob: bob.signer.publicKey }
   const server = () => at(0).address
-  t.same(await alice.query(server(), 'bob'), keys.bob, 'what one node certified, both know')
-  t.same(await bob.query(at(1).address, 'alice'), keys.alice)
+  t.strictSame(await alice.query(server(), 'bob'), keys.bob, 'what one node certified, both know')
+  t.strictSame(await bob.query(at(1).address, 'alice'), keys.alice)
   const second = await NymchatUser.open(t, network, 'bob')
   t.equal(await second.register(server()), 'error: username already in use')
 
@@ -48,7 +49,7 @@ t.test('users of two nodes write to each other, whoever is away', async (t) => {
   await until(() => bob.messages().length === 1, 'the relay brings it, and it is pushed')
   t.equal(await bob.ask(at(1).address, bob.sending('alice', keys.alice, 'and back')), 'success')
   await until(() => alice.messages().length === 1, 'so does the answer')
-  t.same(alice.texts(keys), ['bob: and back'])
+  t.strictSame(alice.texts(keys), ['bob: and back'])
 
   await bob.stop()
   await stop(1)
@@ -62,7 +63,7 @@ t.test('users of two nodes write to each other, whoever is away', async (t) => {
   t.equal(await bob.login(at(1).address), 'success')
   await until(() => bob.messages().length === 3, 'everything that he has not confirmed')
   // Nodes promise each other no order.
-  t.same(bob.texts(keys).sort(), ['alice: over there', 'alice: three', 'alice: two'])
+  t.strictSame(bob.texts(keys).sort(), ['alice: over there', 'alice: three', 'alice: two'])
 })
 
 t.test('somebody logs in away from home', async (t) => {
@@ -77,10 +78,10 @@ t.test('somebody logs in away from home', async (t) => {
   await until(() => bob.messages().length > 0, 'what passes through it reaches him at once')
   await until(() => at(1).status().messages.waiting === 1, 'and waits at his home as well')
   await bob.query(at(0).address, 'alice')
-  t.same(bob.texts(keys), ['alice: welcome'], 'once')
+  t.strictSame(bob.texts(keys), ['alice: welcome'], 'once')
   await bob.stop()
   await bob.start()
   t.equal(await bob.login(at(1).address), 'success')
   await until(() => bob.messages().length === 1, 'at home he finds it')
-  t.same(bob.texts(keys), ['alice: welcome'])
+  t.strictSame(bob.texts(keys), ['alice: welcome'])
 })

@@ -9,6 +9,7 @@ import { initialise } from '../../node/membership/new-data-directory.js'
 import { verifySnapshot } from '../../node/names/snapshot.js'
 import { askOperator, askOperatorJson } from '../../node/operator/client.js'
 import { listenPrivately } from '../../node/operator/private-socket.js'
+import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import {
   Caller,
@@ -32,8 +33,8 @@ t.test('a running node hands out everything that it has certified', async (t) =>
   t.equal(facts.certificates, 150)
 
   const status = await askOperatorJson(socket, 'status')
-  t.match(status, { names: 150, state: 'serving' })
-  t.match(status?.reachability, {
+  matches(t, status, { names: 150, state: 'serving' })
+  matches(t, status?.reachability, {
     gateway: node.address.split('@')[1],
     reachableSince: new Date(clock()).toISOString(),
     roundTripMs: Number,
@@ -41,7 +42,7 @@ t.test('a running node hands out everything that it has certified', async (t) =>
     probesLost: 0,
     dayTraffic: { sentBytes: Number, receivedBytes: Number },
   })
-  t.match(await askOperatorJson(socket, 'invite'), { invite: node.invite })
+  matches(t, await askOperatorJson(socket, 'invite'), { invite: node.invite })
 })
 
 t.test('an operator who leaves in the middle disturbs nobody', async (t) => {
@@ -55,7 +56,7 @@ t.test('an operator who leaves in the middle disturbs nobody', async (t) => {
     await new Promise((resolve) => socket.write('{"ask":"export"}\n', resolve))
     socket.destroy()
   }
-  t.match(await askOperatorJson(node.paths.operatorSocket, 'status'), { names: 300 })
+  matches(t, await askOperatorJson(node.paths.operatorSocket, 'status'), { names: 300 })
 })
 
 t.test('a node that still connects shows itself and hands out its names', async (t) => {
@@ -81,22 +82,22 @@ t.test('a node that still connects shows itself and hands out its names', async 
   })
   await opening
   const early = { state: 'starting', mixnet: 'connecting', mixnetAddress: '', names: 0 }
-  t.match(await askOperatorJson(operatorSocket, 'status'), {
+  matches(t, await askOperatorJson(operatorSocket, 'status'), {
     ...early,
     reachability: { gateway: null, reachableSince: null, roundTripMs: null, dayTraffic: undefined },
   })
   await t.rejects(askOperatorJson(operatorSocket, 'invite'), { message: /still connecting/ })
   const snapshot = await askOperator(operatorSocket, 'export')
   if (snapshot === undefined) throw new Error('the node runs')
-  t.match(await verifySnapshot(snapshot, nodeSignatures), { certificates: 0 })
+  matches(t, await verifySnapshot(snapshot, nodeSignatures), { certificates: 0 })
   connect()
   const node = await starting
   t.teardown(() => node.close())
-  t.match(await askOperatorJson(operatorSocket, 'status'), {
+  matches(t, await askOperatorJson(operatorSocket, 'status'), {
     state: 'serving',
     mixnet: 'connected',
   })
-  t.match(await askOperatorJson(operatorSocket, 'invite'), { invite: node.invite })
+  matches(t, await askOperatorJson(operatorSocket, 'invite'), { invite: node.invite })
 })
 
 t.test('a node that is too busy to answer runs, and is told from none', async (t) => {

@@ -41,7 +41,7 @@ t.test('keys of earlier versions open with the file that they were made with', a
     const { publicKey } = createKeyFile(join(data, 'node.key'), 'node key', Buffer.from(line))
     const chosen = chooseOptions({ data, 'passphrase-file': file }, {})
     const opened = openKeyFile(join(data, 'node.key'), 'node key', openingPassphraseOf(chosen))
-    t.same(opened.publicKey, publicKey)
+    t.strictSame(opened.publicKey, publicKey)
     if (i < 3) t.equal(Buffer.from(passphraseOf(chosen) ?? []).toString(), 'horse', 'for new keys')
     else t.throws(() => passphraseOf(chosen), { name: 'UsageError', message: /Latin-1/ })
   }

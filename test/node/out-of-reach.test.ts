@@ -3,8 +3,10 @@ import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { startNode } from '../../node/compose.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { Caller, expectKind, nodeOptions, startTestNode, testClock } from './support/node.js'
-import { foundSeveral, until } from './support/several.js'
+import { foundSeveral } from './support/several.js'
 
 /** No message comes back at all, so a short patience loses none that would have. */
 const impatient = { loopProbeMs: 100, loopProbePatienceMs: 100 }
@@ -18,10 +20,12 @@ t.test('an open carrier does not make a node healthy', async (t) => {
   await until(() => node.status().mixnet === 'reconnecting', 'lost probes are noticed')
   clock.advance(60_000)
   const reason = /gateway is connected, but messages do not arrive/
-  t.match(node.status(), { state: 'serving', mixnetReason: reason })
-  t.match(node.status().warnings, [/^Clients have not reached this node for 60 s.*gateway is conn/])
+  matches(t, node.status(), { state: 'serving', mixnetReason: reason })
+  matches(t, node.status().warnings, [
+    /^Clients have not reached this node for 60 s.*gateway is conn/,
+  ])
   const health = await askOperatorJson(node.paths.operatorSocket, 'health')
-  t.match(health, {
+  matches(t, health, {
     healthy: false,
     reasons: [/^Clients have not reached this node for 60 s: the gateway/],
   })
@@ -33,13 +37,13 @@ t.test('an open carrier does not make a node healthy', async (t) => {
 
   faults.loss = 0
   await until(() => node.status().mixnet === 'connected', 'it heals')
-  t.match(node.status(), { mixnetReason: undefined, warnings: [] })
+  matches(t, node.status(), { mixnetReason: undefined, warnings: [] })
   const healed = await askOperatorJson(node.paths.operatorSocket, 'health')
-  t.match(healed, { healthy: true, reasons: [] })
+  matches(t, healed, { healthy: true, reasons: [] })
   clock.advance(5_000)
   const later = expectKind(await new Caller(node, clock).ask(hello), 'hello')
   t.ok(later.self.loopProbesReturned > 0)
-  t.match(node.status().requests, { requests: 2, dropped: { anonymous: 0 } }, 'no request')
+  matches(t, node.status().requests, { requests: 2, dropped: { anonymous: 0 } }, 'no request')
 })
 
 t.test('a carrier that gives up while nothing has come back yet ends the start', async (t) => {
@@ -74,14 +78,14 @@ t.test('other nodes send no client to a node that is out of reach', async (t) =>
   }
   const isTold = () => asked.status().peers[0]?.mixnetAddress === other.address
   await until(isTold, 'the other one is there')
-  t.same((await addresses()).sort(), [asked.address, other.address].sort())
+  t.strictSame((await addresses()).sort(), [asked.address, other.address].sort())
 
   network.interrupt()
   await until(() => other.status().mixnet === 'reconnecting', 'it knows')
   aheadMs += 31_000
   await until(() => !isTold(), 'it takes its address back')
-  t.same(await addresses(), [asked.address])
-  t.match(asked.status().peers[0], { connected: true, state: 'serving' }, 'a member as before')
+  t.strictSame(await addresses(), [asked.address])
+  matches(t, asked.status().peers[0], { connected: true, state: 'serving' }, 'a member as before')
 
   network.restore()
   await until(isTold, 'it can be asked again')

@@ -6,6 +6,8 @@ import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { AnswerQueue } from '../../node/mixnet/answer-queue.js'
 import { encodeRequest } from '../../proto/requests/requests.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   Caller,
   expectKind,
@@ -16,7 +18,6 @@ import {
   startTestNode,
   testClock,
 } from './support/node.js'
-import { until } from './support/several.js'
 
 interface Asked {
   readonly hasSession: boolean
@@ -227,19 +228,21 @@ t.test('requests that could not be answered in time are dropped before any work'
 
   const { answers, dropped } = structuredClone(node.status().requests)
   t.equal(await askAsStranger(), undefined)
-  t.match(node.status().requests, {
+  matches(t, node.status().requests, {
     answers,
     dropped: { overloaded: dropped.overloaded + 1, flooding: 0 },
   })
   t.equal((await member.ask({ kind: 'ping' })).kind, 'ping', 'whoever has a session goes on')
   const take = { kind: 'take-piece', fileId: randomBytes(32), number: 0, bytesMax: 1 } as const
   const refused = refusal(await member.ask(take))
-  t.match(refused, { code: 'busy', retry: true }, 'but gets no files')
+  matches(t, refused, { code: 'busy', retry: true }, 'but gets no files')
   t.ok(refused.retryAfterMs >= 1_000 && refused.retryAfterMs < 3_000)
 
   pace.messagesPerSecond = 1_000
-  while ((await askAsStranger()) === undefined) await new Promise(setImmediate)
-  t.pass('and so does everybody once the carrier has caught up')
+  await t.resolves(
+    until(async () => (await askAsStranger()) !== undefined),
+    'and so does everybody once the carrier has caught up',
+  )
   const codeNow = async () => refusal(await member.ask(take)).code
   while ((await codeNow()) === 'busy') await new Promise(setImmediate)
   t.equal(await codeNow(), 'stale', 'pieces as well, if there were any')

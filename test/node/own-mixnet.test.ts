@@ -25,11 +25,9 @@ import { startLocalnet } from '../../tools/localnet/index.js'
 import { seededRandom } from '../../tools/localnet/network/seeded-random.js'
 import { generateSigningKeyPair, signBytes } from '../../tools/localnet/protocol/signing-keys.js'
 import { labelBytes, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import type { CleanUp } from './support/directory.js'
 import { foundSeveral } from './support/several.js'
-
-// Generous, because a busy machine must not decide.
-t.setTimeout(300_000)
 
 const four = testFederation(4)
 const [{ manifest }] = four.chain
@@ -67,7 +65,7 @@ function listsAt(member: number, kept: readonly NymNodeList[] = []) {
 
 t.test('a list arrives as it was signed, or is refused', async (t) => {
   const list = listOf(0, 7, ['ada', 'bob'])
-  t.same(decodeNymNodeList(encodeNymNodeList(list)), list)
+  t.strictSame(decodeNymNodeList(encodeNymNodeList(list)), list)
   const [node] = list.nodes
   const [signer] = signers
   if (node === undefined || signer === undefined) throw new RangeError('There are some')
@@ -133,7 +131,7 @@ t.test('what gossip does with a list', async (t) => {
   t.equal(lists.take(list), 'accept')
   t.equal(lists.take(list), 'ignore', 'it is known')
   t.equal(lists.take(listOf(1, 4, ['bob'])), 'ignore', 'it is older')
-  t.same(written, [[list]], 'only what is new is kept')
+  t.strictSame(written, [[list]], 'only what is new is kept')
   lists.name({
     identity: labelBytes('mine'),
     host: 'mine.example.org',
@@ -152,7 +150,7 @@ t.test('what gossip does with a list', async (t) => {
     }
   }, /at most 64 nodes/)
   const restarted = listsAt(0, written.at(-1))
-  t.same(restarted.lists.nodes, lists.nodes, 'as before the restart')
+  t.strictSame(restarted.lists.nodes, lists.nodes, 'as before the restart')
 })
 
 const hour = 3_600_000
@@ -226,12 +224,12 @@ t.test('keys of the rotation, also announced ones', async (t) => {
     t.equal(view.epoch.rotationId, rotationId)
     for (const { identity, sphinxKey } of view.nodes) {
       const name = compareBytes(identity, labelBytes('mix')) === 0 ? 'mix' : 'gate'
-      t.same(sphinxKey, labelBytes(`${name}/${rotationId}`))
+      t.strictSame(sphinxKey, labelBytes(`${name}/${rotationId}`))
     }
   }
   const { nodes: listed } = viewMixnet(nodes, origin, 20 * 24 * hour)
   const gateway = listed.find(({ role }) => role === 'gateway')
-  t.match(gateway, { performance: 0.25, entry: { port: 9_000 } }, 'its clients still need it')
+  matches(t, gateway, { performance: 0.25, entry: { port: 9_000 } }, 'its clients still need it')
 })
 
 t.test('a mix that fails loses its layer, and gets one again', async (t) => {
@@ -270,7 +268,7 @@ t.test('a mix that fails loses its layer, and gets one again', async (t) => {
   await watch.settled()
   const [mix] = nodes
   if (mix === undefined) throw new RangeError('four nodes')
-  t.match(watch.of(mix.key), {
+  matches(t, watch.of(mix.key), {
     asked: 1,
     answered: 1,
     fault: undefined,
@@ -286,7 +284,7 @@ t.test('a mix that fails loses its layer, and gets one again', async (t) => {
   net.faults.powerMix(0, true)
   await look(4)
   t.ok(isGood(watch.of(mix.key)))
-  t.match(watch.of(mix.key), { fault: undefined, packets: { received: 0, sent: 0 } })
+  matches(t, watch.of(mix.key), { fault: undefined, packets: { received: 0, sent: 0 } })
   t.equal(changes, 6, 'everybody hears of it twice')
   t.equal(watch.measured.length, 4)
 })
@@ -354,7 +352,7 @@ t.test('a node that one member names is told alike by all, also after restarts',
   t.teardown(() => net.close())
   const [mix = '', ...others] = net.nymNodes
 
-  t.match(await first.mixnet('list'), {
+  matches(t, await first.mixnet('list'), {
     nodes: [],
     notes: [/it needs 3 mix nodes and a gateway/],
   })
@@ -370,7 +368,7 @@ t.test('a node that one member names is told alike by all, also after restarts',
     }
   }
   const documents = await agree(8)
-  t.match(await second.mixnet('list'), { notes: [] })
+  matches(t, await second.mixnet('list'), { notes: [] })
   t.match(
     documents,
     /rewarded-set 200 .*"layer1":\[\d+,\d+\],"layer2":\[\d+,\d+\],"layer3":\[\d+,\d+\]/,
@@ -418,9 +416,9 @@ t.test('what a hostile nym-node answers harms nobody', async (t) => {
   const several = foundSeveral(t, 1)
   const nymApi = { host: '127.0.0.1', port: 0 }
   const node = askedNode(await several.start(several.directories[0] ?? '', { nymApi }))
-  t.match(await node.mixnet('add', `127.0.0.1:${port}`), { nodes: [{ role: 'gateway' }] })
+  matches(t, await node.mixnet('add', `127.0.0.1:${port}`), { nodes: [{ role: 'gateway' }] })
   const list = await fetch(`${node.node.nymApi}/v2/unstable/nym-nodes/semi-skimmed`)
-  t.match(await list.json(), {
+  matches(t, await list.json(), {
     nodes: {
       data: [
         {
@@ -435,8 +433,13 @@ t.test('what a hostile nym-node answers harms nobody', async (t) => {
     },
   })
   const endless = await fetch(`${node.node.nymApi}/v2/unstable/nym-nodes/skimmed?page=1e999`)
-  t.match(await endless.json(), { nodes: { pagination: { page: 0 } } }, 'odd pages mean the first')
-  t.match(await node.mixnet('remove', key), { nodes: [] })
+  matches(
+    t,
+    await endless.json(),
+    { nodes: { pagination: { page: 0 } } },
+    'odd pages mean the first',
+  )
+  matches(t, await node.mixnet('remove', key), { nodes: [] })
 })
 
 /** Answers below /api/v1 with these texts, and everything else alike. */
@@ -476,7 +479,10 @@ t.test('what is no nym-node is not named', async (t) => {
       what,
     )
   }
-  t.match(await node.mixnet('list'), { nodes: [], notes: [/it needs 3 mix nodes and a gateway/] })
+  matches(t, await node.mixnet('list'), {
+    nodes: [],
+    notes: [/it needs 3 mix nodes and a gateway/],
+  })
 })
 
 t.test('a node for everybody is not named by an address of this machine', async (t) => {
@@ -486,5 +492,5 @@ t.test('a node for everybody is not named by an address of this machine', async 
     node.mixnet('add', '127.0.0.1:80'),
     /Other members cannot reach a node at 127\.0\.0\.1:80/,
   )
-  t.match(await node.mixnet('list'), { nodes: [], notes: [/--serve-nym-api/] })
+  matches(t, await node.mixnet('list'), { nodes: [], notes: [/--serve-nym-api/] })
 })

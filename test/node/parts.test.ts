@@ -14,6 +14,7 @@ import { createTakenChallenges } from '../../node/requests/taken-challenges.js'
 import { createDayTraffic } from '../../node/status/day-traffic.js'
 import { createPerSecondCounter } from '../../node/status/per-second-counter.js'
 import { challengeBytesMax } from '../../proto/limits.js'
+import { matches } from '../support/matches.js'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage: () => void = runInNewContext('gc')
@@ -39,7 +40,7 @@ t.test('routes', async (t) => {
   t.test('one session for a sender, one sender for a device', async (t) => {
     const routes = newRoutes()
     t.ok(routes.login(tag('a'), 'ada', device(1), 10, startMs))
-    t.same(routes.session(tag('a'), startMs), {
+    t.strictSame(routes.session(tag('a'), startMs), {
       name: 'ada',
       device: Buffer.from(device(1)),
       sessionSeconds: 100,
@@ -76,13 +77,13 @@ t.test('routes', async (t) => {
     const routes = newRoutes()
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     routes.spent(tag('a'), 4)
-    t.match(routes.session(tag('a'), startMs), { repliesSpent: 4, budget: 6 })
+    matches(t, routes.session(tag('a'), startMs), { repliesSpent: 4, budget: 6 })
     routes.spent(tag('a'), 40)
-    t.match(routes.session(tag('a'), startMs), { repliesSpent: 44, budget: 0 })
+    matches(t, routes.session(tag('a'), startMs), { repliesSpent: 44, budget: 0 })
     routes.noteRequest(tag('a'), 10, startMs)
-    t.match(routes.session(tag('a'), startMs), { budget: 11 }, 'what was used is made up for')
+    matches(t, routes.session(tag('a'), startMs), { budget: 11 }, 'what was used is made up for')
     for (let i = 0; i < 300; i++) routes.noteRequest(tag('a'), 0, startMs)
-    t.match(routes.session(tag('a'), startMs), { budget: 200 })
+    matches(t, routes.session(tag('a'), startMs), { budget: 200 })
     routes.noteRequest(tag('stranger'), 10, startMs)
     routes.spent(tag('stranger'), 1)
     t.equal(routes.size, 1)
@@ -113,13 +114,18 @@ t.test('routes', async (t) => {
     t.equal(tagAt(599), tag('a'))
     t.equal(tagAt(600), undefined)
     const laterMs = startMs + 650_000
-    t.match(routes.session(tag('a'), laterMs), { sessionSeconds: 2_950 }, 'no login is needed')
+    matches(t, routes.session(tag('a'), laterMs), { sessionSeconds: 2_950 }, 'no login is needed')
     keys.endMs += 86_400_000
     routes.noteRequest(tag('a'), 10, laterMs)
     t.equal(tagAt(650), tag('a'), 'the next request has brought others')
-    t.match(routes.session(tag('a'), laterMs), { budget: 1 }, 'and those of before count no more')
+    matches(
+      t,
+      routes.session(tag('a'), laterMs),
+      { budget: 1 },
+      'and those of before count no more',
+    )
     routes.noteRequest(tag('a'), 10, laterMs)
-    t.match(routes.session(tag('a'), laterMs), { budget: 11 })
+    matches(t, routes.session(tag('a'), laterMs), { budget: 11 })
     t.equal(tagAt(3_600), undefined, 'a session ends all the same')
     t.equal(routes.session(tag('a'), startMs + 3_600_000), undefined)
     t.equal(routes.size, 0)
@@ -128,21 +134,21 @@ t.test('routes', async (t) => {
   t.test('nobody is told of an end whom no reply block reaches', async (t) => {
     const routes = newRoutes({ replyBlocksEndMs: (cameMs: number) => cameMs + 50_000 })
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
-    t.same(routes.sweep(startMs + 92_000).expiring, [])
+    t.strictSame(routes.sweep(startMs + 92_000).expiring, [])
     routes.noteRequest(tag('a'), 10, startMs + 93_000)
-    t.match(routes.sweep(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
+    matches(t, routes.sweep(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
   })
 
   t.test('a sweep ends what is over, and names once what soon will be', async (t) => {
     const routes = newRoutes()
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     routes.login(tag('b'), 'bob', device(2), 10, startMs + 50_000)
-    t.same(routes.sweep(startMs + 60_000), { ended: 0, expiring: [] })
-    t.same(routes.sweep(startMs + 91_000), {
+    t.strictSame(routes.sweep(startMs + 60_000), { ended: 0, expiring: [] })
+    t.strictSame(routes.sweep(startMs + 91_000), {
       ended: 0,
       expiring: [{ senderTag: 'a', sessionSeconds: 9 }],
     })
-    t.same(routes.sweep(startMs + 92_000).expiring, [])
+    t.strictSame(routes.sweep(startMs + 92_000).expiring, [])
     t.equal(routes.sweep(startMs + 100_000).ended, 1)
     t.equal(routes.size, 1)
   })
@@ -183,13 +189,13 @@ t.test('routes', async (t) => {
 t.test('token buckets', async (t) => {
   t.test('one', async (t) => {
     const bucket = createTokenBucket({ perSecond: 2, burst: 3 })
-    t.same(
+    t.strictSame(
       [1, 2, 3, 4].map(() => bucket.take(startMs)),
       [0, 0, 0, 500],
     )
     t.equal(bucket.take(startMs + 250), 250)
     t.equal(bucket.take(startMs + 500), 0)
-    t.same(
+    t.strictSame(
       [1, 2, 3, 4].map(() => bucket.take(startMs + 60_000)),
       [0, 0, 0, 500],
       'no more than full',
@@ -199,7 +205,7 @@ t.test('token buckets', async (t) => {
 
   t.test('one for each key, in bounded memory', async (t) => {
     const buckets = createKeyedTokenBuckets<string>({ perSecond: 1, burst: 2 }, 10)
-    t.same(
+    t.strictSame(
       [1, 2, 3].map(() => buckets.take('a', startMs)),
       [0, 0, 1_000],
     )
@@ -210,14 +216,14 @@ t.test('token buckets', async (t) => {
 
   t.test('a key keeps its bucket from one generation to the next', async (t) => {
     const buckets = createKeyedTokenBuckets<string>({ perSecond: 1, burst: 2 }, 100)
-    t.same(
+    t.strictSame(
       [1, 2, 3].map(() => buckets.take('a', startMs)),
       [0, 0, 1_000],
     )
     t.equal(buckets.take('a', startMs + 1_999), 0)
     t.equal(buckets.take('a', startMs + 2_001), 0)
     t.ok(buckets.take('a', startMs + 2_001) > 0, 'two tokens came back in two seconds, not more')
-    t.same(
+    t.strictSame(
       [1, 2, 3].map(() => buckets.take('a', startMs + 60_000)),
       [0, 0, 1_000],
       'and who was away for long is forgotten, which is a full bucket',
@@ -337,17 +343,17 @@ t.test('a meter tells what the last full second brought', async (t) => {
 t.test('traffic of the last 24 hours, by the hour', async (t) => {
   let hours = 0.5
   const traffic = createDayTraffic(() => hours * 3_600_000)
-  t.same(traffic.total, { sentBytes: 0, receivedBytes: 0 })
+  t.strictSame(traffic.total, { sentBytes: 0, receivedBytes: 0 })
   traffic.note({ sentBytes: 100, receivedBytes: 10 })
   traffic.note({ sentBytes: 150, receivedBytes: 10 })
-  t.same(traffic.total, { sentBytes: 150, receivedBytes: 10 })
+  t.strictSame(traffic.total, { sentBytes: 150, receivedBytes: 10 })
   hours = 20
   traffic.note({ sentBytes: 250, receivedBytes: 70 })
-  t.same(traffic.total, { sentBytes: 250, receivedBytes: 70 })
+  t.strictSame(traffic.total, { sentBytes: 250, receivedBytes: 70 })
   hours = 24
-  t.same(traffic.total, { sentBytes: 100, receivedBytes: 60 }, 'the first hour is a day ago')
+  t.strictSame(traffic.total, { sentBytes: 100, receivedBytes: 60 }, 'the first hour is a day ago')
   hours = 45
-  t.same(traffic.total, { sentBytes: 0, receivedBytes: 0 })
+  t.strictSame(traffic.total, { sentBytes: 0, receivedBytes: 0 })
   traffic.note({ sentBytes: 5, receivedBytes: 1 })
-  t.same(traffic.total, { sentBytes: 5, receivedBytes: 1 }, 'a count that has begun anew')
+  t.strictSame(traffic.total, { sentBytes: 5, receivedBytes: 1 }, 'a count that has begun anew')
 })

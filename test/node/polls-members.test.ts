@@ -8,13 +8,13 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { isBallotOf } from '../../proto/polls/poll-checks.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { testBallot, testPoll } from '../support/polls.js'
+import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 import { keysOfNode, openPoll, signedHead, Voter } from './support/polls.js'
-import { foundSeveral, until } from './support/several.js'
-
-t.setTimeout(300_000)
+import { foundSeveral } from './support/several.js'
 
 t.test('a member that leaves in mid-poll gives and takes ballots until the end', async (t) => {
   const several = foundSeveral(t, 4)
@@ -33,7 +33,7 @@ t.test('a member that leaves in mid-poll gives and takes ballots until the end',
   if (!caller || !gone) throw new RangeError('four callers')
   const people = new Map(['olga', 'ann'].map((name) => [name, { name, device: newOwner() }]))
   for (const { name, device } of people.values()) {
-    t.match(await caller.claim(name, device), { outcome: 'certified' })
+    matches(t, await caller.claim(name, device), { outcome: 'certified' })
   }
   await until(() => nodes.every((node) => node.status().names === 2), 'all know the names')
   const [olga, ann] = [people.get('olga'), people.get('ann')]
@@ -63,9 +63,9 @@ t.test('a member that leaves in mid-poll gives and takes ballots until the end',
   for (const one of callers) {
     expectKind(await one.ask({ kind: 'cast-ballot', fileHash: file.hash, ballot }), 'cast-ballot')
   }
-  t.same(await keysOfNode(gone, signed), file.members[3]?.keys)
+  t.strictSame(await keysOfNode(gone, signed), file.members[3]?.keys)
   const next = { kind: 'open-poll', ...signedHead(first, olga, Date.now()), day: 0 } as const
-  t.match(refusal(await gone.ask(next)), { code: 'no-ballot', sentence: /not a member/ })
+  matches(t, refusal(await gone.ask(next)), { code: 'no-ballot', sentence: /not a member/ })
   expectKind(await caller.ask(next), 'open-poll')
 })
 
@@ -75,7 +75,7 @@ t.test(
     const node = await startTestNode(t, { clock: Date.now })
     const caller = new Caller(node, Date.now)
     const olga = { name: 'olga', device: newOwner() }
-    t.match(await caller.claim(olga.name, olga.device), { outcome: 'certified' })
+    matches(t, await caller.claim(olga.name, olga.device), { outcome: 'certified' })
     const signed = signedHead(node, olga, Date.now())
     const { hash: fileHash } = await openPoll([caller], signed)
 
@@ -92,7 +92,7 @@ t.test(
     const there = new Caller(restored, Date.now)
     expectKind(await there.ask({ kind: 'read-poll', fileHash }), 'read-poll')
     const next = { kind: 'open-poll', ...signedHead(restored, olga, Date.now()), day: 0 } as const
-    t.match(refusal(await there.ask(next)), {
+    matches(t, refusal(await there.ask(next)), {
       code: 'no-ballot',
       sentence: /restored from a backup/,
     })
@@ -106,9 +106,9 @@ t.test('what costs a node much counts as many requests', async (t) => {
   const caller = new Caller(node, clock)
   const ballot = testBallot(testPoll(testFederation(1)), 'ann', 0)
   const body = { kind: 'cast-ballot', fileHash: new Uint8Array(32), ballot } as const
-  t.match(refusal(await caller.ask(body)), { code: 'no-ballot' })
-  t.match(refusal(await caller.ask(body)), { code: 'no-ballot' })
-  t.match(refusal(await caller.ask(body)), { code: 'rate-limited' })
+  matches(t, refusal(await caller.ask(body)), { code: 'no-ballot' })
+  matches(t, refusal(await caller.ask(body)), { code: 'no-ballot' })
+  matches(t, refusal(await caller.ask(body)), { code: 'rate-limited' })
   clock.advance(60_000)
-  t.match(refusal(await caller.ask(body)), { code: 'no-ballot' })
+  matches(t, refusal(await caller.ask(body)), { code: 'no-ballot' })
 })

@@ -16,6 +16,8 @@ import {
   type PollHeadContent,
   pollSigningBytes,
 } from '../../proto/polls/poll-file.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import {
   Caller,
   expectKind,
@@ -26,9 +28,6 @@ import {
   testClock,
 } from './support/node.js'
 import { keysOfNode, openPoll, type Person, signedHead, Voter } from './support/polls.js'
-import { until } from './support/several.js'
-
-t.setTimeout(300_000)
 
 const dayMs = 86_400_000
 
@@ -46,7 +45,7 @@ async function oneNode(t: Test): Promise<Place> {
 
 async function named({ caller }: Pick<Place, 'caller'>, name: string): Promise<Person> {
   const device = newOwner()
-  t.match(await caller.claim(name, device), { outcome: 'certified' })
+  matches(t, await caller.claim(name, device), { outcome: 'certified' })
   return { name, device }
 }
 
@@ -73,7 +72,7 @@ t.test('a name votes once, and everybody can count after the end', async (t) => 
   const file = await pollAt(place)
   const fileHash = file.hash
   const read = expectKind(await caller.ask({ kind: 'read-poll', fileHash }), 'read-poll')
-  t.same(read.file.bytes, file.bytes)
+  t.strictSame(read.file.bytes, file.bytes)
 
   const here = new Map([[0, caller]])
   const held: string[] = []
@@ -85,16 +84,23 @@ t.test('a name votes once, and everybody can count after the end', async (t) => 
     const { receipt } = expectKind(await new Caller(node, clock).ask(body), 'cast-ballot')
     const id = ballotId(ballot)
     t.ok(nodeSignatures.verifyEd25519(node.nodeKey, receiptSigningBytes(file, id), receipt))
-    t.same(expectKind(await caller.ask(body), 'cast-ballot').receipt, receipt, 'the same again')
+    t.strictSame(
+      expectKind(await caller.ask(body), 'cast-ballot').receipt,
+      receipt,
+      'the same again',
+    )
     held.push(bytesToHex(id))
   }
-  t.same(node.status().polls, { open: 1, ballots: 3 })
+  t.strictSame(node.status().polls, { open: 1, ballots: 3 })
 
   const early = { kind: 'read-ballots', fileHash, count: 9, isIdsOnly: true } as const
-  t.match(refusal(await caller.ask(early)), { code: 'no-ballot', sentence: /counted after that/ })
+  matches(t, refusal(await caller.ask(early)), {
+    code: 'no-ballot',
+    sentence: /counted after that/,
+  })
   clock.advance(7 * dayMs)
   const pages = await readAll(place, file, 2)
-  t.same(
+  t.strictSame(
     pages.map(({ ids, ballots, total }) => [ids.length, ballots.length, total]),
     [
       [2, 2, 3],
@@ -102,16 +108,16 @@ t.test('a name votes once, and everybody can count after the end', async (t) => 
     ],
   )
   const ids = pages.flatMap((page) => page.ids)
-  t.same(ids.map(bytesToHex), held.sort())
-  t.same(
+  t.strictSame(ids.map(bytesToHex), held.sort())
+  t.strictSame(
     pages.flatMap(({ ballots }) => ballots.map((one) => bytesToHex(ballotId(one)))),
     held,
   )
   for (const { signature } of pages) {
     t.ok(nodeSignatures.verifyEd25519(node.nodeKey, heldSigningBytes(file, ids), signature))
   }
-  t.match(await caller.ask(early), { ids: { length: 3 }, ballots: [] })
-  t.match(node.status().polls, { open: 0 })
+  matches(t, await caller.ask(early), { ids: { length: 3 }, ballots: [] })
+  matches(t, node.status().polls, { open: 0 })
 })
 
 t.test('each name has one ticket, whoever asks how often', async (t) => {
@@ -121,8 +127,8 @@ t.test('each name has one ticket, whoever asks how often', async (t) => {
   const ann = await named(place, 'ann')
   const voter = new Voter(file, ann)
   const first = expectKind(await voter.draw(caller), 'draw-ballot')
-  t.same(await voter.draw(new Caller(place.node, clock)), first, 'the same again')
-  t.match(refusal(await new Voter(file, ann).draw(caller)), {
+  t.strictSame(await voter.draw(new Caller(place.node, clock)), first, 'the same again')
+  matches(t, refusal(await new Voter(file, ann).draw(caller)), {
     code: 'has-ballot',
     sentence: /already have a ballot/,
     retry: false,
@@ -130,12 +136,12 @@ t.test('each name has one ticket, whoever asks how often', async (t) => {
 
   const [laptop, phone] = [newOwner(), newOwner()]
   const devices = [laptop.publicKey, phone.publicKey]
-  t.match(await caller.claim('bob', newOwner(), { devices }), { outcome: 'certified' })
+  matches(t, await caller.claim('bob', newOwner(), { devices }), { outcome: 'certified' })
   const onPhone = new Voter(file, { name: 'bob', device: phone })
-  t.match(refusal(await onPhone.draw(caller)), { code: 'other-device' })
+  matches(t, refusal(await onPhone.draw(caller)), { code: 'other-device' })
   expectKind(await new Voter(file, { name: 'bob', device: laptop }).draw(caller), 'draw-ballot')
   const nobody = new Voter(file, { name: 'nobody', device: phone })
-  t.match(refusal(await nobody.draw(caller)), { code: 'unknown-name' })
+  matches(t, refusal(await nobody.draw(caller)), { code: 'unknown-name' })
 
   // Zero, no point, and a point of the curve outside the group: none of them uses the ticket up.
   const cat = new Voter(file, await named(place, 'cat'))
@@ -145,14 +151,19 @@ t.test('each name has one ticket, whoever asks how often', async (t) => {
   outside[0] = 0x80
   outside[95] = 2
   for (const point of [zero, new Uint8Array(96), outside]) {
-    t.match(refusal(await cat.draw(caller, point)), { code: 'malformed' })
+    matches(t, refusal(await cat.draw(caller, point)), { code: 'malformed' })
   }
   const notes = [await cat.note(0, caller)]
   expectKind(await cat.sign(caller, notes), 'sign-ticket')
 
-  t.match(refusal(await cat.sign(caller, [])), { code: 'bad-signature', sentence: /Too few/ })
+  matches(t, refusal(await cat.sign(caller, [])), { code: 'bad-signature', sentence: /Too few/ })
   const other = new Voter(file, cat.person)
-  t.match(refusal(await other.sign(caller, notes)), { code: 'bad-signature' }, 'of another ticket')
+  matches(
+    t,
+    refusal(await other.sign(caller, notes)),
+    { code: 'bad-signature' },
+    'of another ticket',
+  )
 })
 
 t.test('a restart between drawing and voting changes nothing', async (t) => {
@@ -167,8 +178,8 @@ t.test('a restart between drawing and voting changes nothing', async (t) => {
   const options = { clock, elapsedMs: clock }
   const again = await startNode(nodeOptions(node.paths.directory, options))
   const there = new Caller(again, clock)
-  t.same(await voter.draw(there), first)
-  t.match(refusal(await new Voter(file, ann).draw(there)), { sentence: /already/ })
+  t.strictSame(await voter.draw(there), first)
+  matches(t, refusal(await new Voter(file, ann).draw(there)), { sentence: /already/ })
   const ballot = voter.vote(await voter.ticket(new Map([[0, there]])), 1)
   const body = { kind: 'cast-ballot', fileHash: file.hash, ballot } as const
   const receipt = expectKind(await there.ask(body), 'cast-ballot')
@@ -178,12 +189,12 @@ t.test('a restart between drawing and voting changes nothing', async (t) => {
   forgoOpenPolls(node.paths.polls, dayOf(clock()))
   const restored = await startTestNode(t, { ...options, dataDirectory: node.paths.directory })
   const last = new Caller(restored, clock)
-  t.same(await last.ask(body), receipt)
-  t.same(await voter.draw(last), first)
-  t.match(refusal(await new Voter(file, bob).draw(last)), { sentence: /restored from a backup/ })
+  t.strictSame(await last.ask(body), receipt)
+  t.strictSame(await voter.draw(last), first)
+  matches(t, refusal(await new Voter(file, bob).draw(last)), { sentence: /restored from a backup/ })
   const head = signedHead(restored, bob, clock())
   const asked = { kind: 'open-poll', ...head, day: 0 } as const
-  t.match(refusal(await last.ask(asked)), { sentence: /restored from a backup.* or later/ })
+  matches(t, refusal(await last.ask(asked)), { sentence: /restored from a backup.* or later/ })
   clock.advance(2 * dayMs)
   await openPoll([last], signedHead(restored, bob, clock()))
 })
@@ -199,7 +210,7 @@ t.test('names must be as old as the poll wants on its first day', async (t) => {
   expectKind(await new Voter(file, ann).draw(caller), 'draw-ballot')
   clock.advance(9 * dayMs)
   const young = new Voter(file, bob)
-  t.match(refusal(await young.draw(caller)), {
+  matches(t, refusal(await young.draw(caller)), {
     code: 'too-young',
     sentence: /on \d{4}-\d\d-\d\d or/,
   })
@@ -217,13 +228,13 @@ t.test('names must be as old as the poll wants on its first day', async (t) => {
       homeNodes: [],
     })
     const registration = signRegistration(content, one.device, 0)
-    t.match(await caller.register(registration, one.device), { outcome: 'certified' })
+    matches(t, await caller.register(registration, one.device), { outcome: 'certified' })
     return registration.id
   }
   const cat = newOwner()
   const previous = await retire(ann)
-  t.match(await caller.claim('ann', cat, { sequence: 2, previous }), { outcome: 'certified' })
-  t.match(refusal(await new Voter(file, { name: 'ann', device: cat }).draw(caller)), {
+  matches(t, await caller.claim('ann', cat, { sequence: 2, previous }), { outcome: 'certified' })
+  matches(t, refusal(await new Voter(file, { name: 'ann', device: cat }).draw(caller)), {
     sentence: /too new/,
   })
 })
@@ -237,28 +248,28 @@ t.test('what is no poll, and one too many', async (t) => {
     refusal(
       await caller.ask({ kind: 'open-poll', ...signedHead(node, who, clock(), content), day: 0 }),
     )
-  t.match(await ask({ name: 'olga', device: newOwner() }), {
+  matches(t, await ask({ name: 'olga', device: newOwner() }), {
     sentence: /need a name to take part/,
   })
-  t.match(await ask(olga, { epoch: 1 }), { code: 'unknown-epoch' })
-  t.match(await ask(olga, { federationId: new Uint8Array(32) }), { code: 'wrong-federation' })
-  t.match(await ask(olga, { firstDay: today + 2 }), { sentence: /Check your clock/ })
+  matches(t, await ask(olga, { epoch: 1 }), { code: 'unknown-epoch' })
+  matches(t, await ask(olga, { federationId: new Uint8Array(32) }), { code: 'wrong-federation' })
+  matches(t, await ask(olga, { firstDay: today + 2 }), { sentence: /Check your clock/ })
   const forged = { ...signedHead(node, olga, clock()), signature: new Uint8Array(64) }
-  t.match(refusal(await caller.ask({ kind: 'open-poll', ...forged, day: 0 })), {
+  matches(t, refusal(await caller.ask({ kind: 'open-poll', ...forged, day: 0 })), {
     code: 'bad-signature',
   })
 
   const signed = signedHead(node, olga, clock())
   const keys = await keysOfNode(caller, signed)
-  t.same(await keysOfNode(caller, signed), keys, 'the same again')
+  t.strictSame(await keysOfNode(caller, signed), keys, 'the same again')
   const foreign = await keysOfNode(caller, signedHead(node, olga, clock()))
-  t.match(await ask(olga), { code: 'too-many-polls' })
+  matches(t, await ask(olga), { code: 'too-many-polls' })
   const keep = (file: PollFile) => caller.ask({ kind: 'keep-poll', file })
-  t.match(refusal(await keep(encodePollFile(signed, [{ member: 0, keys: foreign }]))), {
+  matches(t, refusal(await keep(encodePollFile(signed, [{ member: 0, keys: foreign }]))), {
     sentence: /does not take part in this poll/,
   })
   const changed = { ...signed, signature: new Uint8Array(64) }
-  t.match(refusal(await keep(encodePollFile(changed, [{ member: 0, keys }]))), {
+  matches(t, refusal(await keep(encodePollFile(changed, [{ member: 0, keys }]))), {
     code: 'bad-signature',
   })
   const file = encodePollFile(signed, [{ member: 0, keys }])
@@ -266,10 +277,10 @@ t.test('what is no poll, and one too many', async (t) => {
   expectKind(await keep(file), 'keep-poll')
   // P-256 signatures differ each time, and with them the file.
   const second = { ...signed, signature: olga.device.sign(pollSigningBytes(signed.head)) }
-  t.match(refusal(await keep(encodePollFile(second, [{ member: 0, keys }]))), {
+  matches(t, refusal(await keep(encodePollFile(second, [{ member: 0, keys }]))), {
     sentence: /already exists with another content/,
   })
-  t.match(refusal(await caller.ask({ kind: 'read-poll', fileHash: new Uint8Array(32) })), {
+  matches(t, refusal(await caller.ask({ kind: 'read-poll', fileHash: new Uint8Array(32) })), {
     code: 'no-ballot',
   })
   clock.advance(31 * dayMs)
@@ -284,8 +295,8 @@ t.test('three polls at once are one too many', async (t) => {
     return caller.ask({ kind: 'open-poll', ...signedHead(node, olga, clock()), day: 0 })
   })
   const answers = await Promise.all(asked)
-  t.same(answers.map(({ kind }) => kind).sort(), ['open-poll', 'open-poll', 'refusal'])
-  t.match(node.status().polls, { open: 2 })
+  t.strictSame(answers.map(({ kind }) => kind).sort(), ['open-poll', 'open-poll', 'refusal'])
+  matches(t, node.status().polls, { open: 2 })
 })
 
 t.test('two choices by one ballot cancel each other, and a third is refused', async (t) => {
@@ -300,22 +311,27 @@ t.test('two choices by one ballot cancel each other, and a third is refused', as
     return caller.ask({ kind: 'cast-ballot', fileHash, ballot })
   }
   const stolen = { ...ticket, signature: ticket.signature.with(90, 1) }
-  t.match(refusal(await cast(0, { ticket: stolen })), { code: 'bad-signature' })
-  t.match(refusal(await cast(0, { choice: 1 })), { code: 'bad-signature' })
-  t.match(refusal(await cast(3)), { code: 'bad-signature' })
+  matches(t, refusal(await cast(0, { ticket: stolen })), { code: 'bad-signature' })
+  matches(t, refusal(await cast(0, { choice: 1 })), { code: 'bad-signature' })
+  matches(t, refusal(await cast(3)), { code: 'bad-signature' })
   expectKind(await cast(0), 'cast-ballot')
   expectKind(await cast(1), 'cast-ballot')
-  t.match(refusal(await cast(2)), { sentence: /does not count/ })
-  t.match(node.status().polls, { ballots: 2 })
+  matches(t, refusal(await cast(2)), { sentence: /does not count/ })
+  matches(t, node.status().polls, { ballots: 2 })
 
   clock.advance(7 * dayMs)
-  t.match(refusal(await cast(2)), { code: 'poll-over' })
+  matches(t, refusal(await cast(2)), { code: 'poll-over' })
   expectKind(await cast(0), 'cast-ballot')
   const late = new Voter(file, await named(place, 'late'))
-  t.match(refusal(await late.draw(caller)), { sentence: /This poll is over/ })
+  matches(t, refusal(await late.draw(caller)), { sentence: /This poll is over/ })
   await readAll(place, file, 9)
   clock.advance(-7 * dayMs)
-  t.match(refusal(await cast(2)), { sentence: /over/ }, 'what was signed stays, whatever the clock')
+  matches(
+    t,
+    refusal(await cast(2)),
+    { sentence: /over/ },
+    'what was signed stays, whatever the clock',
+  )
 })
 
 t.test('a pass has a key for each day', async (t) => {
@@ -328,14 +344,14 @@ t.test('a pass has a key for each day', async (t) => {
   for (const day of [0, 3]) {
     t.ok(isTicketOf(file, await new Voter(file, ann, day).ticket(here), 1))
   }
-  t.match(refusal(await new Voter(file, ann, 3).draw(caller)), { sentence: /already/ })
-  t.match(refusal(await new Voter(file, ann, 31).draw(caller)), { code: 'malformed' })
+  matches(t, refusal(await new Voter(file, ann, 3).draw(caller)), { sentence: /already/ })
+  matches(t, refusal(await new Voter(file, ann, 31).draw(caller)), { code: 'malformed' })
   clock.advance(2 * dayMs)
-  t.match(refusal(await new Voter(file, ann, 1).draw(caller)), {
+  matches(t, refusal(await new Voter(file, ann, 1).draw(caller)), {
     sentence: /are no longer available/,
   })
   const body = { kind: 'read-ballots', fileHash: file.hash, count: 1, isIdsOnly: true } as const
-  t.match(refusal(await caller.ask(body)), { sentence: /not counted/ })
+  matches(t, refusal(await caller.ask(body)), { sentence: /not counted/ })
 })
 
 t.test('the disk tells neither who has voted nor in which order, and forgets', async (t) => {
@@ -365,10 +381,10 @@ t.test('the disk tells neither who has voted nor in which order, and forgets', a
 
   clock.advance(66 * dayMs)
   await readAll(place, file, 9)
-  t.match(node.status().polls, { ballots: 8 }, 'for 60 days after the end')
+  matches(t, node.status().polls, { ballots: 8 }, 'for 60 days after the end')
   clock.advance(2 * dayMs)
   await until(() => node.status().polls?.ballots === 0, 'it is removed')
   const gone = { kind: 'read-poll', fileHash: file.hash } as const
   await until(() => Buffer.from(disk()).indexOf(file.head.id) === -1, 'the disk has nothing of it')
-  t.match(refusal(await caller.ask(gone)), { code: 'no-ballot' })
+  matches(t, refusal(await caller.ask(gone)), { code: 'no-ballot' })
 })

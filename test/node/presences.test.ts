@@ -71,7 +71,7 @@ t.test('the newest of each node is kept until it was silent for long', async (t)
   t.equal(presences.memberHeardAtMs, clock())
   clock.advance(presentMs)
   t.equal(presences.of(other.node.publicKey), undefined)
-  t.same(presences.all(), [])
+  t.strictSame(presences.all(), [])
 })
 
 t.test('what is not believed', async (t) => {
@@ -127,7 +127,7 @@ t.test(
     t.equal(presences.of(other.node.publicKey), undefined)
     t.equal(presences.take(old), 'ignore')
     t.equal(presences.take(old, bytesToHex(third.node.publicKey)), 'ignore', 'from another')
-    t.same(presences.all(), [])
+    t.strictSame(presences.all(), [])
     t.equal(presences.take(old, bytesToHex(third.node.publicKey)), 'ignore', 'it is not forgotten')
     t.equal(presences.memberHeardAtMs, heardAtMs)
     t.equal(

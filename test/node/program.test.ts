@@ -8,11 +8,10 @@ import { takeLock } from '../../node/store/lock.js'
 import { v8Options } from '../../node/v8-options.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { runHere, runProgram, startProgram } from './support/program.js'
-
-t.setTimeout(600_000)
 
 t.test('installed, the program runs with the options that it is started with elsewhere', (t) => {
   const main = new URL('../../node/main.js', import.meta.url)
@@ -116,7 +115,8 @@ t.test('wrong input is refused with exit code 2, a sentence, and nothing done', 
   for (const [args, message, environment] of table) {
     const { code, stdout, stderr } = await runHere(args, environment)
     const shown = `${args.join(' ')}: ${stderr.trim().split('\n')[0]}`
-    t.match(
+    matches(
+      t,
       { stderr, stdout, long: stderr.split('\n').length > 3 },
       {
         stderr: message,
@@ -134,7 +134,7 @@ t.test('wrong input is refused with exit code 2, a sentence, and nothing done', 
     ['health', '--data', data],
     ['--data', data, 'health', '--often'],
   ]) {
-    t.match(await runHere(args), { code: 1, stdout: '', stderr: /data|often/ })
+    matches(t, await runHere(args), { code: 1, stdout: '', stderr: /data|often/ })
   }
 })
 
@@ -147,25 +147,25 @@ t.test('init, once', async (t) => {
   const args = ['init', '--config', config, '--json']
   const made = await runProgram(args, { ROOKERY_NODE_DATA: data })
   t.equal(made.code, 0)
-  t.match(JSON.parse(made.stdout), { federationId: /^[0-9a-f]{64}$/, dataDirectory: data })
-  t.same(readdirSync(data).sort(), ['names.sqlite', 'node.key', 'voting-0.key'])
+  matches(t, JSON.parse(made.stdout), { federationId: /^[0-9a-f]{64}$/, dataDirectory: data })
+  t.strictSame(readdirSync(data).sort(), ['names.sqlite', 'node.key', 'voting-0.key'])
   t.equal(statSync(join(data, 'node.key')).mode & 0o777, 0o600)
   t.notOk(existsSync(join(directory, 'ignored')), 'the environment wins over the file')
 
   const again = await runProgram(args, { ROOKERY_NODE_DATA: data })
-  t.match(again, { code: 1, stdout: '', stderr: /already a node in .*\. Nothing was changed/ })
+  matches(t, again, { code: 1, stdout: '', stderr: /already a node in .*\. Nothing was changed/ })
 
   for (const args of [['propose', 'renew'], ['card']]) {
     const asked = await runProgram([...args, '--data', data])
-    t.match(asked, { code: 3, stdout: '', stderr: /The node in .* is not running/ })
+    matches(t, asked, { code: 3, stdout: '', stderr: /The node in .* is not running/ })
   }
-  t.match(await runProgram(['verify', '--data', data]), { code: 0, stdout: /^0 certificates/ })
+  matches(t, await runProgram(['verify', '--data', data]), { code: 0, stdout: /^0 certificates/ })
   const stopped = await runProgram(['status', '--data', data, '--json'])
   t.equal(stopped.code, 3)
-  t.match(JSON.parse(stopped.stdout), { running: false, names: 0 })
+  matches(t, JSON.parse(stopped.stdout), { running: false, names: 0 })
   const program = `'${process.execPath}' '${repositoryFile('dist/node/main.js').pathname}'`
   const piped = `${program} export - --data '${data}' | ${program} import - --data '${data}'`
-  t.match(spawnSync('sh', ['-c', piped], { encoding: 'utf8' }), {
+  matches(t, spawnSync('sh', ['-c', piped], { encoding: 'utf8' }), {
     status: 0,
     stdout: '',
     stderr:
@@ -177,41 +177,51 @@ t.test('init, once', async (t) => {
   writeFileSync(almostFull, Buffer.alloc(1_048_576 - 10))
   const room = 'unset NODE_OPTIONS; ulimit -f 1024'
   const full = `${room}; ${program} export - --data '${data}' >> '${almostFull}'`
-  t.match(spawnSync('bash', ['-c', full], { encoding: 'utf8' }), {
+  matches(t, spawnSync('bash', ['-c', full], { encoding: 'utf8' }), {
     status: 1,
     stderr: /The output could not be written: EFBIG/,
   })
   const early = await runProgram(['invite', '--data', data])
-  t.match(early, { code: 1, stdout: '', stderr: /no mixnet address yet/ })
+  matches(t, early, { code: 1, stdout: '', stderr: /no mixnet address yet/ })
 })
 
 t.test('a directory that a process uses without answering says so', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
-  t.match(await runHere(['init', '--data', data]), { code: 0 })
+  matches(t, await runHere(['init', '--data', data]), { code: 0 })
   const lock = takeLock(join(data, 'lock'))
   const status = await runHere(['status', '--data', data])
-  t.match(status, { code: 3, stdout: /running: false\ninUse: true\n/, stderr: /just starting or/ })
-  t.match(await runHere(['health', '--data', data]), { code: 1, stdout: /just starting or/ })
+  matches(t, status, {
+    code: 3,
+    stdout: /running: false\ninUse: true\n/,
+    stderr: /just starting or/,
+  })
+  matches(t, await runHere(['health', '--data', data]), { code: 1, stdout: /just starting or/ })
   lock.release()
   const after = await runHere(['status', '--data', data, '--json'])
   t.notOk('inUse' in JSON.parse(after.stdout))
-  t.match(await runHere(['health', '--data', data]), { code: 1, stdout: /The node is not running/ })
+  matches(t, await runHere(['health', '--data', data]), {
+    code: 1,
+    stdout: /The node is not running/,
+  })
   takeLock(join(data, 'lock')).release()
 })
 
 t.test('help and version go to stdout', async (t) => {
-  t.match(await runProgram(['--help']), { code: 0, stdout: /rookery-node start/, stderr: '' })
+  matches(t, await runProgram(['--help']), { code: 0, stdout: /rookery-node start/, stderr: '' })
   const help = await runProgram(['start', '--help'])
-  t.match(help, { code: 0, stdout: /ROOKERY_NODE_MIXNET_API/, stderr: '' })
+  matches(t, help, { code: 0, stdout: /ROOKERY_NODE_MIXNET_API/, stderr: '' })
   for (const args of [
     ['help', 'start'],
     ['start', '-h'],
   ]) {
     t.equal((await runHere(args)).stdout, help.stdout)
   }
-  t.match(await runProgram(['--version']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
-  t.match(await runHere(['status', '-v']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
-  t.match(await runHere(['completion', 'bash']), { code: 0, stdout: /complete .* rookery-node\n$/ })
+  matches(t, await runProgram(['--version']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
+  matches(t, await runHere(['status', '-v']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
+  matches(t, await runHere(['completion', 'bash']), {
+    code: 0,
+    stdout: /complete .* rookery-node\n$/,
+  })
 })
 
 t.test('a running node and its operator', async (t) => {
@@ -225,7 +235,7 @@ t.test('a running node and its operator', async (t) => {
   await runProgram(['init', '--data', data, ...secret])
   const mixnet = ['--mixnet', 'local', '--mixnet-api', network.apiUrl]
   const locked = await runProgram(['start', '--data', data, ...mixnet])
-  t.match(locked, { code: 1, stdout: '', stderr: /is encrypted/ })
+  matches(t, locked, { code: 1, stdout: '', stderr: /is encrypted/ })
 
   const node = await startProgram(t, ['--data', data, ...mixnet, ...secret])
   const { invite } = node.ready
@@ -234,31 +244,31 @@ t.test('a running node and its operator', async (t) => {
 
   const status = await runProgram(['status', '--data', data, '--json'])
   t.equal(status.code, 0)
-  t.match(JSON.parse(status.stdout), { running: true, state: 'serving', mixnet: 'connected' })
+  matches(t, JSON.parse(status.stdout), { running: true, state: 'serving', mixnet: 'connected' })
   const shown = (await runProgram(['status', '--data', data])).stdout
   t.match(shown, /^running: true\n/)
   t.match(shown, /\nreachability:\n {2}gateway: [1-9A-Za-z]{40,}\n {2}reachableSince: 20\d\d-/)
   t.match(shown, /\nsettled: true\nvoting: true\nsynced: true\ndivergingRange: none\n/)
   t.equal((await runProgram(['invite', '--data', data])).stdout, `${invite}\n`)
   const second = await runProgram(['start', '--data', data, ...mixnet, ...secret])
-  t.match(second, { code: 1, stderr: /another process uses this data directory/ })
+  matches(t, second, { code: 1, stderr: /another process uses this data directory/ })
 
   const file = join(directory, 'names')
   const exported = await runProgram(['export', file, '--data', data, '--json'])
   t.equal(exported.code, 0)
-  t.match(JSON.parse(exported.stdout), { certificates: 0, epoch: 0 })
+  matches(t, JSON.parse(exported.stdout), { certificates: 0, epoch: 0 })
   const twice = await runProgram(['export', file, '--data', data])
-  t.match(twice, { code: 2, stderr: /already exists/ })
+  matches(t, twice, { code: 2, stderr: /already exists/ })
 
   for (const line of ['nonsense\n', '{"ask":"keys"}\n', `${'x'.repeat(5_000)}\n`]) {
     t.match(await say(join(data, 'operator.sock'), line), /unknown request/)
   }
   t.equal(await node.stop('SIGINT'), 0)
   t.notMatch(node.log(), /correct horse/)
-  for (const line of node.log().trim().split('\n')) t.match(JSON.parse(line), { part: String })
+  for (const line of node.log().trim().split('\n')) matches(t, JSON.parse(line), { part: String })
   t.equal((await runProgram(['invite', '--data', data])).stdout, `${invite}\n`, 'also when stopped')
   const offline = await runProgram(['export', join(directory, 'later'), '--data', data])
-  t.match(offline, { code: 0, stdout: '', stderr: /0 certificates, all verified/ })
+  matches(t, offline, { code: 0, stdout: '', stderr: /0 certificates, all verified/ })
 })
 
 t.test('a command that waits for a node ends at the first signal', async (t) => {
@@ -277,7 +287,7 @@ t.test('a command that waits for a node ends at the first signal', async (t) => 
   const ended = await runProgram(['status', '--data', data], {}, (child) => {
     waiting.then(() => child.kill('SIGINT'))
   })
-  t.match(ended, { code: null, stdout: '', stderr: '' }, 'ended by the signal itself')
+  matches(t, ended, { code: null, stdout: '', stderr: '' }, 'ended by the signal itself')
 })
 
 t.test('a node that cannot reach its mixnet can be stopped at once', async (t) => {
@@ -295,7 +305,7 @@ t.test('a node that cannot reach its mixnet can be stopped at once', async (t) =
   const ended = await runProgram(['start', '--data', data, ...mixnet], {}, (child) => {
     connecting.then(() => child.kill('SIGTERM'))
   })
-  t.match(ended, { code: 0, stdout: '', stderr: /stopped while starting/ })
+  matches(t, ended, { code: 0, stdout: '', stderr: /stopped while starting/ })
 })
 
 function say(path: string, line: string): Promise<string> {

@@ -64,6 +64,6 @@ t.test('numbers go with the devices that a name drops', async (t) => {
   await numbers.leave(phone, { ...place, number: three }, startMs)
   t.equal(numbers.due().length, 1, 'what came is not forgotten with a new number')
   await numbers.keepOnly('ada', [phone.device])
-  t.same([numbers.count, numbers.of(tablet)], [1, undefined])
+  t.strictSame([numbers.count, numbers.of(tablet)], [1, undefined])
   t.equal(numbers.hasExpired(startMs + keepMs + dayMs), true)
 })

@@ -12,6 +12,7 @@ import {
 } from '../../proto/members/quality.js'
 import { decodeRequest, encodeResponse } from '../../proto/requests/requests.js'
 import { testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { testClock } from './support/node.js'
 
 const four = testFederation(4)
@@ -41,7 +42,7 @@ function tableFor(clock: () => number) {
 
 t.test('a report arrives as it was signed', (t) => {
   const report = reportOf(0, 1_000, 50)
-  t.same(decodeQualityReport(encodeQualityReport(report)), report)
+  t.strictSame(decodeQualityReport(encodeQualityReport(report)), report)
   const [node] = report.nodes
   if (node === undefined) throw new RangeError('It has nodes')
   const odd = [[{ ...node, answered: 11 }], [node, node]]
@@ -63,7 +64,7 @@ t.test('what a liar says of others changes little, and of itself nothing', (t) =
   t.equal(table.take(reportOf(3, clock(), 9_999, 0)), 'accept')
   t.equal(table.ways.length, 16)
   for (const { lost, roundTripMs, reports } of qualityOfNodes(table.ways)) {
-    t.match({ lost, roundTripMs, reports }, { lost: 0, roundTripMs: 50, reports: 3 })
+    matches(t, { lost, roundTripMs, reports }, { lost: 0, roundTripMs: 50, reports: 3 })
   }
   t.end()
 })
@@ -82,9 +83,9 @@ t.test('whose reports count, and for how long', (t) => {
   t.equal(table.take(report), 'ignore', 'again')
   clock.advance(60_000)
   t.equal(table.take(reportOf(0, clock(), 70)), 'accept')
-  t.match(table.ways, [{ from: bytesToHex(report.nodeKey), roundTripMs: 70 }])
+  matches(t, table.ways, [{ from: bytesToHex(report.nodeKey), roundTripMs: 70 }])
   clock.advance(11 * 60_000)
-  t.same(table.ways, [], 'whoever is silent says nothing about now')
+  t.strictSame(table.ways, [], 'whoever is silent says nothing about now')
   t.end()
 })
 
@@ -131,7 +132,7 @@ t.test('every member is asked once a minute, and counted when its answer came or
     }),
   })
   advance(19_000)
-  t.same(asked, [], 'a node that has just started is left alone')
+  t.strictSame(asked, [], 'a node that has just started is left alone')
   advance(130_000)
   t.equal(asked.length, 12, 'three rounds')
   advance(30_000)
@@ -139,7 +140,7 @@ t.test('every member is asked once a minute, and counted when its answer came or
   t.equal(measured.size, 4)
   for (const [i, key] of keys.entries()) {
     const wanted = i === 3 ? { answered: 0, roundTripMs: 0 } : { answered: 3, roundTripMs: 100 }
-    t.match(measured.get(bytesToHex(key)), { asked: 3, ...wanted })
+    matches(t, measured.get(bytesToHex(key)), { asked: 3, ...wanted })
   }
   t.notOk(probes.take(new Uint8Array(40)), 'nothing else is taken for an answer')
   probes.stop()

@@ -64,7 +64,7 @@ t.test('a name costs a bucket, however many others its range on disk has', async
       const rows = rowsReadFor(() => digests.summary(''))
       const expected = rangeSetOf(crowd.slice(0, here))
       for (const prefix of ['', 'abc', 'abcd', 'abcd0', 'abce']) {
-        t.same(digests.summary(prefix), expected.summary(prefix), `'${prefix}' of ${here}`)
+        t.strictSame(digests.summary(prefix), expected.summary(prefix), `'${prefix}' of ${here}`)
       }
       return rows
     })
@@ -115,7 +115,7 @@ t.test(
       }
       if (end === 'stop') digests.leave()
       t.equal(digests.count, all.length)
-      t.same(digests.summary(''), rangeSetOf(all).summary(''), `run ${run}`)
+      t.strictSame(digests.summary(''), rangeSetOf(all).summary(''), `run ${run}`)
     }
     t.ok(hasTable(database, 'bucket_digests'))
 
@@ -123,7 +123,11 @@ t.test(
     const { digests } = counted(database, 0.02)
     const more = [crowded('0000', 'last')]
     add(digests, more)
-    t.same(digests.summary(''), rangeSetOf([...all, ...more]).summary(''), 'with a damaged row')
+    t.strictSame(
+      digests.summary(''),
+      rangeSetOf([...all, ...more]).summary(''),
+      'with a damaged row',
+    )
   },
 )
 

@@ -8,6 +8,7 @@ import { plainReason } from '../../node/mixnet/carrier-reason.js'
 import { createLoopProbes } from '../../node/mixnet/loop-probes.js'
 import { Reachability } from '../../node/mixnet/reachability.js'
 import { SimulatedClock } from '../messaging/simulated-clock.js'
+import { matches } from '../support/matches.js'
 
 const minuteMs = 60_000
 
@@ -44,15 +45,15 @@ async function selfOnNetwork() {
 t.test('a node is reachable when a message of its own has come back', async (t) => {
   const { clock, self, carrier, unknown, faults } = await selfOnNetwork()
   faults.duplication = 1
-  t.match(self, { state: 'connecting', isReachable: false, isForClients: false })
+  matches(t, self, { state: 'connecting', isReachable: false, isForClients: false })
   self.open(carrier)
-  t.match(self, { state: 'connecting' }, 'an open carrier is not enough')
+  matches(t, self, { state: 'connecting' }, 'an open carrier is not enough')
   await clock.settle()
-  t.match(self, { state: 'connected', isReachable: true, isForClients: true, roundTripMs: 0 })
-  t.same(self.probes, { sent: 1, returned: 1, lost: 0 })
+  matches(t, self, { state: 'connected', isReachable: true, isForClients: true, roundTripMs: 0 })
+  t.strictSame(self.probes, { sent: 1, returned: 1, lost: 0 })
   await clock.run(9 * minuteMs)
-  t.same(self.probes, { sent: 4, returned: 4, lost: 0 }, 'one more each three minutes')
-  t.same(unknown, [], 'none passes for a request, however often it comes')
+  t.strictSame(self.probes, { sent: 4, returned: 4, lost: 0 }, 'one more each three minutes')
+  t.strictSame(unknown, [], 'none passes for a request, however often it comes')
   self.stop()
   await clock.run(9 * minuteMs)
   t.equal(self.probes.sent, 4)
@@ -64,10 +65,10 @@ t.test('one lost message is bad luck, and two are a node out of reach', async (t
   await clock.run(1_000)
   faults.loss = 1
   await clock.run(3 * minuteMs + 30_000)
-  t.match(self, { state: 'connected', probes: { lost: 1 } })
+  matches(t, self, { state: 'connected', probes: { lost: 1 } })
   const sinceMs = clock.nowMs() - 31_000
   await clock.run(40_000)
-  t.match(self, {
+  matches(t, self, {
     state: 'reconnecting',
     isForClients: false,
     isGatewayConnected: true,
@@ -77,8 +78,8 @@ t.test('one lost message is bad luck, and two are a node out of reach', async (t
   t.equal(carrier.state, 'connected')
   faults.loss = 0
   await clock.run(2 * minuteMs)
-  t.match(self, { state: 'connected', reason: undefined, isForClients: true })
-  t.same(
+  matches(t, self, { state: 'connected', reason: undefined, isForClients: true })
+  t.strictSame(
     lines.map(({ msg, state }) => [msg, state]),
     [
       ['mixnet', 'connected'],
@@ -93,14 +94,14 @@ t.test('a start on a mixnet that loses messages', async (t) => {
   faults.loss = 1
   self.open(carrier)
   await clock.run(1_000)
-  t.match(self, { state: 'connecting', reason: undefined })
+  matches(t, self, { state: 'connecting', reason: undefined })
   await clock.run(2_000)
-  t.match(self, { state: 'connecting', reason: /checking whether clients can reach this node/ })
-  t.match(lines, [{ state: 'connecting', reason: /checking whether clients/ }])
+  matches(t, self, { state: 'connecting', reason: /checking whether clients can reach this node/ })
+  matches(t, lines, [{ state: 'connecting', reason: /checking whether clients/ }])
   t.equal(lines.length, 1)
   faults.loss = 0
   await clock.run(10_000)
-  t.match(self, { state: 'connected', reason: undefined })
+  matches(t, self, { state: 'connected', reason: undefined })
 })
 
 t.test('a gateway that drops for a moment', async (t) => {
@@ -110,15 +111,15 @@ t.test('a gateway that drops for a moment', async (t) => {
   network.interrupt()
   const { sent } = self.probes
   await clock.run(20_000)
-  t.match(self, { state: 'reconnecting', reason: 'the network is interrupted' })
-  t.match(self, { isReachable: false, isForClients: true, isGatewayConnected: false })
+  matches(t, self, { state: 'reconnecting', reason: 'the network is interrupted' })
+  matches(t, self, { isReachable: false, isForClients: true, isGatewayConnected: false })
   await clock.run(20_000)
-  t.match(self, { isForClients: false }, 'longer than a carrier takes to heal')
+  matches(t, self, { isForClients: false }, 'longer than a carrier takes to heal')
   t.equal(self.probes.sent, sent, 'nothing is sent meanwhile')
   network.restore()
   t.equal(self.state, 'reconnecting', 'until a message has come back')
   await clock.settle()
-  t.match(self, { state: 'connected', isForClients: true, probes: { sent: sent + 1, lost: 0 } })
+  matches(t, self, { state: 'connected', isForClients: true, probes: { sent: sent + 1, lost: 0 } })
 })
 
 t.test('a gateway that nym-api does not list', async (t) => {
@@ -126,11 +127,11 @@ t.test('a gateway that nym-api does not list', async (t) => {
   self.open(carrier)
   await clock.run(1_000)
   self.heedListing(false)
-  t.match(self, { state: 'reconnecting', isReachable: false, isForClients: true })
+  matches(t, self, { state: 'reconnecting', isReachable: false, isForClients: true })
   await clock.run(60_000)
-  t.match(self, { isForClients: false, reason: /new clients cannot find the node/ })
+  matches(t, self, { isForClients: false, reason: /new clients cannot find the node/ })
   self.heedListing(true)
-  t.match(self, { state: 'connected', isForClients: true, reason: undefined })
+  matches(t, self, { state: 'connected', isForClients: true, reason: undefined })
 })
 
 t.test('a client that is stuck is started anew, less and less often', async (t) => {
@@ -180,8 +181,8 @@ t.test('a probe that comes late was lost, and is no request', async (t) => {
   t.equal(late.senderTag, undefined, 'no reply blocks')
   t.notSame(late.bytes, inTime.bytes)
   for (const frame of [late, inTime, late, inTime]) t.ok(probes.take(frame))
-  t.same(told, ['lost 0', 'late 0', 'returned 30000'])
-  t.same(probes.counts, { sent: 2, returned: 1, lost: 1 })
+  t.strictSame(told, ['lost 0', 'late 0', 'returned 30000'])
+  t.strictSame(probes.counts, { sent: 2, returned: 1, lost: 1 })
   t.notOk(probes.take({ bytes: randomBytes(late.bytes.length) }), 'somebody else’s')
   t.notOk(probes.take({ bytes: late.bytes.subarray(1) }))
 })
@@ -192,7 +193,7 @@ t.test('a late probe shows that the client is not stuck', async (t) => {
   self.open(carrier)
   await clock.run(60 * minuteMs)
   t.equal(self.state, 'reconnecting')
-  t.same(
+  t.strictSame(
     states.map(({ state }) => state),
     ['connected'],
     'never started anew',
@@ -206,7 +207,7 @@ t.test('the reason is told once for each change, and fit to be read', async (t) 
   self.heed('reconnecting', 'no route to host')
   self.heed('reconnecting', undefined)
   self.heed('reconnecting', 'the gateway refuses us')
-  t.match(lines, [{ reason: 'no route to host' }, { reason: 'the gateway refuses us' }])
+  matches(t, lines, [{ reason: 'no route to host' }, { reason: 'the gateway refuses us' }])
   t.equal(lines.length, 2)
 
   const tag = '7jVNBhmWqz9WSJiFzmCNdb'

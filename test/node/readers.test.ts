@@ -8,10 +8,9 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
+import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
-
-t.setTimeout(600_000)
 
 const programs = {
   'rookery-node': fileURLToPath(repositoryFile('dist/node/main.js')),
@@ -56,7 +55,8 @@ t.test(
         const [code] = await once(child, 'close')
         const told =
           stdout === 'closed' ? /^$/ : /^[a-z -]+: could not write the output: ENOSPC.*\n$/
-        t.match(
+        matches(
+          t,
           { code, stderr },
           { code: 1, stderr: told },
           `${program} ${args.join(' ')} ${stdout}`,
@@ -94,8 +94,8 @@ t.test('a node goes on without anybody who reads its log, and ends in order', as
       else asked += 1
       if (node.exitCode !== null) break
     }
-    t.match(await ask(), { state: 'starting' })
+    matches(t, await ask(), { state: 'starting' })
     node.kill(stdout === 'closed' ? 'SIGHUP' : 'SIGTERM')
-    t.same(await ended, [0, null])
+    t.strictSame(await ended, [0, null])
   }
 })

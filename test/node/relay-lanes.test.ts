@@ -14,9 +14,6 @@ import {
   stateOf,
 } from './support/relay-world.js'
 
-// Only a world that stands still fails.
-t.setTimeout(300_000)
-
 t.test('a home that does not answer holds up nobody else', async (t) => {
   const world = openWorld(t)
   const slow = world.node('slow home')
@@ -141,7 +138,7 @@ t.test('a node that is connected costs what waits for it', async (t) => {
   t.ok((await lookupsFor('away')) >= 500)
   await world.advanceUntil(isEmpty(world), 1_000)
   const had = ['home', 'member', 'away'].map((label) => world.node(label).has.size)
-  t.same(had, [2, 1, 500])
+  t.strictSame(had, [2, 1, 500])
 })
 
 t.test('of many recipients at one home each has its turn', async (t) => {
@@ -186,7 +183,7 @@ t.test('what others bring is for a mailbox here, or carried once', async (t) => 
   }
   const mine = relayed('mine', 'one')
   t.equal(await bring(mine), undefined)
-  t.same([...world.here.has.values()], [mine])
+  t.strictSame([...world.here.has.values()], [mine])
   world.here.refusal = refusalOf('not-home')
   world.register('alice', ['first', 'second'])
   const message = relayed('alice', 'carried')
@@ -195,7 +192,7 @@ t.test('what others bring is for a mailbox here, or carried once', async (t) => 
   world.connect('second')
   world.node('first').refusal = refusalOf('mailbox-full')
   t.equal(await bring(message), undefined)
-  t.same(world.node('second').brought[0]?.message, { ...message, carried: true })
+  t.strictSame(world.node('second').brought[0]?.message, { ...message, carried: true })
   t.equal(await bring({ ...message, carried: true }), 'not-home', 'and not carried on')
   world.node('second').refusal = refusalOf('busy')
   t.equal(await bring(message), 'busy', 'what the last home has said')
@@ -274,7 +271,7 @@ async function runSchedule(t: Test, seed: number): Promise<void> {
     if (one !== selfLabel) world.connect(one)
   }
   await world.advanceUntil(isEmpty(world), dayMs)
-  t.same(world.faults, [], `seed ${seed}`)
+  t.strictSame(world.faults, [], `seed ${seed}`)
   t.ok(taken.size > 30, `seed ${seed}: ${taken.size} were taken`)
   const had = new Set(homes.flatMap((one) => [...world.node(one).has.keys()]))
   for (const { recipient, label } of taken.values()) {

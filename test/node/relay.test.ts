@@ -6,6 +6,7 @@ import { defaultOutboxLimits } from '../../node/relay/outbox.js'
 import { sweepMs } from '../../node/relay/relay.js'
 import { envelopeBytesMax } from '../../proto/limits.js'
 import { labelBytes, testTimeMs } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import {
   dayMs,
   envelopes,
@@ -19,9 +20,6 @@ import {
   selfLabel,
   stateOf,
 } from './support/relay-world.js'
-
-// Only a world that stands still fails.
-t.setTimeout(300_000)
 
 t.test('how long is waited', async (t) => {
   const table = [
@@ -39,18 +37,18 @@ t.test('a message is queued, brought, and remembered without its envelope', asyn
   const world = openWorld(t)
   world.register('alice', ['home'])
   const message = relayed('alice', 'one')
-  t.same(await world.take(message), { untilMs: testTimeMs + retentionMs })
+  t.strictSame(await world.take(message), { untilMs: testTimeMs + retentionMs })
   t.equal(stateOf(world, 'alice', 'one'), 'queued')
   t.equal(world.relay.counts().queued, 1)
   t.equal(world.relay.counts().oldestMs, testTimeMs)
   world.connect('home')
   await world.advanceUntil(isEmpty(world), 1_000)
-  t.same([...world.node('home').has.values()], [message])
+  t.strictSame([...world.node('home').has.values()], [message])
   t.equal(stateOf(world, 'alice', 'one'), 'stored')
   t.equal(world.relay.stateOf('alice', message.messageId, labelBytes('another key')), 'unknown')
   t.equal(stateOf(world, 'alice', 'another'), 'unknown')
   t.equal(envelopes(world), 0)
-  t.same(world.relay.counts(), {
+  t.strictSame(world.relay.counts(), {
     queued: 0,
     bytes: 0,
     percentFull: 0,
@@ -61,7 +59,7 @@ t.test('a message is queued, brought, and remembered without its envelope', asyn
   world.crash()
   t.equal(stateOf(world, 'alice', 'one'), 'stored')
   const untilMs = toWholeHours(testTimeMs + retentionMs)
-  t.same(await world.take(message), { untilMs }, 'again')
+  t.strictSame(await world.take(message), { untilMs }, 'again')
   await world.advance(10_000)
   t.equal(world.node('home').brought.length, 1)
   await world.advance(retentionMs + hourMs + 2 * sweepMs)
@@ -85,7 +83,7 @@ t.test('what is not taken says why', async (t) => {
     await t.rejects(world.take(message), { name: 'RefusedError', code }, code)
   }
   const early = { ...relayed('alice', 'early'), sentAtMs: testTimeMs + dayMs }
-  t.same(await world.take(early), { untilMs: testTimeMs + retentionMs }, 'by a clock ahead')
+  t.strictSame(await world.take(early), { untilMs: testTimeMs + retentionMs }, 'by a clock ahead')
 })
 
 t.test('a home that is away for an hour loses nothing, a restart in between neither', async (t) => {
@@ -102,7 +100,7 @@ t.test('a home that is away for an hour loses nothing, a restart in between neit
   world.connect('home')
   const tookMs = await world.advanceUntil(isEmpty(world), hourMs)
   t.ok(tookMs <= 1_000, `brought at once: ${tookMs} ms`)
-  t.same(
+  t.strictSame(
     world.node('home').brought.map(({ message }) => nameOf(message)),
     messages.map(nameOf),
     'each once, in the order in which they came',
@@ -201,7 +199,7 @@ t.test('what a home has another message for is given up, and holds up nothing', 
   t.ok(tookMs <= 1_000, `${tookMs} ms`)
   t.equal(home.brought.length, 40, 'each once')
   t.equal(stateOf(world, 'alice', 'odd 0'), 'expired')
-  t.match(world.relay.counts(), { bytes: 0, delivered: 0, expired: 40 })
+  matches(t, world.relay.counts(), { bytes: 0, delivered: 0, expired: 40 })
   home.refusal = undefined
   await world.take(relayed('alice', 'even'))
   t.ok((await world.advanceUntil(isEmpty(world), hourMs)) <= 1_000)
@@ -267,7 +265,7 @@ t.test('a registration that makes this node a home', async (t) => {
   t.equal(world.relay.counts().queued, 1)
   world.register('alice', ['away', selfLabel])
   t.ok((await world.advanceUntil(isEmpty(world), hourMs)) <= 1_000)
-  t.same([...world.here.has.values()], [message])
+  t.strictSame([...world.here.has.values()], [message])
 })
 
 t.test('what nobody takes expires, and is known to have', async (t) => {
@@ -285,7 +283,7 @@ t.test('what nobody takes expires, and is known to have', async (t) => {
   await world.advance(retentionMs + 2 * sweepMs)
   t.equal(stateOf(world, 'alice', 'in vain'), 'expired')
   t.equal(envelopes(world), 0)
-  t.match(world.relay.counts(), { queued: 0, bytes: 0, expired: 1 })
+  matches(t, world.relay.counts(), { queued: 0, bytes: 0, expired: 1 })
   const again = { ...relayed('alice', 'in vain'), sentAtMs: world.nowMs }
   await t.rejects(world.take(again), { name: 'RefusedError', code: 'stale' })
   world.connect('away')

@@ -5,6 +5,7 @@ import { type ReservingParts, reserveNames } from '../../node/invitations/reserv
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { labelBytes, testFederation, testSigner, testTimeMs } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 
 t.test('a name is ours, too, by the claim of a command that was interrupted', async (t) => {
   const { chain, federationId } = testFederation(1)
@@ -38,7 +39,7 @@ t.test('a name is ours, too, by the claim of a command that was interrupted', as
     for await (const one of reserveNames(parts, ['admin'])) last = one
     return last
   }
-  t.match(await reserve(), { reserved: [{ outcome: 'refused' }] })
+  matches(t, await reserve(), { reserved: [{ outcome: 'refused' }] })
   nowMs += 1_000
-  t.match(await reserve(), { reserved: [{ outcome: 'reserved', privateKey: /^[0-9a-f]{64}$/ }] })
+  matches(t, await reserve(), { reserved: [{ outcome: 'reserved', privateKey: /^[0-9a-f]{64}$/ }] })
 })

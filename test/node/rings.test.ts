@@ -8,10 +8,12 @@ import { defaultRingSettings, type RingSettings } from '../../node/rings/setting
 import type { RequestBody } from '../../proto/requests/requests.js'
 import type { RingPlace } from '../../proto/requests/rings.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { matches } from '../support/matches.js'
 import { pushServiceHere } from '../support/push-service.js'
+import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
-import { foundSeveral, until } from './support/several.js'
+import { foundSeveral } from './support/several.js'
 
 const bytes = (length: number) => new Uint8Array(randomBytes(length))
 
@@ -100,7 +102,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
   await t.test('when something comes, by whatever node', async (t) => {
     const messageIds = [await writeTo(other)]
     await rung(1)
-    t.match(service.pushes, [
+    matches(t, service.pushes, [
       {
         path: new URL(address).pathname,
         bodyBytes: 0,
@@ -111,8 +113,8 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
     ])
     t.notMatch(JSON.stringify(service.pushes), /ada/)
     await until(() => ringing.status().rings.rung === 1, 'it is counted')
-    t.match(ringing.status().rings, { addresses: 1, devices: 0, failed: 0 })
-    t.match(home.status().rings, { addresses: 0, devices: 1, rung: 0 })
+    matches(t, ringing.status().rings, { addresses: 1, devices: 0, failed: 0 })
+    matches(t, home.status().rings, { addresses: 0, devices: 1, rung: 0 })
     expectKind(await phone.ask({ kind: 'acknowledge', messageIds }), 'acknowledge')
   })
 
@@ -155,9 +157,9 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
   await t.test('whoever takes the address back, or the number, is not rung', async (t) => {
     await beRung()
     const back = await anybody.ask({ kind: 'leave-push-address', secret })
-    t.same(back, { kind: 'leave-push-address', untilMs: undefined })
+    t.strictSame(back, { kind: 'leave-push-address', untilMs: undefined })
     t.equal(ringing.status().rings.addresses, 0)
-    t.same(await phone.ask({ kind: 'leave-ring-number' }), { kind: 'leave-ring-number' })
+    t.strictSame(await phone.ask({ kind: 'leave-ring-number' }), { kind: 'leave-ring-number' })
     t.equal(home.status().rings.devices, 0)
   })
 
@@ -165,7 +167,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
     const at = async (caller: Caller, body: RequestBody) => refusal(await caller.ask(body)).code
     const leave = { kind: 'leave-push-address', secret, address } as const
     const plain = new Caller(home, Date.now)
-    t.same(await plain.ask({ kind: 'ring-key' }), { kind: 'ring-key', key: undefined })
+    t.strictSame(await plain.ask({ kind: 'ring-key' }), { kind: 'ring-key', key: undefined })
     t.equal(await at(plain, leave), 'not-home', 'this node rings nobody')
     t.equal(await at(anybody, { ...leave, address: 'https://example.org/send' }), 'malformed')
     t.equal(await at(plain, { kind: 'leave-ring-number', place }), 'no-session')
@@ -184,7 +186,7 @@ t.test('a ring is due also after the node was off', async (t) => {
   await beRung()
   await writeTo(home)
   await home.close()
-  t.same(service.pushes, [])
+  t.strictSame(service.pushes, [])
   await start(0, {})
   await until(() => service.pushes.length === 1, 'it rings')
 })

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { matches } from '../support/matches.js'
 import { adaAtHome } from './support/ada.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 
@@ -14,7 +15,7 @@ t.test('a listed device logs in, and its session ends by itself', async (t) => {
   const { clock, node, phone } = await adaAtHome(t, hourly)
   const caller = new Caller(node, clock)
   t.equal(await sessionSeconds(caller), 0)
-  t.match(await caller.session('login', 'ada', phone), { kind: 'login', waiting: 0 })
+  matches(t, await caller.session('login', 'ada', phone), { kind: 'login', waiting: 0 })
   clock.advance(1_000_000)
   t.equal(await sessionSeconds(caller), 2_600)
   clock.advance(2_600_000)
@@ -84,7 +85,7 @@ t.test(
     const here = new Caller(node, clock)
     const early = await here.challenge('login')
     await there.session('login', 'ada', phone)
-    t.match(await here.session('logout', 'ada', phone), { kind: 'logout' })
+    matches(t, await here.session('logout', 'ada', phone), { kind: 'logout' })
     t.equal(await sessionSeconds(there), 0)
     t.equal(refusal(await here.session('logout', 'ada', phone)).code, 'no-session')
     t.equal(refusal(await here.session('login', 'ada', phone, early)).code, 'bad-challenge')
@@ -134,6 +135,6 @@ t.test('a full table refuses for now', async (t) => {
   await first.claim('ada', ada)
   await second.claim('bob', bob)
   await first.session('login', 'ada', ada)
-  t.match(refusal(await second.session('login', 'bob', bob)), { code: 'busy', retry: true })
+  matches(t, refusal(await second.session('login', 'bob', bob)), { code: 'busy', retry: true })
   t.equal((await sessionSeconds(first)) > 0, true)
 })

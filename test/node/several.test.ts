@@ -13,9 +13,11 @@ import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis
 import { initialise, initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { openGenesis } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
+import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, refusal } from './support/node.js'
-import { foundSeveral, freePolicy, until } from './support/several.js'
+import { foundSeveral, freePolicy } from './support/several.js'
 
 t.test('a federation is founded once', async (t) => {
   const root = temporaryDirectory(t)
@@ -26,16 +28,16 @@ t.test('a federation is founded once', async (t) => {
   t.ok(made)
   const { manifest } = genesis
   openGenesis(genesis, manifest.federationId, nodeSignatures)
-  t.match(manifest, { epoch: 0, quorum: 3 })
-  t.same(
+  matches(t, manifest, { epoch: 0, quorum: 3 })
+  t.strictSame(
     manifest.members.map(({ multiaddrs }) => multiaddrs),
     addresses,
   )
   const keys = directories.map((one) => readFileSync(dataPaths(one).nodeKey, 'utf8'))
   const again = foundFederation(options)
   t.notOk(again.made, 'there already')
-  t.same(again.genesis.manifest.id, manifest.id)
-  t.same(
+  t.strictSame(again.genesis.manifest.id, manifest.id)
+  t.strictSame(
     directories.map((one) => readFileSync(dataPaths(one).nodeKey, 'utf8')),
     keys,
   )
@@ -60,7 +62,7 @@ t.test('a genesis file is read back, or refused', async (t) => {
   const path = join(root, 'genesis.json')
   writeGenesisFile(path, [founded.genesis])
   const [genesis] = readGenesisFile(path, nodeSignatures)
-  t.same(genesis.manifest.id, founded.genesis.manifest.id)
+  t.strictSame(genesis.manifest.id, founded.genesis.manifest.id)
   t.throws(() => writeGenesisFile(path, [founded.genesis]), { code: 'EEXIST' })
   const good = JSON.parse(readFileSync(path, 'utf8'))
   const table: readonly [object | string, RegExp][] = [
@@ -96,17 +98,17 @@ t.test('four members certify a name, and a mirror has it too', async (t) => {
     const answer = await new Caller(node, Date.now).ask({ kind: 'lookup', name: 'ada' })
     const found = expectKind(answer, 'lookup')
     if (found.outcome !== 'found') throw new Error(found.outcome)
-    t.same(found.certificate.registration.ownerKey, owner.publicKey)
+    t.strictSame(found.certificate.registration.ownerKey, owner.publicKey)
   }
 
   const directory = join(several.root, 'mirror')
   initialiseFollower({ dataDirectory: directory, chain, role: 'mirror' })
   const mirror = await several.start(directory)
   await until(() => mirror.status().names === 1, 'the mirror follows')
-  t.match(mirror.status(), { voting: 'This node is a mirror.', settled: true })
+  matches(t, mirror.status(), { voting: 'This node is a mirror.', settled: true })
   const caller = new Caller(mirror, Date.now)
-  t.match(await caller.ask({ kind: 'lookup', name: 'ada' }), { outcome: 'found', epoch: 0 })
-  t.match(refusal(await caller.ask({ kind: 'lookup', name: 'nobody' })), {
+  matches(t, await caller.ask({ kind: 'lookup', name: 'ada' }), { outcome: 'found', epoch: 0 })
+  matches(t, refusal(await caller.ask({ kind: 'lookup', name: 'nobody' })), {
     code: 'unknown-name',
     retry: false,
     sentence: /a mirror .* Only members can confirm/,
@@ -148,7 +150,7 @@ t.test('a member that has lost its voting key serves, and says why it does not v
   t.match(silent.status().voting, /voting key/)
   await until(() => nodes.every((node) => node.status().voting === true), 'the others vote')
   const claimed = await new Caller(silent, Date.now).claim('ada', newOwner())
-  t.match(expectKind(claimed, 'register'), { outcome: 'certified' })
+  matches(t, expectKind(claimed, 'register'), { outcome: 'certified' })
   writeFileSync(paths.votingKey(0), '{}', { mode: 0o600 })
   await silent.close()
   await t.rejects(several.start(first), { name: 'KeyFileError' })

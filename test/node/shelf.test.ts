@@ -8,6 +8,7 @@ import { type NewPiece, openShelf, pieceRowBytes } from '../../node/shelf/shelf.
 import { ownerKeys } from '../../node/shelf/shelf-keys.js'
 import { fileBytesMax } from '../../proto/limits.js'
 import { labelBytes } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { codeOf, retentionMs, startMs } from './support/mailboxes.js'
 
@@ -47,17 +48,17 @@ t.test('pieces come in any order, once, and are there for whoever knows the id',
   const last = bytesOf(300, 9)
   const untilMs = await put({ number: 2, pieces: 3, piece: last })
   t.ok(untilMs >= startMs + retentionMs && untilMs < startMs + retentionMs + hourMs)
-  t.same(shelf.state(fileId, startMs), { isThere: [false, false, true], untilMs })
+  t.strictSame(shelf.state(fileId, startMs), { isThere: [false, false, true], untilMs })
   t.equal(shelf.take(fileId, 0, startMs), undefined, 'not there yet')
   t.equal(
     await put({ number: 0, pieces: 3 }, startMs + 5 * hourMs),
     untilMs,
     'the first one counts',
   )
-  t.same([...(shelf.take(fileId, 2, startMs) ?? [])], [...last])
+  t.strictSame([...(shelf.take(fileId, 2, startMs) ?? [])], [...last])
   t.throws(() => shelf.take(fileId, 3, startMs), { code: 'malformed' })
   t.throws(() => shelf.take(labelBytes('other'), 0, startMs), { code: 'stale' })
-  t.match(shelf.counts(), { files: 1, bytes: 1_300 })
+  matches(t, shelf.counts(), { files: 1, bytes: 1_300 })
 })
 
 t.test('the first piece of a number stays', async (t) => {
@@ -70,8 +71,8 @@ t.test('the first piece of a number stays', async (t) => {
   const one = { name: 'ada', fileId, number: 0, pieces: 1 }
   t.equal(shelf.earlier({ ...one, piece: bytesOf(1_000) }, startMs), untilMs)
   t.throws(() => shelf.earlier({ ...one, piece: bytesOf(1) }, startMs), { code: 'malformed' })
-  t.same([...(shelf.take(fileId, 0, startMs) ?? [])], [...bytesOf(1_000)])
-  t.match(shelf.counts(), { files: 1, bytes: 1_000 })
+  t.strictSame([...(shelf.take(fileId, 0, startMs) ?? [])], [...bytesOf(1_000)])
+  matches(t, shelf.counts(), { files: 1, bytes: 1_000 })
 })
 
 t.test('a file has 12 MiB and no byte more', async (t) => {
@@ -105,8 +106,8 @@ t.test('a full name keeps nobody else out, and gets room when files expire', asy
   await sweepAll(untilMs - 1)
   t.equal(shelf.counts().files, 3)
   await sweepAll(untilMs)
-  t.match(shelf.counts(), { files: 0, bytes: 0 })
-  t.same([rows('files'), rows('pieces'), rows('owners')], [0, 0, 0])
+  matches(t, shelf.counts(), { files: 0, bytes: 0 })
+  t.strictSame([rows('files'), rows('pieces'), rows('owners')], [0, 0, 0])
   t.ok(await put({}, untilMs))
 })
 
@@ -152,8 +153,8 @@ t.test('what was answered is on disk when the node is killed between two pieces'
   for (const end of ['', '-wal']) copyFileSync(`${path}${end}`, `${left}${end}`)
   const after = openTestShelf(t, {}, left)
   t.equal(after.database.sql.pragma('integrity_check', { simple: true }), 'ok')
-  t.same(after.shelf.state(fileId, startMs), { isThere: [true, false, true], untilMs })
-  t.same(after.shelf.counts(), shelf.counts(), 'and counted')
+  t.strictSame(after.shelf.state(fileId, startMs), { isThere: [true, false, true], untilMs })
+  t.strictSame(after.shelf.counts(), shelf.counts(), 'and counted')
   t.equal(await after.put({ number: 1, pieces: 3 }), untilMs, 'the sender goes on')
   t.equal(await codeOf(after.put({ name: 'bob', pieces: 3 })), 'malformed', 'its name is known')
 })

@@ -3,6 +3,7 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { verifySnapshot, writeSnapshot } from '../../node/names/snapshot.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { certify, claimName, extendFederation, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 
 const first = testFederation(1)
 const federation = extendFederation(first)
@@ -24,13 +25,13 @@ const verify = (whole: Uint8Array, federationId?: Uint8Array) =>
 t.test('a snapshot verifies, in whatever pieces it comes', async (t) => {
   for (const length of [1, 7, 100, bytes.length]) {
     const facts = await verifySnapshot(chunks(bytes, length), nodeSignatures, first.federationId)
-    t.match(facts, { certificates: 3, epoch: 1, federationId: first.federationId })
+    matches(t, facts, { certificates: 3, epoch: 1, federationId: first.federationId })
   }
 })
 
 t.test('a snapshot without names', async (t) => {
   const empty = Buffer.concat([...writeSnapshot({ ...source, certificates: () => [].values() })])
-  t.match(await verify(empty), { certificates: 0 })
+  matches(t, await verify(empty), { certificates: 0 })
 })
 
 t.test('any change is found', async (t) => {

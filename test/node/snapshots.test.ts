@@ -12,12 +12,11 @@ import { askOperator, askOperatorJson } from '../../node/operator/client.js'
 import { openStore, type Store } from '../../node/store/store.js'
 import { openGenesis } from '../../proto/members/manifest.js'
 import { signRegistration } from '../../proto/names/registration.js'
+import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode } from './support/node.js'
 import { runProgram } from './support/program.js'
 import { foundSeveral } from './support/several.js'
-
-t.setTimeout(300_000)
 
 async function* pieces(bytes: Uint8Array) {
   for (let at = 0; at < bytes.length; at += 1_000) yield bytes.subarray(at, at + 1_000)
@@ -55,9 +54,9 @@ t.test('a store is verified while its node runs, and what is wrong is found', as
   const { directory, store: path } = node.paths
   const told: unknown[] = []
   const well = looking(path, (store) => verifyStore(store, nodeSignatures, (n) => told.push(n)))
-  t.match(well, { certificates: 7, gaps: 0, faultsCount: 0, faults: [], epoch: 0 })
+  matches(t, well, { certificates: 7, gaps: 0, faultsCount: 0, faults: [], epoch: 0 })
   const shown = await runProgram(['verify', '--data', directory])
-  t.match(shown, { code: 0, stdout: /^7 certificates up to epoch 0, all valid\n/ })
+  matches(t, shown, { code: 0, stdout: /^7 certificates up to epoch 0, all valid\n/ })
 
   await node.close()
   const database = new Database(path)
@@ -71,14 +70,14 @@ t.test('a store is verified while its node runs, and what is wrong is found', as
   database.prepare("UPDATE certificates SET slot = zeroblob(32) WHERE name = 'name4'").run()
   database.close()
   const broken = looking(path, (store) => verifyStore(store, nodeSignatures))
-  t.match(broken, { certificates: 6, gaps: 1, faultsCount: 2 })
-  t.match(broken.faults, [
+  matches(t, broken, { certificates: 6, gaps: 1, faultsCount: 2 })
+  matches(t, broken.faults, [
     /^Certificate 5: .*vote of member 0 is not valid/,
     /^Certificate 6: .*index/,
   ])
   const told2 = await runProgram(['verify', '--data', directory, '--json'])
   t.equal(told2.code, 1)
-  t.match(JSON.parse(told2.stdout), { faultsCount: 2, gaps: 1 })
+  matches(t, JSON.parse(told2.stdout), { faultsCount: 2, gaps: 1 })
 })
 
 t.test('a mirror begins with a snapshot', async (t) => {
@@ -89,28 +88,28 @@ t.test('a mirror begins with a snapshot', async (t) => {
   writeFileSync(file, snapshot)
   const made = await runProgram(['manifest', '--out', genesis, '--data', node.paths.directory])
   t.equal(made.code, 0)
-  t.same(
+  t.strictSame(
     JSON.parse(readFileSync(genesis, 'utf8')),
     await askOperatorJson(node.paths.operatorSocket, 'manifest'),
   )
   const mirror = join(directory, 'mirror')
   t.equal((await runProgram(['init', '--mirror', '--data', mirror, '--genesis', genesis])).code, 0)
   const busy = await runProgram(['import', file, '--data', node.paths.directory])
-  t.match(busy, { code: 1, stderr: /another process uses this data directory/ })
+  matches(t, busy, { code: 1, stderr: /another process uses this data directory/ })
 
   const imported = await runProgram(['import', file, '--data', mirror, '--json'])
-  t.match(JSON.parse(imported.stdout), {
+  matches(t, JSON.parse(imported.stdout), {
     manifestsAdded: 0,
     certificatesAdded: 22,
     certificates: 22,
   })
   const again = await runProgram(['import', file, '--data', mirror])
-  t.match(again, { code: 0, stderr: /22 certificates, all verified\. Imported 0 of them/ })
-  t.match(await runProgram(['verify', '--data', mirror]), { code: 0 })
+  matches(t, again, { code: 0, stderr: /22 certificates, all verified\. Imported 0 of them/ })
+  matches(t, await runProgram(['verify', '--data', mirror]), { code: 0 })
   const taken = looking(join(mirror, 'names.sqlite'), (store) =>
     Buffer.concat([...writeSnapshot(store)]),
   )
-  t.same(new Uint8Array(taken), snapshot, 'the same names to the byte')
+  t.strictSame(new Uint8Array(taken), snapshot, 'the same names to the byte')
 })
 
 t.test('a snapshot of which anything is wrong changes nothing', async (t) => {
@@ -146,9 +145,9 @@ t.test('a snapshot of which anything is wrong changes nothing', async (t) => {
   ]
   for (const [bytes, message] of table) {
     await t.rejects(take(bytes), { name: 'SnapshotError', message })
-    t.same(store.counts(), { names: 0, certificates: 0 })
+    t.strictSame(store.counts(), { names: 0, certificates: 0 })
   }
-  t.match(await take(snapshot, true), { certificatesAdded: 5 })
+  matches(t, await take(snapshot, true), { certificatesAdded: 5 })
 })
 
 t.test('a member does not skip the end of an epoch by a snapshot', async (t) => {
@@ -163,7 +162,7 @@ t.test('a member does not skip the end of an epoch by a snapshot', async (t) => 
   initialiseFollower({ dataDirectory: behind, chain, role: 'member' })
   const node = await several.start(directory)
   const { operatorSocket } = node.paths
-  t.match(await askOperatorJson(operatorSocket, 'propose', { change: 'renew' }), { epoch: 1 })
+  matches(t, await askOperatorJson(operatorSocket, 'propose', { change: 'renew' }), { epoch: 1 })
   const snapshot = looking(node.paths.store, (one) => Buffer.concat([...writeSnapshot(one)]))
   const store = openStore(join(behind, 'names.sqlite'))
   t.teardown(() => store.close())
@@ -172,6 +171,6 @@ t.test('a member does not skip the end of an epoch by a snapshot', async (t) => 
     message: /goes up to epoch 1, but this member is in epoch 0\. Start the node/,
   })
   t.equal(store.manifests().length, 1)
-  t.match(await importSnapshot({ ...parts, isMember: false }), { manifestsAdded: 1 })
+  matches(t, await importSnapshot({ ...parts, isMember: false }), { manifestsAdded: 1 })
   t.equal(store.manifests().length, 2)
 })

@@ -24,6 +24,7 @@ import { loginKeys } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { certify, claimName, testFederation, testPolicy } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import { messageTo, startMs } from './support/mailboxes.js'
 import { unhurried } from './support/node.js'
@@ -263,7 +264,7 @@ for (const [name, ...steps] of cases) {
       t.ok(Math.max(...wrong) <= 3 * hourMs, `they came when they did: ${wrong}`)
     }
     await machine.advance(retentionMs - 5 * dayMs - looseMs)
-    t.same(
+    t.strictSame(
       came.map((one) => one.state()),
       came.map(() => 'stored'),
       'what came before still waits',
@@ -273,7 +274,7 @@ for (const [name, ...steps] of cases) {
     await machine.advance(2 * looseMs)
     t.equal(after.state(), 'expired', 'and not more')
     t.equal(before.state(), 'expired')
-    t.same(machine.faults, [])
+    t.strictSame(machine.faults, [])
   })
 }
 
@@ -295,7 +296,7 @@ t.test('a clock that jumps is doubted for a while, also over a restart', async (
     await machine.advance(2 * hourMs)
     t.equal(machine.messages.clockDoubt(), undefined)
     machine.set(days * dayMs)
-    t.match(machine.messages.clockDoubt(), { aheadMs: days * dayMs, believedInMs: patienceMs })
+    matches(t, machine.messages.clockDoubt(), { aheadMs: days * dayMs, believedInMs: patienceMs })
     t.equal(machine.messages.date(), machine.dateMs, 'the date is counted meanwhile')
     machine.set(0)
     t.equal(machine.messages.clockDoubt(), undefined, 'until it is set right')
@@ -345,7 +346,7 @@ t.test('the age of a message from another node counts while clocks agree', async
   const fromWrongClock = await machine.take(machine.dateMs - 60 * dayMs)
   await t.rejects(machine.take(machine.dateMs - retentionMs - hourMs), /expired/)
   await machine.advance(5 * dayMs)
-  t.same([old.state(), fromWrongClock.state()], ['expired', 'stored'])
+  t.strictSame([old.state(), fromWrongClock.state()], ['expired', 'stored'])
   machine.set(10 * dayMs)
   const fresh = await machine.take(machine.dateMs)
   machine.set(0)

@@ -8,6 +8,7 @@ import { askOperatorJson } from '../../node/operator/client.js'
 import { openStore } from '../../node/store/store.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import {
   Caller,
   expectKind,
@@ -31,13 +32,13 @@ t.test('a stopping node answers what it accepted and refuses the rest', async (t
   const signature = owner.sign(message)
   const accepted = caller.ask({ kind: 'register', registration, challenge, signature })
   const closed = node.close()
-  t.match(refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down', retry: true })
+  matches(t, refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down', retry: true })
   t.equal(expectKind(await accepted, 'register').outcome, 'certified')
   await closed
   await node.close()
 
   const store = openStore(node.paths.store, { readonly: true })
-  t.same(store.newest('ada')?.certificate.registration.id, registration.id)
+  t.strictSame(store.newest('ada')?.certificate.registration.id, registration.id)
   store.close()
 })
 
@@ -49,8 +50,7 @@ t.test('it does not wait for ever', async (t) => {
   t.teardown(() => asker.close())
   await asker.send(node.address, Buffer.from([1]), 2)
   network.interrupt()
-  await node.close()
-  t.pass('closed while the network was out of reach')
+  await t.resolves(node.close(), 'closed while the network was out of reach')
 })
 
 t.test('a start that fails leaves nothing behind', async (t) => {
@@ -74,7 +74,7 @@ t.test('a store that fails stops the node', async (t) => {
   database.exec('DROP TABLE certificates')
   database.close()
   await t.rejects(caller.claim('ada', newOwner()), { name: 'StoreFault' })
-  t.match(await node.faulted, { name: 'StoreFault' })
+  matches(t, await node.faulted, { name: 'StoreFault' })
 })
 
 t.test('so do mailboxes that fail', async (t) => {
@@ -93,7 +93,7 @@ t.test('so do mailboxes that fail', async (t) => {
     receiptHash: new Uint8Array(32),
   }
   await t.rejects(caller.ask(message), { name: 'StoreFault' })
-  t.match(await node.faulted, { name: 'StoreFault' })
+  matches(t, await node.faulted, { name: 'StoreFault' })
 })
 
 t.test('a fault that the operator meets stops the door and the deciding too', async (t) => {
@@ -104,8 +104,8 @@ t.test('a fault that the operator meets stops the door and the deciding too', as
   database.exec('DROP TABLE certificates')
   database.close()
   await t.rejects(askOperatorJson(node.paths.operatorSocket, 'status'))
-  t.match(await node.faulted, { name: 'StoreFault' })
-  t.match(refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down' })
+  matches(t, await node.faulted, { name: 'StoreFault' })
+  matches(t, refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down' })
 })
 
 t.test('a fault that a reading request meets fails the claims that wait', async (t) => {
@@ -124,7 +124,8 @@ t.test('a fault that a reading request meets fails the claims that wait', async 
   const read = caller.ask({ kind: 'lookup', name: 'bob' })
   await t.rejects(read, { name: 'StoreFault' })
   await t.rejects(waiting, { name: 'StoreFault' })
-  t.match(
+  matches(
+    t,
     refusal(await caller.claim('cleo', newOwner()).catch(() => caller.ask({ kind: 'ping' }))),
     {
       code: 'stopping-down',
@@ -167,5 +168,5 @@ t.test('a carrier that gives up stops the node', async (t) => {
   })
   t.teardown(() => faulty.close())
   giveUp()
-  t.match(await faulty.faulted, { message: /failed permanently: the client broke\.$/ })
+  matches(t, await faulty.faulted, { message: /failed permanently: the client broke\.$/ })
 })

@@ -43,9 +43,9 @@ t.test('what is durable was flushed before anyone is told', async (t) => {
     }
     const first = flushed.length
     store.commit({ ...noWrites, slots: [richSlot] }, tell)
-    t.same(told, [first + 1], 'our votes')
+    t.strictSame(told, [first + 1], 'our votes')
     store.commit({ ...noWrites, certificates: [], mayBeLost: true }, tell)
-    t.same(told, [first + 1, first + 1], 'what may be lost waits for nothing')
+    t.strictSame(told, [first + 1, first + 1], 'what may be lost waits for nothing')
     store.commit({ ...noWrites, dropped: [richSlot.key] }, tell)
     t.equal(told[2], first + 2)
     const log = fs.statSync(`${real}-wal`).ino

@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url'
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
 import { openStore } from '../../node/store/store.js'
+import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { deviceKey, messageTo, openTestMailboxes } from './support/mailboxes.js'
-import { until } from './support/several.js'
 
 const program = fileURLToPath(new URL('support/reading-process.js', import.meta.url))
 
@@ -66,7 +66,7 @@ t.test('a log that has grown large is moved while others work', async (t) => {
   await leave()
   // Nobody asks for it, and no commit comes that could do it.
   await until(() => logBytes(path) === 0, 'the log is empty')
-  t.same(store.counts(), { names: 0, certificates: 0 })
+  t.strictSame(store.counts(), { names: 0, certificates: 0 })
 })
 
 t.test('the log of names gets shorter again when its reader has left', async (t) => {

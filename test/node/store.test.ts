@@ -109,15 +109,15 @@ t.test('what is committed is there, now and after a restart', async (t) => {
   commit(store, 6, [second])
 
   const check = (one: Store) => {
-    t.same(one.manifests(), [genesis])
-    t.same(one.newest('ada'), { certificate: second, storedAtMs: 1_006 })
-    t.same(one.certificateAt('ada', 0), { certificate: claim, storedAtMs: 1_001 })
-    t.same(one.certificateAt('ada', 1), { certificate: update, storedAtMs: 1_005 })
+    t.strictSame(one.manifests(), [genesis])
+    t.strictSame(one.newest('ada'), { certificate: second, storedAtMs: 1_006 })
+    t.strictSame(one.certificateAt('ada', 0), { certificate: claim, storedAtMs: 1_001 })
+    t.strictSame(one.certificateAt('ada', 1), { certificate: update, storedAtMs: 1_005 })
     t.equal(one.certificateAt('ada', 3), undefined)
     t.equal(one.newest('nobody'), undefined)
     t.equal(one.batchNumber(0, 0)?.number, 6)
     t.equal(one.batchNumber(1, 0), undefined)
-    t.same(one.counts(), { names: 2, certificates: 4 })
+    t.strictSame(one.counts(), { names: 2, certificates: 4 })
   }
   check(store)
   check(reopen())
@@ -126,13 +126,13 @@ t.test('what is committed is there, now and after a restart', async (t) => {
 t.test('counts and root follow what is committed', async (t) => {
   const { store, reopen } = newStore(t)
   const empty = store.namesRoot()
-  t.same(empty, emptySummary.digest)
-  t.same(store.counts(), { names: 0, certificates: 0 })
+  t.strictSame(empty, emptySummary.digest)
+  t.strictSame(store.counts(), { names: 0, certificates: 0 })
   commit(store, 1, lineage('ada', 2))
-  t.same(store.counts(), { names: 1, certificates: 2 })
+  t.strictSame(store.counts(), { names: 1, certificates: 2 })
   const root = store.namesRoot()
   t.notSame(root, empty)
-  t.same(reopen().namesRoot(), root, 'of what is stored, not of its history')
+  t.strictSame(reopen().namesRoot(), root, 'of what is stored, not of its history')
 })
 
 t.test('a root is worked on in parts, and is the same without that', async (t) => {
@@ -140,12 +140,14 @@ t.test('a root is worked on in parts, and is the same without that', async (t) =
   const one = newStore(t).store
   const other = newStore(t).store
   commit(one, 1, names)
+  let unfinishedSteps = 0
   for (const [i, certificate] of names.toReversed().entries()) {
-    while (!other.advanceNamesRoot(100)) t.pass('there is more to do')
+    while (!other.advanceNamesRoot(100)) unfinishedSteps += 1
     commit(other, i + 1, [certificate])
   }
+  t.ok(unfinishedSteps > 0, 'the root took several steps')
   t.notOk(one.advanceNamesRoot(1))
-  t.same(other.namesRoot(), one.namesRoot())
+  t.strictSame(other.namesRoot(), one.namesRoot())
   t.ok(one.advanceNamesRoot(1))
 })
 
@@ -170,7 +172,7 @@ t.test(
       // Nothing was closed: what is found is what was durable.
       const reader = openStore(path, { readonly: true })
       const expected = rangeSetOf(registrations.slice(0, i + 1))
-      t.same(reader.namesRoot(), expected.summary('').digest)
+      t.strictSame(reader.namesRoot(), expected.summary('').digest)
       t.equal(reader.rangeSet().count, i + 1)
       reader.close()
       t.ok(Number(fresh.get() ?? 0) < 8)
@@ -180,7 +182,7 @@ t.test(
       for (const { slot } of registrations.slice(0, 20)) {
         for (const digits of [1, 3, 4, 5]) {
           const prefix = bytesToHex(slot).slice(0, digits)
-          t.same(store.rangeSet().summary(prefix), all.summary(prefix))
+          t.strictSame(store.rangeSet().summary(prefix), all.summary(prefix))
         }
       }
     }
@@ -211,7 +213,7 @@ t.test(
     second.close()
     const third = open()
     const expected = rangeSetOf(stored.map(({ registration }) => registration))
-    t.same(third.namesRoot(), expected.summary('').digest)
+    t.strictSame(third.namesRoot(), expected.summary('').digest)
 
     commit(third, 2, certificates.slice(20, 21))
     database.exec(
@@ -221,7 +223,7 @@ t.test(
     const last = openStore(path, { readonly: true })
     t.teardown(() => last.close())
     const more = rangeSetOf(certificates.slice(0, 21).map(({ registration }) => registration))
-    t.same(last.namesRoot(), more.summary('').digest)
+    t.strictSame(last.namesRoot(), more.summary('').digest)
   },
 )
 
@@ -236,7 +238,7 @@ t.test('slots that crowd one bucket are told apart', async (t) => {
   commit(store, 1, certificates)
   const expected = rangeSetOf(crowd)
   for (const prefix of ['', 'a', 'abcd', 'abcd0', 'abcd01', 'abcd01f', 'abce', 'b']) {
-    t.same(store.rangeSet().summary(prefix), expected.summary(prefix), `'${prefix}'`)
+    t.strictSame(store.rangeSet().summary(prefix), expected.summary(prefix), `'${prefix}'`)
   }
 })
 
@@ -248,7 +250,7 @@ t.test('a decision is stored as a whole or not at all', async (t) => {
   commit(store, 1, [ada])
   t.throws(() => commit(store, 2, [bob, rivalOf('ada')]), { name: 'StoreFault' })
   t.equal(store.newest('bob'), undefined)
-  t.same(store.counts(), { names: 1, certificates: 1 })
+  t.strictSame(store.counts(), { names: 1, certificates: 1 })
   const again = reopen()
   t.equal(again.newest('bob'), undefined)
   t.equal(again.batchNumber(0, 0)?.number, 1)
@@ -278,7 +280,7 @@ t.test('what is no store of ours, or of a newer program, is left alone', async (
   database.close()
   const before = readFileSync(foreign)
   t.throws(() => openStore(foreign), { message: /belongs to another program/ })
-  t.same(readFileSync(foreign), before, 'not one byte is changed')
+  t.strictSame(readFileSync(foreign), before, 'not one byte is changed')
 
   const { path, store } = newStore(t)
   store.close()
@@ -301,7 +303,7 @@ t.test('migrations are taken once, in order, and as a whole', async (t) => {
   const mine = Array.from({ length: schemaVersion }, () => 'SELECT 1')
   t.throws(() => migrate(database, [...mine, 'CREATE TABLE later (x) STRICT', 'nonsense']))
   t.equal(database.pragma('user_version', { simple: true }), schemaVersion)
-  t.same(
+  t.strictSame(
     database.prepare("SELECT sql FROM sqlite_schema WHERE type = 'table'").all(),
     sql,
     'nothing of a failed migration stays',
@@ -360,20 +362,20 @@ t.test('a store of the first version keeps names, manifests and batch number', a
   database.close()
 
   const look = openStore(path, { readonly: true })
-  t.same(look.manifests(), [genesis], 'readable before it is migrated')
-  t.same(look.counts(), { names: 1, certificates: 1 })
+  t.strictSame(look.manifests(), [genesis], 'readable before it is migrated')
+  t.strictSame(look.counts(), { names: 1, certificates: 1 })
   const root = rangeSetOf([ada.registration]).summary('').digest
-  t.same(look.namesRoot(), root)
+  t.strictSame(look.namesRoot(), root)
   t.equal([...look.certificates()].length, 1)
   look.close()
 
   const store = openStore(path)
   t.teardown(() => store.close())
-  t.same(store.manifests(), [genesis])
-  t.same(store.certificateAt('ada', 0), { certificate: ada, storedAtMs: 77 })
+  t.strictSame(store.manifests(), [genesis])
+  t.strictSame(store.certificateAt('ada', 0), { certificate: ada, storedAtMs: 77 })
   t.equal(store.batchNumber(0, 0)?.number, 41)
-  t.same(store.namesRoot(), root)
-  t.same(store.slots(), [])
+  t.strictSame(store.namesRoot(), root)
+  t.strictSame(store.slots(), [])
   t.equal(store.settled(), 0)
 })
 
@@ -383,7 +385,7 @@ t.test('evidence is kept once for a kind, a member and an epoch', async (t) => {
   write(store, { evidence: all })
   write(store, { evidence: all })
   const kinds = ['closings', 'hidden-lock', 'proposals', 'votes'] as const
-  t.same(
+  t.strictSame(
     reopen()
       .evidence()
       .map((one) => one.kind),
@@ -397,15 +399,15 @@ t.test('the newest is the highest sequence, in whatever order certificates come'
   if (!claim || !update || !second) throw new Error('three certificates')
   t.equal(store.newest('ada'), undefined)
   commit(store, 1, [second])
-  t.same(store.newest('ada')?.certificate, second)
+  t.strictSame(store.newest('ada')?.certificate, second)
   commit(store, 2, [claim])
-  t.same(store.newest('ada')?.certificate, second)
+  t.strictSame(store.newest('ada')?.certificate, second)
   // Only two names stay in memory.
   for (const name of ['bob', 'cleo', 'dan']) commit(store, 3, lineage(name, 1))
   for (const name of ['bob', 'cleo', 'dan']) store.newest(name)
   commit(store, 4, [update])
-  t.same(store.newest('ada')?.certificate, second)
-  t.same(store.certificateAt('ada', 1)?.certificate, update)
+  t.strictSame(store.newest('ada')?.certificate, second)
+  t.strictSame(store.certificateAt('ada', 1)?.certificate, update)
 })
 
 t.test(
@@ -416,7 +418,7 @@ t.test(
     const [, later] = next.chain
     if (later === undefined) throw new Error('a second manifest')
     t.throws(() => write(store, { manifests: [later] }), { message: /does not follow/ })
-    t.same(store.manifests(), [])
+    t.strictSame(store.manifests(), [])
   },
 )
 

@@ -13,6 +13,7 @@ import {
   type ResponseBody,
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
+import { matches } from '../support/matches.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
 
 t.test('a client that has only the invite registers, and verifies what it looks up', async (t) => {
@@ -34,7 +35,7 @@ t.test('a client that has only the invite registers, and verifies what it looks 
   const found = expectKind(await caller.ask({ kind: 'lookup', name: 'alice' }), 'lookup')
   if (found.outcome !== 'found') throw new Error(found.outcome)
   const { registration } = openCertificate(found.certificate, chain, nodeSignatures)
-  t.same(registration.ownerKey, owner.publicKey)
+  t.strictSame(registration.ownerKey, owner.publicKey)
 
   const absent = expectKind(await caller.ask({ kind: 'lookup', name: 'bob' }), 'lookup')
   t.equal(absent.outcome, 'absent')
@@ -93,7 +94,7 @@ t.test('a session that is about to end is announced to its device', async (t) =>
   expectKind(await ask({ kind: 'login', ...proof, signature: owner.sign(signed) }), 'login')
 
   clock.advance(3_000_000)
-  t.match(await next(), {
+  matches(t, await next(), {
     requestId: undefined,
     body: { kind: 'expiring', sessionSeconds: 600 },
   })

@@ -28,6 +28,7 @@ import {
 import { noWrites } from '../cluster/store-conformance.js'
 import { federation, next, ownMember, ownNodeKey, richSlot } from '../cluster/store-samples.js'
 import { certify, claimContent, claimName, testOwner, testTimeMs } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { expectKind, newTag, refusal, unhurried } from './support/node.js'
 
@@ -196,13 +197,13 @@ t.test('a claim that is not decided in time is pending, and its owner is told la
   const tag = newTag()
   const { answer } = await register(ada, 'owner of ada', tag)
   passPendingMs()
-  t.same(expectKind(await answer, 'register'), {
+  t.strictSame(expectKind(await answer, 'register'), {
     kind: 'register',
     outcome: 'pending',
     id: ada.id,
   })
   t.equal(undecided.size, 1)
-  t.same(pushed, [])
+  t.strictSame(pushed, [])
 
   hear(driver, ada)
   turn()
@@ -210,7 +211,7 @@ t.test('a claim that is not decided in time is pending, and its owner is told la
   t.equal(pushed.length, 1)
   t.equal(pushed[0]?.senderTag, tag)
   const told = expectKind(pushed[0]?.body as ResponseBody, 'decided')
-  t.same(told.certificate.registration.id, ada.id)
+  t.strictSame(told.certificate.registration.id, ada.id)
   const again = await register(ada, 'owner of ada', tag)
   t.equal(expectKind(await again.answer, 'register').outcome, 'certified')
 })
@@ -220,10 +221,10 @@ t.test('nobody is told by reply blocks that have ended meanwhile', async (t) => 
   replyBlocks.liveMs = 0
   const { answer } = await register(ada, 'owner of ada')
   passPendingMs()
-  t.match(await answer, { outcome: 'pending' })
+  matches(t, await answer, { outcome: 'pending' })
   hear(driver, ada)
   turn()
-  t.same(pushed, [])
+  t.strictSame(pushed, [])
 })
 
 t.test(
@@ -242,7 +243,7 @@ t.test(
     for (const { answer } of [second, third]) {
       t.equal(expectKind(await answer, 'register').outcome, 'certified')
     }
-    t.same(pushed, [])
+    t.strictSame(pushed, [])
   },
 )
 
@@ -262,8 +263,8 @@ t.test('a rival is told who won, at once or later', async (t) => {
   turn()
   const taken = expectKind(await late.answer, 'register')
   if (taken.outcome !== 'taken') throw new Error(taken.outcome)
-  t.same(taken.certificate.registration.id, ada.id)
-  t.same(
+  t.strictSame(taken.certificate.registration.id, ada.id)
+  t.strictSame(
     pushed.map(({ body }) => body.kind === 'decided' && body.certificate.registration.id),
     [ada.id],
   )
@@ -274,7 +275,7 @@ t.test('more undecided claims than there is room for are busy', async (t) => {
   const { register, undecided } = memberDoor(t, undefined, settings)
   await register(ada, 'owner of ada')
   const { answer } = await register(claimName(federation, 'bob'), 'owner of bob')
-  t.match(refusal(await answer), { code: 'busy', retry: true })
+  matches(t, refusal(await answer), { code: 'busy', retry: true })
   t.equal(undecided.size, 1)
 })
 
@@ -306,15 +307,19 @@ t.test('lookups: absent, found, pending, and nothing from who has not settled', 
   const settled = memberDoor(t, (store) =>
     store.commit({ ...noWrites, slots: [richSlot] }, () => {}),
   )
-  t.match(
+  matches(
+    t,
     refusal(await lookup(settled, 'ada')),
     { code: 'not-ready' },
     'its disk may be an old copy',
   )
   hearNumbers(settled.driver)
   settled.turn()
-  t.match(await lookup(settled, 'ada'), { outcome: 'absent', absence: { epoch: 0, name: 'ada' } })
-  t.match(await settled.ask({ kind: 'lookup', name: 'ada', more: ['contested', 'bob'] }), {
+  matches(t, await lookup(settled, 'ada'), {
+    outcome: 'absent',
+    absence: { epoch: 0, name: 'ada' },
+  })
+  matches(t, await settled.ask({ kind: 'lookup', name: 'ada', more: ['contested', 'bob'] }), {
     outcome: 'absent',
     more: [{ outcome: 'pending' }, { outcome: 'absent', absence: { name: 'bob' } }],
   })
@@ -329,14 +334,14 @@ t.test('lookups: absent, found, pending, and nothing from who has not settled', 
     const certificates = [{ certificate: certify(federation, ada), storedAtMs: 1 }]
     store.commit({ ...noWrites, manifests: next.chain.slice(1), certificates }, () => {})
   })
-  t.match(refusal(await lookup(unsettled, 'bob')), {
+  matches(t, refusal(await lookup(unsettled, 'bob')), {
     code: 'not-ready',
     retry: true,
     retryAfterMs: 2_000,
   })
   t.equal(expectKind(await lookup(unsettled, 'ada'), 'lookup').outcome, 'found')
   const mixed = await unsettled.ask({ kind: 'lookup', name: 'ada', more: ['bob', 'ada-2'] })
-  t.match(mixed, { outcome: 'found', more: undefined }, 'a refusal ends the row')
+  matches(t, mixed, { outcome: 'found', more: undefined }, 'a refusal ends the row')
 })
 
 /** Nobody knows of a later vote of ours. */

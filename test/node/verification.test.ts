@@ -60,9 +60,9 @@ t.test('many are opened by a worker, each for itself', async (t) => {
     { bytes: new Uint8Array(90).fill(3), storedAtMs: 1 },
   ]
   const expected = sent.map((_, i) => i < good.length)
-  t.same(await open(verification, sent), expected)
+  t.strictSame(await open(verification, sent), expected)
   const answers = await Promise.all([1, 2, 3, 4].map(() => open(verification, sent)))
-  for (const one of answers) t.same(one, expected)
+  for (const one of answers) t.strictSame(one, expected)
   t.equal(verification.running, 2)
 })
 
@@ -70,10 +70,10 @@ t.test('they are opened under the chain that is given', async (t) => {
   const verification = createVerification({ threads: 1 })
   t.teardown(() => verification.close())
   const other = testFederation(4, undefined, 'another')
-  t.same(new Set(await open(verification, good, other.chain)), new Set([false]))
-  t.same(new Set(await open(verification, good)), new Set([true]))
+  t.strictSame(new Set(await open(verification, good, other.chain)), new Set([false]))
+  t.strictSame(new Set(await open(verification, good)), new Set([true]))
   const longer = [...chain, nextManifest(federation, federation.members)] as const
-  t.same(new Set(await open(verification, good, longer)), new Set([true]))
+  t.strictSame(new Set(await open(verification, good, longer)), new Set([true]))
 })
 
 t.test('few are left to the main thread, and no worker is started', async (t) => {
@@ -114,9 +114,9 @@ t.test('a worker that is behind is given no more, and closing answers everyone',
   const verification = withWorker(t, silent)
   const answers = Array.from({ length: 40 }, () => open(verification, good))
   // Two workers hold sixteen each; the rest is answered at once.
-  t.same(await Promise.all(answers.slice(32)), Array(8).fill(undefined))
+  t.strictSame(await Promise.all(answers.slice(32)), Array(8).fill(undefined))
   await verification.close()
-  t.same(await Promise.all(answers), Array(40).fill(undefined))
+  t.strictSame(await Promise.all(answers), Array(40).fill(undefined))
   t.equal(await open(verification, good), undefined)
   t.equal(verification.running, 0)
 })

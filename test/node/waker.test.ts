@@ -53,5 +53,5 @@ t.test('something comes while the last ring is on its way', async (t) => {
   await waker.close()
   pass(hourMs)
   t.equal(rings.length, 2, 'nobody is rung any more')
-  t.same(faults, [])
+  t.strictSame(faults, [])
 })

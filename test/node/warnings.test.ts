@@ -7,6 +7,7 @@ import { type WarningFacts, warningsOf } from '../../node/status/warnings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeManifest, encodeManifest, type Manifest } from '../../proto/members/manifest.js'
 import { testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 
 const four = testFederation(4)
 const [{ manifest }] = four.chain
@@ -79,7 +80,7 @@ const withoutKey = (index: number): Manifest =>
   )
 
 t.test('warnings', async (t) => {
-  t.same(warningsOf(good), [])
+  t.strictSame(warningsOf(good), [])
   const [{ manifest: two }] = testFederation(2).chain
   const [{ manifest: one }] = testFederation(1).chain
   const table: readonly [Partial<WarningFacts>, RegExp][] = [
@@ -156,9 +157,9 @@ t.test('warnings', async (t) => {
   for (const [changes, sentence] of table) {
     const warnings = warningsOf({ ...good, ...changes })
     t.equal(warnings.length, 1, `one warning: ${warnings.join(' / ')}`)
-    t.match(warnings[0], sentence)
+    matches(t, warnings[0], sentence)
   }
-  t.same(warningsOf({ ...good, manifest: one, peers: [], hasOverlay: false }), [], 'alone')
+  t.strictSame(warningsOf({ ...good, manifest: one, peers: [], hasOverlay: false }), [], 'alone')
 })
 
 t.test('health', async (t) => {
@@ -171,7 +172,7 @@ t.test('health', async (t) => {
     hasOthers: true,
     memberHeardAtMs: 995_000,
   }
-  t.same(healthOf(well), { healthy: true, reasons: [] })
+  t.strictSame(healthOf(well), { healthy: true, reasons: [] })
   const fine: readonly Partial<HealthFacts>[] = [
     { state: 'synchronising' },
     { mixnet: 'reconnecting', mixnetSinceMs: 990_000 },
@@ -201,6 +202,6 @@ t.test('health', async (t) => {
   for (const [changes, sentence] of table) {
     const { healthy, reasons } = healthOf({ ...well, ...changes })
     t.notOk(healthy)
-    t.match(reasons, [sentence])
+    matches(t, reasons, [sentence])
   }
 })

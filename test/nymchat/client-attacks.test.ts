@@ -17,9 +17,8 @@ import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { matches } from '../support/matches.js'
 import { drawn, heard, idle, rig, until } from './client-rig.js'
-
-t.setTimeout(300_000)
 
 const serverSigner = p256Signer(new Uint8Array(32).fill(11))
 const thief = p256Signer(new Uint8Array(32).fill(12))
@@ -59,18 +58,18 @@ function messageOf(signer: Signer, text: string, attached?: string): string {
 t.test('a while after a message the server hears us, once for all that came', async (t) => {
   const { client, sent, messages, passTime } = await settledAlice({ firstContact: 'trust' })
   t.equal(await client.confirmed(), true, 'nothing came')
-  t.same(sent, [])
+  t.strictSame(sent, [])
   const pem = pemOfKey(bobSigner.publicKey)
   for (const text of ['one', 'two']) {
     heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
   }
   await idle(client)
   t.equal(messages.length, 2)
-  t.same(sent, [], 'they may still count as on their way')
+  t.strictSame(sent, [], 'they may still count as on their way')
   const confirmed = client.confirmed()
   passTime()
   await until(() => sent.length === 1)
-  t.same(JSON.parse(sent[0]?.text ?? ''), { action: 'query', username: 'alice' })
+  t.strictSame(JSON.parse(sent[0]?.text ?? ''), { action: 'query', username: 'alice' })
   heard(client, says('queryResponse', 'query', 'No user found'))
   t.equal(await confirmed, true)
   t.equal(await client.confirmed(), true)
@@ -94,7 +93,7 @@ t.test('whether the server was told is told: not after a silence, nor when we go
   passTime()
   await until(() => sent.length === 2)
   heard(client, says('queryResponse', 'query', 'No user found'))
-  t.same(await Promise.all([unanswered, second]), [true, true], 'the second question did')
+  t.strictSame(await Promise.all([unanswered, second]), [true, true], 'the second question did')
   await come('three')
   const left = client.confirmed()
   client.close()
@@ -106,7 +105,7 @@ t.test('it is no signing oracle', async (t) => {
   heard(client, says('challenge', 'login', nonce))
   heard(client, says('challenge', 'registration', nonce))
   await idle(client)
-  t.same(sent, [], 'a challenge that nobody asked for is not answered')
+  t.strictSame(sent, [], 'a challenge that nobody asked for is not answered')
   t.equal(problems.length, 2)
   const login = client.login()
   await until(() => sent.length === 1)
@@ -134,13 +133,13 @@ t.test('keys are learnt from answers to our own questions, and never replaced', 
   heard(client, says('queryResponse', 'query', other))
   heard(client, by(thief, { action: 'queryResponse', context: 'query', content: other }))
   heard(client, says('queryResponse', 'query', bobFound))
-  t.same(await asked, bobSigner.publicKey)
-  t.same([...contacts.pinned], ['bob'])
+  t.strictSame(await asked, bobSigner.publicKey)
+  t.strictSame([...contacts.pinned], ['bob'])
   const again = client.lookUp('bob')
   await until(() => sent.length === 2)
   heard(client, says('queryResponse', 'query', foundText('bob', pemOfKey(thief.publicKey))))
   await t.rejects(again, { code: 'key-changed' })
-  t.same(await contacts.keyOf('bob'), bobSigner.publicKey)
+  t.strictSame(await contacts.keyOf('bob'), bobSigner.publicKey)
   t.equal(problems.length, 3)
 })
 
@@ -156,15 +155,19 @@ t.test('a first message is held against the key that the server has', async (t) 
     await idle(client)
   }
   await deliver(forged, 'No user found')
-  t.same(problems.splice(0), [{ code: 'unknown-sender', sender: 'bob' }])
+  t.strictSame(problems.splice(0), [{ code: 'unknown-sender', sender: 'bob' }])
   t.equal(contacts.pinned.size, 0)
   await deliver(forged, foundText('bob', pemOfKey(bobSigner.publicKey)))
-  t.same(problems.splice(0), [{ code: 'key-changed', sender: 'bob' }])
-  t.same(await contacts.keyOf('bob'), bobSigner.publicKey, 'what the server has, not what came')
+  t.strictSame(problems.splice(0), [{ code: 'key-changed', sender: 'bob' }])
+  t.strictSame(
+    await contacts.keyOf('bob'),
+    bobSigner.publicKey,
+    'what the server has, not what came',
+  )
   const genuine = messageOf(bobSigner, 'hello', pemOfKey(bobSigner.publicKey))
   heard(client, says('incomingMessage', 'chat', genuine))
   await idle(client)
-  t.match(messages, [{ sender: 'bob', text: 'hello', isVerified: true }])
+  matches(t, messages, [{ sender: 'bob', text: 'hello', isVerified: true }])
 })
 
 t.test('without the server’s word a first message is shown, and nothing is pinned', async (t) => {
@@ -176,13 +179,13 @@ t.test('without the server’s word a first message is shown, and nothing is pin
   await until(() => sent.length === 1)
   passTime()
   await idle(client)
-  t.match(messages, [{ sender: 'bob', text: 'hello', isVerified: false }])
+  matches(t, messages, [{ sender: 'bob', text: 'hello', isVerified: false }])
   t.equal(contacts.pinned.size, 0)
   heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, 'no key')))
   await until(() => sent.length === 2)
   passTime()
   await idle(client)
-  t.same(problems, [{ code: 'unknown-sender', sender: 'bob' }])
+  t.strictSame(problems, [{ code: 'unknown-sender', sender: 'bob' }])
 })
 
 t.test('trusting whoever comes first, an invalid message fixes nothing', async (t) => {
@@ -190,13 +193,13 @@ t.test('trusting whoever comes first, an invalid message fixes nothing', async (
   const forged = messageOf(thief, 'x', pemOfKey(bobSigner.publicKey))
   heard(client, says('incomingMessage', 'chat', forged))
   await idle(client)
-  t.same(problems.splice(0), [{ code: 'bad-message', sender: 'bob' }])
+  t.strictSame(problems.splice(0), [{ code: 'bad-message', sender: 'bob' }])
   t.equal(contacts.pinned.size, 0)
   const genuine = messageOf(bobSigner, 'hello', pemOfKey(bobSigner.publicKey))
   for (let i = 0; i < 2; i++) heard(client, says('incomingMessage', 'chat', genuine))
   await idle(client)
   t.equal(messages.length, 1)
-  t.same(problems.splice(0), [{ code: 'repeated', sender: 'bob' }])
+  t.strictSame(problems.splice(0), [{ code: 'repeated', sender: 'bob' }])
   heard(client, by(thief, { action: 'incomingMessage', context: 'chat', content: genuine }))
   for (const bad of [
     '[]',
@@ -207,7 +210,7 @@ t.test('trusting whoever comes first, an invalid message fixes nothing', async (
     heard(client, says('incomingMessage', 'chat', bad))
   }
   await idle(client)
-  t.same(problems.map(({ code }) => code).sort(), [
+  t.strictSame(problems.map(({ code }) => code).sort(), [
     ...Array(4).fill('bad-message'),
     'foreign-reply',
   ])
@@ -227,8 +230,8 @@ t.test('direct messages are signed by their sender, for their recipient', async 
   heard(client, direct('carol', bobSigner, chat('not for alice')), 'a tag')
   heard(client, direct('alice', bobSigner, { kind: 'handshake', address: 'no address' }), 'a tag')
   await idle(client)
-  t.match(messages, [{ text: 'straight', isDirect: true }])
-  t.same(
+  matches(t, messages, [{ text: 'straight', isDirect: true }])
+  t.strictSame(
     problems.map(({ code }) => code),
     Array(3).fill('bad-message'),
   )
@@ -236,7 +239,7 @@ t.test('direct messages are signed by their sender, for their recipient', async 
   heard(client, direct('alice', bobSigner, { kind: 'handshake', address: 'bob@gateway' }), 'a tag')
   await idle(client)
   await client.sendDirect('bob', chat('x'))
-  t.match(sent, [{ address: 'bob@gateway', replySurbs: 10 }])
+  matches(t, sent, [{ address: 'bob@gateway', replySurbs: 10 }])
 })
 
 t.test(
@@ -254,15 +257,15 @@ t.test(
     const refused = client.lookUp('bob')
     await answer(changed)
     await t.rejects(refused, { code: 'key-changed' })
-    t.same(await contacts.keyOf('bob'), bobSigner.publicKey, 'not by itself')
+    t.strictSame(await contacts.keyOf('bob'), bobSigner.publicKey, 'not by itself')
     const accepted = client.accept('bob')
     await answer(changed)
-    t.same(await accepted, { key: thief.publicKey, former: bobSigner.publicKey })
-    t.same(await contacts.keyOf('bob'), thief.publicKey)
+    t.strictSame(await accepted, { key: thief.publicKey, former: bobSigner.publicKey })
+    t.strictSame(await contacts.keyOf('bob'), thief.publicKey)
     t.equal(await contacts.addressOf('bob'), undefined)
     const found = client.lookUp('bob')
     await answer(changed)
-    t.same(await found, thief.publicKey)
+    t.strictSame(await found, thief.publicKey)
     const nobody = client.accept('carol')
     await answer('No user found')
     await t.rejects(nobody, { code: 'unknown-name' })
@@ -277,17 +280,17 @@ t.test(
     const ended = first.catch((error: unknown) => error)
     await until(() => sent.length === 1)
     passTime()
-    t.match(await ended, { code: 'timeout' })
+    matches(t, await ended, { code: 'timeout' })
     const second = client.lookUp('carol')
     await until(() => sent.length === 2)
     heard(client, says('queryResponse', 'query', 'No user found'))
     const found = foundText('carol', pemOfKey(thief.publicKey))
     heard(client, says('queryResponse', 'query', found))
-    t.same(await second, thief.publicKey, 'the first no was for bob')
+    t.strictSame(await second, thief.publicKey, 'the first no was for bob')
     const lost = client.lookUp('frank').catch((error: unknown) => error)
     await until(() => sent.length === 3)
     passTime()
-    t.match(await lost, { code: 'timeout' })
+    matches(t, await lost, { code: 'timeout' })
     const again = client.lookUp('frank')
     await until(() => sent.length === 4)
     heard(client, says('queryResponse', 'query', 'No user found'))
@@ -301,7 +304,7 @@ t.test(
     const closed = last.catch((error: unknown) => error)
     await until(() => sent.length === 6)
     client.close()
-    t.match(await closed, { code: 'closed' })
+    matches(t, await closed, { code: 'closed' })
     await t.rejects(client.login(), { code: 'closed' })
   },
 )
@@ -320,7 +323,7 @@ t.test(
       heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, text)))
     }
     await idle(client)
-    t.same(faults, [broken, broken])
+    t.strictSame(faults, [broken, broken])
   },
 )
 
@@ -335,7 +338,7 @@ t.test("a server's key, from its signatures", async (t) => {
     t.ok(key.mayHaveSigned(text, signature))
     key.learn(text, signature)
   }
-  t.same(
+  t.strictSame(
     told.map((keys) => keys.length),
     [2, 1],
   )
@@ -343,7 +346,7 @@ t.test("a server's key, from its signatures", async (t) => {
   t.notOk(key.mayHaveSigned('one', signText(thief, 'one')))
   t.notOk(key.mayHaveSigned('one', signed[1]?.[1]))
   for (const bad of [undefined, null, '', '00', bytesToHex(new Uint8Array(64))]) {
-    t.same(signersOf('one', bad), [])
+    t.strictSame(signersOf('one', bad), [])
   }
-  t.same(signersOf('\ud800', signed[0]?.[1]), [])
+  t.strictSame(signersOf('\ud800', signed[0]?.[1]), [])
 })

@@ -11,10 +11,9 @@ import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type NymchatWorld, openNymchatWorld } from '../../tools/fuzz/nymchat-world.js'
+import { matches } from '../support/matches.js'
 import { drawn, heard, idle, rig, type Sent, until } from './client-rig.js'
 import { privateKeyOf, transcript } from './vectors.js'
-
-t.setTimeout(300_000)
 
 // ---------------------------------------------------------------- as each side of the record
 
@@ -111,21 +110,21 @@ async function replay(t: Test, user: User): Promise<void> {
     if (start !== undefined) started.push(start())
     await until(() => sent.length > compared)
     const { message: text, recipient: address, replySurbs } = frame
-    t.same(sent[compared], { text, address, replySurbs }, step)
+    t.strictSame(sent[compared], { text, address, replySurbs }, step)
     compared += 1
   }
   await Promise.all(started)
   t.equal(sent.length, compared, 'nothing else was sent')
   const recorded = transcript.results[`${user} messages`] as [string, string][]
   const received = recorded.filter(([way]) => way === 'from').map(([, text]) => text)
-  t.same(
+  t.strictSame(
     messages.map(({ text }) => text),
     received,
   )
-  t.same(problems, [])
-  t.same(faults, [])
+  t.strictSame(problems, [])
+  t.strictSame(faults, [])
   const learnt = serverKeys.at(-1)?.map(pemOfKey)
-  t.same(learnt, [transcript.serverPublicKeyPem], "the server's key, which it tells nobody")
+  t.strictSame(learnt, [transcript.serverPublicKeyPem], "the server's key, which it tells nobody")
 }
 
 t.test('alice of the recorded conversation, byte for byte', (t) => replay(t, 'alice'))
@@ -186,15 +185,17 @@ t.test('register, log in, look up, write and read at a node', async (t) => {
     bob.client.send('alice', { kind: 'chat', text: 'hello too' }),
   ])
   await until(() => bob.messages.length === 1 && alice.messages.length === 1)
-  t.same(bob.messages, [{ sender: 'alice', text: 'hello', isDirect: false, isVerified: true }])
+  t.strictSame(bob.messages, [
+    { sender: 'alice', text: 'hello', isDirect: false, isVerified: true },
+  ])
   await bob.client.greet('alice')
   await idle(alice.client)
   await t.rejects(bob.client.sendDirect('alice', { kind: 'chat', text: 'x' }), {
     code: 'no-address',
   })
   await alice.client.sendDirect('bob', { kind: 'chat', text: 'x' })
-  t.same([...alice.problems, ...bob.problems], [])
-  t.same([...alice.faults, ...bob.faults, ...world.faults], [])
+  t.strictSame([...alice.problems, ...bob.problems], [])
+  t.strictSame([...alice.faults, ...bob.faults, ...world.faults], [])
 })
 
 t.test('whoever was away reads after logging in again', async (t) => {
@@ -207,11 +208,11 @@ t.test('whoever was away reads after logging in again', async (t) => {
   await bob.client.register()
   earsOf(world).delete(bob.tag)
   await alice.client.send('bob', { kind: 'chat', text: 'are you there?' })
-  t.same(bob.messages, [])
+  t.strictSame(bob.messages, [])
   const back = joined(world, 'bob', bobs)
   await back.client.login()
   await until(() => back.messages.length === 1)
-  t.match(back.messages, [{ sender: 'alice', text: 'are you there?', isVerified: true }])
+  matches(t, back.messages, [{ sender: 'alice', text: 'are you there?', isVerified: true }])
   const stranger = joined(world, 'bob')
   await t.rejects(stranger.client.login(), { code: 'refused', message: 'error: invalid signature' })
 })

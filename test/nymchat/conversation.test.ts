@@ -10,6 +10,7 @@ import { p256Signer, portableSignatures } from '../../proto/signatures/portable-
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
 import { type NymchatWorld, openNymchatWorld, type Said } from '../../tools/fuzz/nymchat-world.js'
+import { matches } from '../support/matches.js'
 import { recordedDifferences } from './differences.js'
 import { type ErrorCase, privateKeyOf, transcript } from './vectors.js'
 
@@ -83,14 +84,14 @@ t.test('the recorded conversation, byte for byte but for nonces and signatures',
       text: withoutOwn(reply.message),
     }))
     const got = said.map(({ senderTag: to, text }) => ({ senderTag: to, text: withoutOwn(text) }))
-    t.same(got, expected, String(action))
+    t.strictSame(got, expected, String(action))
     expectSigned(t, world, said)
   }
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
   for (const name of ['alice', 'bob'] as const) {
     const registration = world.newest(name)?.certificate.registration
-    t.match(registration, { scheme: 'nymchat', sequence: 0 })
-    t.same(registration?.ownerKey, signers.get(name)?.publicKey)
+    matches(t, registration, { scheme: 'nymchat', sequence: 0 })
+    t.strictSame(registration?.ownerKey, signers.get(name)?.publicKey)
   }
 })
 
@@ -179,10 +180,10 @@ t.test('the 37 recorded error cases, to the letter but for what is meant to diff
       .map(({ text }) => withoutOwn(text))
     const difference = differences.get(what)
     differences.delete(what)
-    if (difference === undefined) t.same(got, [withoutOwn(reply)], what)
-    else t.same(got, difference.ours, `${what}: ${difference.why}`)
+    if (difference === undefined) t.strictSame(got, [withoutOwn(reply)], what)
+    else t.strictSame(got, difference.ours, `${what}: ${difference.why}`)
   }
   t.equal(differences.size, 0, 'every difference is about a recorded case')
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
   t.equal(world.mailbox.waitingFor('alice').length, 1, "bob's secret waits for alice alone")
 })

@@ -2,8 +2,6 @@
 import t from 'tap'
 import { describeFuzz, fuzzNymchat } from '../../tools/fuzz/nymchat.js'
 
-t.setTimeout(300_000)
-
 t.test('10,000 seeded frames', async (t) => {
   const summary = await fuzzNymchat({ seed: 1, frames: 10_000 })
   t.equal(summary.frames, 10_000)

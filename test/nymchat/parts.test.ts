@@ -17,6 +17,7 @@ import { type Worked, workBits } from '../../proto/names/proof-of-work.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
 import { temporaryDirectory } from '../node/support/directory.js'
+import { matches } from '../support/matches.js'
 
 t.test('the reply key is made once, private, and only taken for what it is', async (t) => {
   const directory = temporaryDirectory(t)
@@ -25,8 +26,8 @@ t.test('the reply key is made once, private, and only taken for what it is', asy
   t.equal(made.publicKey.length, 33)
   t.equal(statSync(paths.nymchatKey).mode & 0o777, 0o600)
   const again = openReplyKey(paths)
-  t.same(again.publicKey, made.publicKey)
-  t.same(publicKeyOf(paths.nymchatKey, 'nymchat key'), made.publicKey)
+  t.strictSame(again.publicKey, made.publicKey)
+  t.strictSame(publicKeyOf(paths.nymchatKey, 'nymchat key'), made.publicKey)
   const message = Uint8Array.of(1, 2, 3)
   t.ok(nodeSignatures.verifyP256(made.publicKey, message, again.sign(message)))
   t.throws(() => openKeyFile(paths.nymchatKey, 'node key'), KeyFileError)
@@ -38,7 +39,7 @@ t.test('the reply key is made once, private, and only taken for what it is', asy
   const passphrase = Uint8Array.of(1)
   const sealed = { nymchatKey: join(directory, 'sealed.key') }
   const secret = openReplyKey(sealed, passphrase)
-  t.same(openReplyKey(sealed, passphrase).publicKey, secret.publicKey)
+  t.strictSame(openReplyKey(sealed, passphrase).publicKey, secret.publicKey)
   t.throws(() => openReplyKey(sealed), /passphrase/)
 })
 
@@ -84,7 +85,7 @@ t.test('work is done on its own thread, in order, and refused beyond what it can
   await t.rejects(work.find(worked(), nodeWorkBitsMax, newTag()), { code: 'busy' })
   t.equal(await work.find(worked(), 0, newTag()), 0, 'no work needs no thread')
   await work.close()
-  for (const outcome of await outcomes) t.match(outcome, { status: 'rejected' })
+  for (const outcome of await outcomes) matches(t, outcome, { status: 'rejected' })
   await t.rejects(work.find(worked(), 20, newTag()), { code: 'busy' })
 })
 
@@ -96,7 +97,7 @@ t.test('a sender has one work at a time, so that all others wait for one of its'
   // All in one go: the thread's answer to the first comes after them.
   const more = Array.from({ length: 100 }, () => work.find(worked(), 10, flooder))
   for (const outcome of await Promise.allSettled(more))
-    t.match(outcome, { status: 'rejected', reason: { code: 'busy' } })
+    matches(t, outcome, { status: 'rejected', reason: { code: 'busy' } })
   t.ok((await work.find(worked(), 10, other)) >= 0)
   await first
   t.ok((await work.find(worked(), 10, flooder)) >= 0, 'the next once it is done')
@@ -109,7 +110,7 @@ t.test('a thread that fails gives back what waited, and another is started', asy
   t.teardown(() => work.close())
   await t.rejects(work.find(worked(), 20, newTag()), { code: 'busy' })
   await t.rejects(work.find(worked(), 20, newTag()), { code: 'busy' })
-  t.same(warnings, ['the working thread failed', 'the working thread failed'])
+  t.strictSame(warnings, ['the working thread failed', 'the working thread failed'])
 })
 
 t.test(
@@ -142,7 +143,7 @@ t.test(
 t.test('a key is taken in as a point, and only as a point of the curve in its one form', (t) => {
   const signer = newNymchatSigner()
   const point = p256.Point.fromBytes(signer.publicKey).toBytes(false)
-  t.same(takeP256Point(point), signer.publicKey)
+  t.strictSame(takeP256Point(point), signer.publicKey)
   const message = Uint8Array.of(1)
   t.ok(nodeSignatures.verifyP256(signer.publicKey, message, signer.sign(message)))
   const changed = (at: number, to: number) => Uint8Array.from(point).fill(to, at, at + 1)
@@ -181,7 +182,7 @@ t.test('lanes: each in order, none waits for another, and all are bounded', asyn
     'bytes of one',
   )
   await lanes.enter(b, 7, async () => void done.push('b1'))
-  t.same(done, ['b1'])
+  t.strictSame(done, ['b1'])
   t.equal(
     lanes.enter(c, 8, async () => undefined),
     undefined,
@@ -190,7 +191,7 @@ t.test('lanes: each in order, none waits for another, and all are bounded', asyn
   release()
   await lanes.settled()
   await Promise.all([first, second])
-  t.same(done, ['b1', 'a1', 'a2'])
+  t.strictSame(done, ['b1', 'a1', 'a2'])
   t.equal(lanes.size, 0)
   await lanes.enter(a, 10, async () => void done.push('a3'))
   t.equal(done.at(-1), 'a3')

@@ -42,6 +42,7 @@ import {
 } from '../../proto/nymchat/signature.js'
 import { textOf, utf8Of } from '../../proto/nymchat/text.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { privateKeyOf, transcript } from './vectors.js'
 
 const { vectors } = transcript
@@ -77,7 +78,7 @@ t.test('the recorded encryptions come out byte for byte, and open again', async 
     const [ours, theirs] = [signText(sender, vector.signedString), vector.payloadSignature].map(
       (signature) => lowSignature(signatureOfHex(signature)),
     )
-    t.same(ours, theirs, 'RFC 6979, but for the sign of s')
+    t.strictSame(ours, theirs, 'RFC 6979, but for the sign of s')
   }
 })
 
@@ -129,9 +130,9 @@ t.test('both signatures that say the same have one low form', async (t) => {
   const low = [twin.signature, first.payloadSignature].map((one) =>
     lowSignature(signatureOfHex(one)),
   )
-  t.same(low[0], low[1])
+  t.strictSame(low[0], low[1])
   const ids = [twin.signature, first.payloadSignature].map((one) => storedMessageId('text', one))
-  t.same(ids[0], ids[1])
+  t.strictSame(ids[0], ids[1])
   t.equal(ids[0]?.length, 16)
   t.notSame(storedMessageId('texts', twin.signature), ids[0])
 })
@@ -309,9 +310,9 @@ t.test('a body opens for its recipient, as its sender said it', async (t) => {
   const travelled = parseJsonObject(pythonJson(body))
   const open = (one: JsonObject, key = senderKey, privateKey = recipientPrivateKey) =>
     openBody(one, key, privateKey, portableSignatures)
-  t.same(open(travelled), { kind: 'chat', text })
+  t.strictSame(open(travelled), { kind: 'chat', text })
   const greeting = sealBody({ kind: 'handshake', address: 'a.b@c' }, sender, recipientKey, secrets)
-  t.same(open(greeting), { kind: 'handshake', address: 'a.b@c' })
+  t.strictSame(open(greeting), { kind: 'handshake', address: 'a.b@c' })
   t.equal(
     refusedCode(() => open(travelled, recipientKey)),
     'bad-signature',
@@ -380,7 +381,12 @@ t.test('messages: signed content, what is forwarded of it, what a mailbox keeps'
   const signature = signText(sender, content)
   const envelope = encodeStoredMessage(content, signature)
   t.equal(envelope[0], 2)
-  t.match(decodeStoredMessage(envelope), { sender: 'bob', recipient: 'alice', content, signature })
+  matches(t, decodeStoredMessage(envelope), {
+    sender: 'bob',
+    recipient: 'alice',
+    content,
+    signature,
+  })
   const bad = [Uint8Array.of(), Uint8Array.of(2), Uint8Array.of(1, ...envelope.subarray(1))]
   for (const text of [
     '{}',
@@ -411,7 +417,7 @@ t.test('frames: what servers and clients write', async (t) => {
     text,
     '{"action": "challengeResponse", "content": "success", "context": "login", "signature": "3044"}',
   )
-  t.match(parseReply(text), { ...reply, signature: '3044' })
+  matches(t, parseReply(text), { ...reply, signature: '3044' })
   for (const bad of [
     '{}',
     '[]',

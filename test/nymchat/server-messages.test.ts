@@ -14,9 +14,8 @@ import {
   repliesTo,
 } from '../../tools/fuzz/nymchat-client.js'
 import { testClock } from '../node/support/node.js'
+import { matches } from '../support/matches.js'
 import { minuteMs, open } from './server-world.js'
-
-t.setTimeout(300_000)
 
 t.test('a message waits for whoever is away, and follows a login', async (t) => {
   const clock = testClock()
@@ -30,18 +29,18 @@ t.test('a message waits for whoever is away, and follows a login', async (t) => 
   const bodies = (contents: string[]) => contents.map((content) => JSON.parse(content).body)
   const [outcome, ...waited] = await bob.login()
   t.equal(outcome, 'success')
-  t.same(bodies(waited), ['one', 'two'])
+  t.strictSame(bodies(waited), ['one', 'two'])
   // Heard again under the tag that they were pushed to, a while later: they have arrived.
   clock.advance(minuteMs)
   await bob.hand(clientFrames.query('alice'))
   t.equal(world.mailbox.waitingFor('bob').length, 0)
   bob.tag = newNymchatTag()
-  t.same(await bob.login(), ['success'], 'and do not come again')
+  t.strictSame(await bob.login(), ['success'], 'and do not come again')
   // Within moments of the push it may still be on its way.
   await alice.send('bob', 'three')
   await bob.hand(clientFrames.query('alice'))
   t.equal(world.mailbox.waitingFor('bob').length, 1)
-  t.same(await bob.login(), ['success'], 'the same tag has been given it')
+  t.strictSame(await bob.login(), ['success'], 'the same tag has been given it')
 })
 
 t.test('a message that the carrier does not take stays where it is', async (t) => {
@@ -50,10 +49,10 @@ t.test('a message that the carrier does not take stays where it is', async (t) =
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   away.add(bob.tag)
   const said = await alice.send('bob', 'one')
-  t.same(repliesTo(said, alice.tag)[0]?.content, 'success', 'it is kept')
+  t.strictSame(repliesTo(said, alice.tag)[0]?.content, 'success', 'it is kept')
   away.clear()
   const again = await alice.send('bob', 'two')
-  t.same(
+  t.strictSame(
     repliesTo(again, bob.tag).map(({ content }) => JSON.parse(content).body),
     ['one', 'two'],
   )
@@ -66,19 +65,19 @@ t.test('a send moves no route, and comes once however often it is repeated', asy
   const frame = alice.sending('bob', 'x')
   const thief = newNymchatTag()
   const first = await world.hand(frame, thief)
-  t.same(
+  t.strictSame(
     first.map(({ senderTag }) => senderTag),
     [bob.tag, thief],
     'the message, then the answer',
   )
   const second = await world.hand(frame, thief)
-  t.same(
+  t.strictSame(
     second.map(({ senderTag }) => senderTag),
     [thief],
   )
   t.equal(repliesTo(second, thief)[0]?.content, 'success')
   const answer = await bob.send('alice', 'secret')
-  t.same(
+  t.strictSame(
     answer.map(({ senderTag }) => senderTag),
     [alice.tag, bob.tag],
   )
@@ -116,14 +115,14 @@ t.test('a message too large to keep goes straight, or is refused', async (t) => 
   const { registered } = await open(t, { clock })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   const said = await alice.send('bob', 'x'.repeat(envelopeBytesMax))
-  t.same(
+  t.strictSame(
     said.map(({ senderTag }) => senderTag),
     [bob.tag, alice.tag],
   )
   t.equal(repliesTo(said, alice.tag)[0]?.content, 'success')
   clock.advance(26 * 60 * minuteMs)
   const later = await alice.send('bob', 'y'.repeat(envelopeBytesMax))
-  t.same(
+  t.strictSame(
     repliesTo(later, alice.tag).map(({ content }) => content),
     ['error: message too large'],
   )
@@ -137,10 +136,10 @@ t.test('a mailbox that refuses, and one that fails', async (t) => {
   const [alice] = [await registered('alice'), await registered('bob')]
   const refused = await alice.send('bob', 'x')
   t.equal(repliesTo(refused, alice.tag)[0]?.content, 'error: message not accepted')
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
   thrown = new Error('disk')
-  t.same(await alice.send('bob', 'y'), [])
-  t.same(world.faults, [thrown], 'a fault is told of')
+  t.strictSame(await alice.send('bob', 'y'), [])
+  t.strictSame(world.faults, [thrown], 'a fault is told of')
 })
 
 t.test('what comes into a mailbox from elsewhere is checked once more', async (t) => {
@@ -165,13 +164,15 @@ t.test('what comes into a mailbox from elsewhere is checked once more', async (t
     Uint8Array.of(2, 0xff),
     Buffer.from('\x02{"content": "{}"}'),
   ]
-  for (const [i, envelope] of forged.entries()) t.same(await put(envelope, id(i)), [])
+  for (const [i, envelope] of forged.entries()) t.strictSame(await put(envelope, id(i)), [])
   t.equal(world.mailbox.waitingFor('bob').length, 0, 'what is none is deleted')
-  t.same(await put(Uint8Array.of(1, 2, 3), id(100)), [])
+  t.strictSame(await put(Uint8Array.of(1, 2, 3), id(100)), [])
   t.equal(world.mailbox.waitingFor('bob').length, 1, 'what is for native clients waits for them')
   const good = encodeStoredMessage(content, signature)
-  t.same(await put(good, storedMessageId(content, signature)), ['{"sender": "alice", "body": "x"}'])
-  t.same(await put(good, id(101)), [], 'and comes once')
+  t.strictSame(await put(good, storedMessageId(content, signature)), [
+    '{"sender": "alice", "body": "x"}',
+  ])
+  t.strictSame(await put(good, id(101)), [], 'and comes once')
 })
 
 t.test(
@@ -190,15 +191,15 @@ t.test(
     isAway = true
     const frame = alice.sending('bob', 'x')
     const said = await alice.hand(frame)
-    t.same(
+    t.strictSame(
       said.map(({ senderTag }) => senderTag),
       [bob.tag, alice.tag],
     )
     t.equal(world.mailbox.relayed.length, 1)
     t.equal(world.mailbox.relayed[0]?.envelope[0], 2)
-    t.match(world.mailbox.relayed[0], { recipient: 'bob', messageId: { length: 16 } })
+    matches(t, world.mailbox.relayed[0], { recipient: 'bob', messageId: { length: 16 } })
     const again = await alice.hand(frame)
-    t.same(
+    t.strictSame(
       again.map(({ senderTag }) => senderTag),
       [alice.tag],
       'once',
@@ -219,7 +220,7 @@ t.test('users at two nodes write to each other', async (t) => {
   isJoined = true
   t.match(await alice.ask(clientFrames.query('bob')), /^\{"username": "bob"/)
   const said = await alice.send('bob', 'hello')
-  t.same(
+  t.strictSame(
     said.map(({ senderTag }) => senderTag),
     [alice.tag],
   )
@@ -229,8 +230,8 @@ t.test('users at two nodes write to each other', async (t) => {
   await there.world.mailbox.store(letter)
   await there.world.server.arrived('bob')
   const heard = repliesTo(there.world.said(), bob.tag).map(({ content }) => content)
-  t.same(heard, ['{"sender": "alice", "body": "hello"}'])
-  t.same([...here.world.faults, ...there.world.faults], [])
+  t.strictSame(heard, ['{"sender": "alice", "body": "hello"}'])
+  t.strictSame([...here.world.faults, ...there.world.faults], [])
 })
 
 t.test('names that nobody can be by a nymCHAT client any more', async (t) => {
@@ -251,13 +252,13 @@ t.test('names that nobody can be by a nymCHAT client any more', async (t) => {
     changed = { ...stored, certificate: { ...stored.certificate, registration } }
   }
   become({ devices: [newNymchatSigner().publicKey] })
-  t.same(await bob.login(), ['error: user not found'], 'its mail is where devices find it')
+  t.strictSame(await bob.login(), ['error: user not found'], 'its mail is where devices find it')
   const [answer] = repliesTo(await alice.send('bob', 'y'), alice.tag)
   t.equal(answer?.content, 'error: recipient not found', 'nobody could read it')
   become({ ownerKey: newNymchatSigner().publicKey })
-  t.same(await bob.login(), ['error: invalid signature'])
+  t.strictSame(await bob.login(), ['error: invalid signature'])
   const said = await alice.send('bob', 'x')
-  t.same(
+  t.strictSame(
     said.map(({ senderTag }) => senderTag),
     [alice.tag],
     'the route of the old owner is over',
@@ -282,14 +283,14 @@ t.test('one tag may stand for a few names, and one name for one tag', async (t) 
     clients.push(client)
   }
   const tags = async (name: string) => (await alice.send(name, name)).map((one) => one.senderTag)
-  t.same(await tags('user-0'), [alice.tag], 'the first of nine is forgotten')
-  t.same(await tags('user-1'), [tag, alice.tag])
+  t.strictSame(await tags('user-0'), [alice.tag], 'the first of nine is forgotten')
+  t.strictSame(await tags('user-1'), [tag, alice.tag])
   const [moved] = clients.slice(-1)
   if (moved === undefined) throw new Error('missing')
   moved.tag = newNymchatTag()
   await moved.login()
-  t.same(await tags('user-8'), [moved.tag, alice.tag])
-  t.same(await tags('user-7'), [tag, alice.tag])
+  t.strictSame(await tags('user-8'), [moved.tag, alice.tag])
+  t.strictSame(await tags('user-7'), [tag, alice.tag])
 })
 
 t.test('frames of one sender are answered in order, and only so many wait', async (t) => {
@@ -299,7 +300,7 @@ t.test('frames of one sender are answered in order, and only so many wait', asyn
   const names = ['', 'n1', '', 'n2', 'n3', 'n4']
   await Promise.all(names.map(hand))
   const missing = "error: missing 'username' field"
-  t.same(
+  t.strictSame(
     repliesTo(world.said(), 'tag').map(({ content }) => content),
     [missing, 'No user found', missing, 'No user found'],
   )
@@ -307,7 +308,7 @@ t.test('frames of one sender are answered in order, and only so many wait', asyn
   world.server.stopTaking()
   await hand('n5')
   await world.server.settled()
-  t.same(world.said(), [])
+  t.strictSame(world.said(), [])
 })
 
 t.test('once it has stopped and settled, it asks no mailbox any more', async (t) => {
@@ -351,9 +352,9 @@ t.test('once it has stopped and settled, it asks no mailbox any more', async (t)
   await Promise.all([settled, arrived])
   await world.server.arrived('bob')
   t.equal(asked, before, 'what arrives later is not looked at')
-  t.same(repliesTo(world.said(), bob.tag), [], 'and nothing was pushed')
+  t.strictSame(repliesTo(world.said(), bob.tag), [], 'and nothing was pushed')
   t.equal(world.mailbox.waitingFor('bob').length, 1, 'it waits for the next start')
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
 })
 
 t.test('ids of messages are of their content and signature', async (t) => {
@@ -366,5 +367,5 @@ t.test('ids of messages are of their content and signature', async (t) => {
     ids.add(bytesToHex(storedMessageId(content, signText(alice.signer, content))))
   }
   t.equal(ids.size, 3, 'the same text signed again is another message')
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
 })

@@ -14,10 +14,9 @@ import {
   repliesTo,
 } from '../../tools/fuzz/nymchat-client.js'
 import { testClock } from '../node/support/node.js'
+import { matches } from '../support/matches.js'
 import { differences } from './differences.js'
 import { minuteMs, open } from './server-world.js'
-
-t.setTimeout(300_000)
 
 t.test('bad input is answered or not, and nobody else notices', async (t) => {
   const { world, registered } = await open(t)
@@ -25,14 +24,14 @@ t.test('bad input is answered or not, and nobody else notices', async (t) => {
   for (const { what, frame, ours, why } of differences) {
     const tag = newNymchatTag()
     const said = await world.hand(frame, tag)
-    t.same(
+    t.strictSame(
       said.map(({ senderTag }) => senderTag),
       ours === undefined ? [] : [tag],
       `${what}: nobody else is told anything`,
     )
     t.equal(repliesTo(said, tag)[0]?.content, ours, `${what}: ${why}`)
     const heard = await alice.send('bob', what)
-    t.same(
+    t.strictSame(
       heard.map(({ senderTag }) => senderTag),
       [bob.tag, alice.tag],
       `${what}: others go on`,
@@ -43,7 +42,7 @@ t.test('bad input is answered or not, and nobody else notices', async (t) => {
     await alice.ask(clientFrames.query('bob')),
     `{"username": "bob", "publicKey": ${JSON.stringify(pemOfKey(bob.signer.publicKey))}}`,
   )
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
 })
 
 t.test('each field of each action, missing and of every type', async (t) => {
@@ -89,19 +88,19 @@ t.test('each field of each action, missing and of every type', async (t) => {
       }
     }
   }
-  t.same((await alice.login())[0], 'success')
-  t.same(world.faults, [])
+  t.strictSame((await alice.login())[0], 'success')
+  t.strictSame(world.faults, [])
 })
 
 t.test('bytes that are no text, frames without a sender, frames that are too long', async (t) => {
   const { world } = await open(t)
   const frames = [Uint8Array.of(), Uint8Array.of(0xff), Buffer.from('\ufeff{}'), Buffer.from('{}')]
-  for (const frame of frames) t.same(await world.hand(frame, 'tag'), [])
-  t.same(await world.hand('{"action": "hasOwnProperty"}', 'tag'), [])
+  for (const frame of frames) t.strictSame(await world.hand(frame, 'tag'), [])
+  t.strictSame(await world.hand('{"action": "hasOwnProperty"}', 'tag'), [])
   await world.server.handle(Buffer.from(clientFrames.query('ada')), undefined)
-  t.same(await world.hand(new Uint8Array(1_048_577), 'tag'), [])
-  t.same(world.said(), [])
-  t.match(world.server.counts, { dropped: { anonymous: 1, oversized: 1, unreadable: 5 } })
+  t.strictSame(await world.hand(new Uint8Array(1_048_577), 'tag'), [])
+  t.strictSame(world.said(), [])
+  matches(t, world.server.counts, { dropped: { anonymous: 1, oversized: 1, unreadable: 5 } })
 })
 
 t.test('a registration is what its owner has signed, and is seen by everyone', async (t) => {
@@ -114,12 +113,12 @@ t.test('a registration is what its owner has signed, and is seen by everyone', a
   const registration = world.newest('carol')?.certificate.registration
   if (registration === undefined) throw new Error('not certified')
   t.equal(nymchatNonce(registration.bytes), nonce, 'the nonce commits to the registration')
-  t.same(registration.signature, signatureOfHex(signature))
-  t.same(registration.homeNodes, [world.federation.nodeKey.publicKey])
-  t.same(registration.devices, [])
-  t.same(registration.ownerKey, keyOfPem(pem))
+  t.strictSame(registration.signature, signatureOfHex(signature))
+  t.strictSame(registration.homeNodes, [world.federation.nodeKey.publicKey])
+  t.strictSame(registration.devices, [])
+  t.strictSame(registration.ownerKey, keyOfPem(pem))
   t.equal(await carol.ask(clientFrames.register('carol', pem)), 'error: username already in use')
-  t.same(world.faults, [])
+  t.strictSame(world.faults, [])
 })
 
 t.test(
@@ -204,5 +203,5 @@ t.test('challenges expire, and the newest of a sender counts', async (t) => {
   t.equal(await alice.ask(response), 'error: invalid signature')
   t.equal(await alice.ask(response), 'error: no pending login for sender', 'good for one answer')
   const stranger = new NymchatClient(world, 'alice')
-  t.same(await stranger.login(), ['error: invalid signature'])
+  t.strictSame(await stranger.login(), ['error: invalid signature'])
 })

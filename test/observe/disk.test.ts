@@ -22,22 +22,22 @@ t.test('counts and exact times by name are seen in the tables of before', (t) =>
     .run('ada', phone, 8, new Uint8Array(9), startMs + 30 * dayMs + 12_345)
   sql.prepare('UPDATE queues SET seen_at_ms = ?').run(startMs + 12_345)
   sql.close()
-  t.same(readDisk([path], names).exact, [
+  t.strictSame(readDisk([path], names).exact, [
     'key_packages.expires_at_ms',
     'key_packages.position',
     'queues.last_place',
     'queues.seen_at_ms',
   ])
   openMailboxDatabase(path).close()
-  t.same(readDisk([path], names).exact, [], 'and not in those of today')
+  t.strictSame(readDisk([path], names).exact, [], 'and not in those of today')
   t.end()
 })
 
 t.test('a column that nobody thought of is seen', (t) => {
   const row = (value: number) => exactIn('chats', [{ name: 'ada', value }], names)
-  t.same(row(3), ['chats.value'])
-  t.same(row(startMs + 1), ['chats.value'])
-  t.same([row(0), row(30 * dayMs * 700), row(2 ** 45)], [[], [], []])
-  t.same(exactIn('chats', [{ name: 'carl', value: 3 }], names), [], 'of nobody here')
+  t.strictSame(row(3), ['chats.value'])
+  t.strictSame(row(startMs + 1), ['chats.value'])
+  t.strictSame([row(0), row(30 * dayMs * 700), row(2 ** 45)], [[], [], []])
+  t.strictSame(exactIn('chats', [{ name: 'carl', value: 3 }], names), [], 'of nobody here')
   t.end()
 })

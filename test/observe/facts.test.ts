@@ -35,8 +35,8 @@ t.test('a file is seen once, and so is each who takes it', async (t) => {
     [40, 'b', taken(1)],
     [50, 'c', taken(0)],
   )
-  t.same(files, [{ atMs: 10, name: 'ben' }])
-  t.same(takes, [
+  t.strictSame(files, [{ atMs: 10, name: 'ben' }])
+  t.strictSame(takes, [
     { atMs: 30, name: 'ben' },
     { atMs: 50, name: 'ben' },
   ])
@@ -52,5 +52,5 @@ t.test('who takes a file where she is logged in is a contact of its owner', asyn
     signature: new Uint8Array(64),
   }
   const { facts } = seen([10, 'a', left(0)], [20, 'b', taken(0)], [30, 'b', leaves])
-  t.same([...conclude(facts).named], ['ann ben'])
+  t.strictSame([...conclude(facts).named], ['ann ben'])
 })

@@ -8,19 +8,19 @@ const named = (facts: readonly Fact[]) => [...conclude(facts).named].sort()
 
 t.test('who asks where he logs in names his contact', async (t) => {
   const { named, crowdedMarks } = conclude([login('1', 'ann'), asks('1', 'ann'), asks('1', 'ben')])
-  t.same([...named], [pairOf('ben', 'ann')])
-  t.same(crowdedMarks, ['tag 1'])
+  t.strictSame([...named], [pairOf('ben', 'ann')])
+  t.strictSame(crowdedMarks, ['tag 1'])
 })
 
 t.test('a tag for each name says nothing', async (t) => {
   const facts = [login('1', 'ann'), asks('2', 'ben'), asks('3', 'carl'), login('4', 'ben')]
   const { named, nameless, crowdedMarks } = conclude(facts)
-  t.same([[...named], [...nameless], crowdedMarks], [[], [], []])
+  t.strictSame([[...named], [...nameless], crowdedMarks], [[], [], []])
 })
 
 t.test('whoever asks for two names without a name shows that they belong together', async (t) => {
   const { named, nameless } = conclude([asks('1', 'ben'), asks('1', 'carl'), login('2', 'ann')])
-  t.same([[...named], [...nameless]], [[], ['ben carl']])
+  t.strictSame([[...named], [...nameless]], [[], ['ben carl']])
 })
 
 t.test('people are known again by a device, a message, a name, and a group', async (t) => {
@@ -28,15 +28,17 @@ t.test('people are known again by a device, a message, a name, and a group', asy
     ...asks(tag, asked),
     marks: [`tag ${tag}`, 'message 5'],
   })
-  t.same(named([login('1', 'ann'), ofMessage('1', 'ann'), ofMessage('2', 'ben')]), ['ann ben'])
+  t.strictSame(named([login('1', 'ann'), ofMessage('1', 'ann'), ofMessage('2', 'ben')]), [
+    'ann ben',
+  ])
   const newDevice = { ...login('2', 'ann'), marks: ['tag 2', 'device 9'] }
-  t.same(named([login('1', 'ann'), newDevice, asks('2', 'ben')]), ['ann ben'], 'two devices')
+  t.strictSame(named([login('1', 'ann'), newDevice, asks('2', 'ben')]), ['ann ben'], 'two devices')
   const inGroup = (tag: string, own: string): Fact => ({ ...login(tag, own), group: '7' })
-  t.same(named([inGroup('1', 'ann'), inGroup('2', 'ben'), login('3', 'carl')]), ['ann ben'])
+  t.strictSame(named([inGroup('1', 'ann'), inGroup('2', 'ben'), login('3', 'carl')]), ['ann ben'])
 })
 
 t.test('what comes without a sender belongs to nobody', async (t) => {
   const letter = (id: string, to: string): Fact => ({ marks: [`message ${id}`], asked: [to] })
   const facts = [login('1', 'ann'), letter('1', 'ben'), letter('2', 'carl'), { marks: [] }]
-  t.same(named(facts), [])
+  t.strictSame(named(facts), [])
 })

@@ -6,6 +6,7 @@ import type { Sighting } from '../../tools/observe/facts.js'
 import { conclude, pairOf } from '../../tools/observe/joins.js'
 import { guess, type Play, plays, type TimesSeen, together } from '../../tools/observe/timing.js'
 import { drawFrom } from '../../tools/soak/plan.js'
+import { matches } from '../support/matches.js'
 
 const names = Array.from({ length: 12 }, (_, i) => `user-${i + 1}`)
 /** Six pairs who know nobody else. */
@@ -98,7 +99,7 @@ const shown: [play: string, (writer: string, atMs: number) => Partial<TimesSeen>
 ]
 
 t.test('each play names everybody who shows what it looks for', async (t) => {
-  t.same(shown.map(([name]) => name).sort(), plays.map(({ name }) => name).sort())
+  t.strictSame(shown.map(([name]) => name).sort(), plays.map(({ name }) => name).sort())
   for (const [name, beside] of shown) {
     const { right, wrong, pairs, chance } = guess(playOf(name), hours(beside), names, truth)
     t.equal(pairs, 6)
@@ -141,7 +142,7 @@ t.test('too many are those whom programs show, not those whom chance names', (t)
 
 t.test('nothing is guessed where nothing was seen', async (t) => {
   const none = { ...nothing, letters: new Map() }
-  for (const play of plays) t.match(guess(play, none, names, truth), { right: 0, wrong: 0 })
+  for (const play of plays) matches(t, guess(play, none, names, truth), { right: 0, wrong: 0 })
 })
 
 t.test(
@@ -153,9 +154,9 @@ t.test(
       copies: [{ atMs, name: 'ben' }],
     })
     const all = together([seen(20), seen(10)])
-    t.same([...all.letters], [['a', { atMs: 10, name: 'ann' }]])
+    t.strictSame([...all.letters], [['a', { atMs: 10, name: 'ann' }]])
     t.equal(all.copies.length, 2)
-    t.same(some(['a', 'b', 'c'], 2), [
+    t.strictSame(some(['a', 'b', 'c'], 2), [
       ['a', 'b'],
       ['a', 'c'],
       ['b', 'c'],
@@ -167,8 +168,8 @@ t.test('a row on disk ties together what stands in it', async (t) => {
   const people = new Set(['ann', 'ben'])
   const id = new Uint8Array(16).fill(1)
   const [letter] = factOfRow([7, 'ben', id, 'stored'], people)
-  t.same(letter, { marks: [`message ${'01'.repeat(16)}`], asked: ['ben'] })
-  t.same(factOfRow([7, 'carl', id], people), [], 'of nobody here')
+  t.strictSame(letter, { marks: [`message ${'01'.repeat(16)}`], asked: ['ben'] })
+  t.strictSame(factOfRow([7, 'carl', id], people), [], 'of nobody here')
   const both = factOfRow(['ann', 3, 'ben'], people)
-  t.same([...conclude(both).named], [pairOf('ann', 'ben')], 'two names in one row')
+  t.strictSame([...conclude(both).named], [pairOf('ann', 'ben')], 'two names in one row')
 })

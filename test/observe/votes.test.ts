@@ -2,6 +2,7 @@
 import t from 'tap'
 import { Reader } from '../../tools/observe/facts.js'
 import { tooManyVotes, voteFindings } from '../../tools/observe/votes.js'
+import { matches } from '../support/matches.js'
 
 const people = Array.from({ length: 20 }, (_, i) => ({ name: `person-${i}`, choice: i % 10 }))
 const truth = new Map(people.map(({ name, choice }) => [name, choice]))
@@ -20,14 +21,14 @@ function seen(castsAt: (i: number) => number): Reader[] {
 
 t.test('ballots that follow their drawing are known', async (t) => {
   const found = voteFindings({ truth, nodes: seen((i) => i * 60_000 + 1_000) })
-  t.match(found, { named: 0, plays: [{ three: { right: 20, chance: 2 } }, {}] })
+  matches(t, found, { named: 0, plays: [{ three: { right: 20, chance: 2 } }, {}] })
   t.equal(tooManyVotes(found).length, 2)
 })
 
 t.test('ballots in another order are not', async (t) => {
   const hourMs = 3_600_000
   const found = voteFindings({ truth, nodes: seen((i) => hourMs + ((i * 7 + 3) % 20) * 60_000) })
-  t.same(tooManyVotes(found), [])
+  t.strictSame(tooManyVotes(found), [])
 })
 
 t.test('a ballot by a Nym client that has a name is its', async (t) => {

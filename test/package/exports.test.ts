@@ -3,8 +3,6 @@ import t from 'tap'
 import ts from 'typescript-5'
 import { isOurs, packageTypes } from '../support/package-types.js'
 
-t.setTimeout(300_000)
-
 const { checker, entries, exportsOf } = packageTypes()
 
 t.test('every export has a comment', async (t) => {

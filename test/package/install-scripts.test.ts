@@ -5,6 +5,7 @@ import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
 const reasons: Readonly<Record<string, string>> = {
+  '@scarf/scarf': 'would report the installation; allowScripts and scarfSettings both turn it off',
   'better-sqlite3': 'compiles SQLite',
   esbuild: 'takes the program of this platform',
 }
@@ -13,6 +14,7 @@ const whileInstalling = ['preinstall', 'install', 'postinstall']
 interface Manifest {
   readonly name?: string
   readonly scripts?: Readonly<Record<string, string>>
+  readonly scarfSettings?: { readonly enabled: boolean }
   readonly allowScripts?: Readonly<Record<string, boolean>>
 }
 
@@ -40,15 +42,16 @@ t.test('no package runs anything unknown when it is installed', async (t) => {
     }
   }
   lookIn(`${root}/node_modules`)
-  // Those that only tests and checks need.
-  const development = `${root}/tools/development/node_modules`
-  if (existsSync(development)) lookIn(development)
   t.ok(count > 100, `${count} packages`)
-  t.same([...found].sort(), Object.keys(reasons).sort())
-  const { allowScripts } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8')) as Manifest
-  t.same(
+  t.strictSame([...found].sort(), Object.keys(reasons).sort())
+  const { allowScripts, scarfSettings } = JSON.parse(
+    readFileSync(`${root}/package.json`, 'utf8'),
+  ) as Manifest
+  t.strictSame(
     Object.keys(allowScripts ?? {}).sort(),
     Object.keys(reasons).sort(),
     'npm asks for no other',
   )
+  t.equal(allowScripts?.['@scarf/scarf'], false)
+  t.strictSame(scarfSettings, { enabled: false }, 'for versions of npm that ignore allowScripts')
 })

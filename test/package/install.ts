@@ -1,20 +1,9 @@
 /** The package as others install it: packed, and put into an empty folder. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, relative } from 'node:path'
+import { join, relative } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -46,25 +35,11 @@ export const { version }: { version: string } = JSON.parse(
   readFileSync(join(root, 'package.json'), 'utf8'),
 )
 
-/** To build it takes longer than to install it: one test file does, for all. */
-const kept = join(root, 'node_modules/.cache/rookery-tested.tgz')
-
 /** Makes a release of what is here, but for its images. @returns the package in it */
 export async function release(folder: string): Promise<string> {
   const options = ['--draft', '--image', 'none', '--out', folder]
   await run(process.execPath, ['dist/tools/release/main.js', version, ...options], { cwd: root })
-  const file = join(folder, `rookery-${version}.tgz`)
-  mkdirSync(dirname(kept), { recursive: true })
-  const copy = `${kept}.${process.pid}`
-  copyFileSync(file, copy)
-  renameSync(copy, kept)
-  return file
-}
-
-/** The package that a test has released since the last build. Without one, makes a release in a new folder. */
-export async function packed(folder: string): Promise<string> {
-  const builtMs = statSync(join(root, 'dist/.built')).mtimeMs
-  return existsSync(kept) && statSync(kept).mtimeMs > builtMs ? kept : release(folder)
+  return join(folder, `rookery-${version}.tgz`)
 }
 
 /** What git has of this repository, for npm: it clones and builds that. */

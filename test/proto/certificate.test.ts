@@ -35,7 +35,7 @@ t.test('a certificate that travelled is opened offline', async (t) => {
         const opened = openCertificate(again, federation.chain, signatures)
         t.equal(opened.registration.name, 'alice')
       }
-      t.same(again, made)
+      t.strictSame(again, made)
     }
   }
 })
@@ -147,6 +147,6 @@ t.test('a high-S copy of the registration is certified by the same votes', async
   const signature = Uint8Array.from([...alice.signature.subarray(0, 32), ...other])
   const copy = { ...certificate, registration: { ...alice, signature } }
   for (const signatures of [portableSignatures, nodeSignatures]) {
-    t.same(openCertificate(copy, four.chain, signatures).registration.id, alice.id)
+    t.strictSame(openCertificate(copy, four.chain, signatures).registration.id, alice.id)
   }
 })

@@ -45,11 +45,11 @@ const closing = signClosing({ ...content, ...coverSummary(cover) }, signer)
 
 t.test('a closing and what it covers travel and verify', async (t) => {
   const again = decodeClosing(encodeClosing(closing))
-  t.same(again, closing)
+  t.strictSame(again, closing)
   const part = decodeClosingPart(encodeClosingPart(cover))
-  t.same(part, cover)
+  t.strictSame(part, cover)
   const known = verifyClosing(again, four.chain, nodeSignatures)
-  t.same(verifyCover(known, part, four.chain, nodeSignatures), cover)
+  t.strictSame(verifyCover(known, part, four.chain, nodeSignatures), cover)
   const parts = [
     ...certified.map((one) => ({ certified: [one], locks: [] })),
     { certified: [], locks },

@@ -78,8 +78,8 @@ const certifiedOf = (registrations: readonly Registration[]) =>
 function exposes(t: Tap, evidence: Evidence, member = 2): void {
   for (const signatures of [portableSignatures, nodeSignatures]) {
     const again = decodeEvidence(encodeEvidence(evidence))
-    t.same(again, evidence)
-    t.same(verifyEvidence(again, later.chain, signatures), {
+    t.strictSame(again, evidence)
+    t.strictSame(verifyEvidence(again, later.chain, signatures), {
       epoch: 0,
       member,
       nodeKey: four.members[member]?.node.publicKey,

@@ -73,7 +73,7 @@ t.test('the first piece is the lowest bit', async (t) => {
     body: { kind: 'shelf-state', file: { isThere, untilMs: 5 } },
   })
   const { shelfState } = wire.Response.decode(bytes.subarray(1))
-  t.same([...(shelfState?.isThere ?? [])], [0b1, 0b10])
+  t.strictSame([...(shelfState?.isThere ?? [])], [0b1, 0b10])
 })
 
 t.test('the largest piece fits a request, and its answer the reply blocks of one', async (t) => {

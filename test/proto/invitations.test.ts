@@ -27,12 +27,16 @@ t.test(
   'a policy says that names are by invitation in a number that every version takes',
   async (t) => {
     const closed: Policy = { ...policy, isByInvitation: true }
-    t.same(readPolicy(policyToWire(policy)), policy)
-    t.same(readPolicy(policyToWire(closed)), closed)
-    t.same(Object.keys(policyToWire(closed)), Object.keys(policyToWire(policy)), 'no new field')
+    t.strictSame(readPolicy(policyToWire(policy)), policy)
+    t.strictSame(readPolicy(policyToWire(closed)), closed)
+    t.strictSame(
+      Object.keys(policyToWire(closed)),
+      Object.keys(policyToWire(policy)),
+      'no new field',
+    )
     const longer = { ...readPolicy(policyToWire(closed)), quarantineMs: 60 * 86_400_000 }
-    t.same(readPolicy(policyToWire(longer)), longer, 'another quarantine keeps the mark')
-    t.same(readPolicy(policyToWire({ ...closed, quarantineMs: 0 })).isByInvitation, true)
+    t.strictSame(readPolicy(policyToWire(longer)), longer, 'another quarantine keeps the mark')
+    t.strictSame(readPolicy(policyToWire({ ...closed, quarantineMs: 0 })).isByInvitation, true)
     t.equal(
       readPolicy(policyToWire({ ...closed, quarantineMs: 822 })).quarantineMs,
       1_000,
@@ -48,7 +52,7 @@ t.test(
 
 t.test('a voucher is read as it was signed, and holds for nothing else', async (t) => {
   const read = decodeVoucher(encodeVoucher(voucher))
-  t.same(read, voucher)
+  t.strictSame(read, voucher)
   verifyVoucher(read, portableSignatures)
   const nodeKey = labelBytes('another node')
   t.throws(() => verifyVoucher({ ...read, nodeKey }, portableSignatures), { code: 'bad-signature' })
@@ -70,9 +74,9 @@ t.test('a code is read as people type it, and a slip is found', async (t) => {
     spaced.replaceAll(' ', '-'),
     `${code}\n`,
   ]) {
-    t.same(parseInvitationCode(typed), expected)
+    t.strictSame(parseInvitationCode(typed), expected)
   }
-  t.same(parseInvitationCode(code.replaceAll('O', '0').replaceAll('I', '1')), expected)
+  t.strictSame(parseInvitationCode(code.replaceAll('O', '0').replaceAll('I', '1')), expected)
   const other = code[7] === 'A' ? 'B' : 'A'
   for (const wrong of [`${code.slice(0, 7)}${other}${code.slice(8)}`, code.slice(1), '', 'hello']) {
     t.equal(parseInvitationCode(wrong), undefined, wrong)
@@ -94,16 +98,20 @@ t.test('a link brings its code, however it was pasted', async (t) => {
     one.match(new RegExp(`.{1,${width}}`, 'g'))?.join('\n') ?? ''
   for (const link of links) {
     for (const width of [40, 63, 76, 77])
-      t.same(parseInvite(lines(link, width)), { ...invite, code })
+      t.strictSame(parseInvite(lines(link, width)), { ...invite, code })
     for (const pasted of [
       `Join us: ${link} and write to me`,
       `<${link}>`,
       `https://chat.example/#${link}`,
     ]) {
-      t.same(parseInvite(pasted), { ...invite, code }, pasted.slice(0, 20))
+      t.strictSame(parseInvite(pasted), { ...invite, code }, pasted.slice(0, 20))
     }
   }
-  t.same(formatInvite(parseInvite(links[0] ?? '')), formatInvite(invite), 'it is not passed on')
+  t.strictSame(
+    formatInvite(parseInvite(links[0] ?? '')),
+    formatInvite(invite),
+    'it is not passed on',
+  )
 })
 
 t.test(
@@ -114,9 +122,9 @@ t.test(
       for (const length of [begins, begins + 1, begins + 20, link.length - 1]) {
         t.throws(() => parseInvite(link.slice(0, length)), { message: /cut off/ }, `${length}`)
       }
-      t.same(parseInvite(link.slice(0, begins - 1)), invite, 'without a trace of the code')
+      t.strictSame(parseInvite(link.slice(0, begins - 1)), invite, 'without a trace of the code')
     }
-    t.same(parseInvite(`${formatInvite(invite)} - come in!`), invite)
-    t.same(parseInvite(`${formatInvite(invite)}, hello`), invite)
+    t.strictSame(parseInvite(`${formatInvite(invite)} - come in!`), invite)
+    t.strictSame(parseInvite(`${formatInvite(invite)}, hello`), invite)
   },
 )

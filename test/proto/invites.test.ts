@@ -59,7 +59,7 @@ t.test('an invite is found in whatever it was pasted with, long or short', async
     const short = formatShortInvite(invite) ?? ''
     for (const text of [formatInvite(invite), short, short.toLowerCase()]) {
       for (const [how, paste] of pastes) {
-        t.same(parseInvite(paste(text)), invite, `${text.slice(0, 12)}… ${how}`)
+        t.strictSame(parseInvite(paste(text)), invite, `${text.slice(0, 12)}… ${how}`)
       }
     }
   }
@@ -77,7 +77,7 @@ t.test('the short one: for a QR code of capital letters, and with a slip told', 
   }
   const letters = short.slice('ROOKERY:'.length)
   const alike = letters.replaceAll('O', '0').replaceAll('I', '1').replaceAll('B', '8')
-  t.same(parseInvite(`rookery:${alike}`), invite, 'digits that look like letters')
+  t.strictSame(parseInvite(`rookery:${alike}`), invite, 'digits that look like letters')
   t.equal(formatShortInvite({ federationId, addresses: ['a.b@c'] }), undefined)
 })
 

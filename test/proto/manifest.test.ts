@@ -28,6 +28,7 @@ import {
   testPolicy,
   testProofs,
 } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 
 const four = testFederation(4, undefined, 'four')
 const { federationId, chain, members } = four
@@ -36,9 +37,9 @@ const fifth = testMember('fifth')
 
 t.test('a genesis is pinned by its hash and signed by all', async (t) => {
   const again = decodeCertifiedManifest(encodeCertifiedManifest(genesis))
-  t.same(again, genesis)
-  t.same(openGenesis(again, federationId, nodeSignatures), chain)
-  t.same(genesis.manifest.id, federationId)
+  t.strictSame(again, genesis)
+  t.strictSame(openGenesis(again, federationId, nodeSignatures), chain)
+  t.strictSame(genesis.manifest.id, federationId)
   const open = (change: Partial<CertifiedManifest>, id = federationId) =>
     openGenesis({ ...genesis, ...change }, id, nodeSignatures)
   const [first, second, third, fourth] = genesis.approvals as [A, A, A, A]
@@ -74,12 +75,12 @@ t.test('a chain grows by members that come, go and change policy', async (t) => 
   }
   t.equal(newestOf(federation.chain).manifest.epoch, 3)
   t.equal(manifestOf(federation.chain, 1).quorum, 4)
-  t.same(manifestOf(federation.chain, 2).previous, manifestOf(federation.chain, 1).id)
+  t.strictSame(manifestOf(federation.chain, 2).previous, manifestOf(federation.chain, 1).id)
   t.throws(() => manifestOf(federation.chain, 4), { code: 'unknown-epoch' })
   const strict = { ...testPolicy, admissionBits: 20 }
   const changed = nextManifest(federation, federation.members, { policy: strict })
   const again = decodeCertifiedManifest(encodeCertifiedManifest(changed))
-  t.same(again, changed)
+  t.strictSame(again, changed)
   const longer = extendChain(federation.chain, again, nodeSignatures)
   t.equal(newestOf(longer).manifest.policy.admissionBits, 20)
 })
@@ -280,7 +281,7 @@ t.test('policies that are impossible', async (t) => {
     const bytes = encodeManifest({ ...genesis.manifest, policy })
     if (message === undefined) t.ok(decodeManifest(bytes))
     else {
-      t.match(policyFault(policy), message)
+      matches(t, policyFault(policy), message)
       t.throws(() => decodeManifest(bytes), { code: 'malformed', message })
     }
   }

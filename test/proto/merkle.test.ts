@@ -38,9 +38,9 @@ const ctRoots = [
 ]
 
 t.test('roots are those of RFC 6962', async (t) => {
-  t.same(merkleRoot([]), sha256(new Uint8Array()))
+  t.strictSame(merkleRoot([]), sha256(new Uint8Array()))
   for (const [i, root] of ctRoots.entries()) {
-    t.same(merkleRoot(ctLeaves.slice(0, i + 1)), hexToBytes(root), `${i + 1} leaves`)
+    t.strictSame(merkleRoot(ctLeaves.slice(0, i + 1)), hexToBytes(root), `${i + 1} leaves`)
   }
 })
 
@@ -48,7 +48,7 @@ t.test('every path of every size leads to the root, and to nothing else', async 
   for (let count = 1; count <= 64; count++) {
     const leaves = Array.from({ length: count }, (_, i) => labelBytes(`leaf ${i}`))
     const { root, paths } = merkleTree(leaves)
-    t.same(root, merkleRoot(leaves))
+    t.strictSame(root, merkleRoot(leaves))
     let faults = 0
     for (const [index, leaf] of leaves.entries()) {
       const path = merklePath(leaves, index)
@@ -66,11 +66,11 @@ t.test('every path of every size leads to the root, and to nothing else', async 
 t.test('a tree that grows leaf by leaf has the same root', async (t) => {
   const tree = new GrowingTree()
   const leaves: Uint8Array[] = []
-  t.same(tree.root, merkleRoot([]))
+  t.strictSame(tree.root, merkleRoot([]))
   for (let i = 0; i < 70; i++) {
     leaves.push(labelBytes(`leaf ${i}`))
     tree.add(labelBytes(`leaf ${i}`))
-    t.same(tree.root, merkleRoot(leaves), `${leaves.length} leaves`)
+    t.strictSame(tree.root, merkleRoot(leaves), `${leaves.length} leaves`)
   }
 })
 
@@ -93,7 +93,10 @@ t.test('impossible places', async (t) => {
 
 t.test('a leaf is bound to its domain and is never a node', async (t) => {
   const leaf = asciiBytes('leaf')
-  t.same(leafHash('vote-leaf', leaf), sha256(Uint8Array.of(0), domainBytes('vote-leaf', leaf)))
+  t.strictSame(
+    leafHash('vote-leaf', leaf),
+    sha256(Uint8Array.of(0), domainBytes('vote-leaf', leaf)),
+  )
   t.notSame(leafHash('vote-leaf', leaf), leafHash('lock-leaf', leaf))
 })
 

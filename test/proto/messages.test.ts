@@ -135,7 +135,7 @@ t.test('relay frames', async (t) => {
   }
   const bytes = encodeRelayFrame(federation, { kind: 'message', message: largest })
   t.ok(bytes.length <= limits.relayFrameBytesMax, `${bytes.length} bytes`)
-  t.same(decodeRelayFrame(bytes, federation), { kind: 'message', message: largest })
+  t.strictSame(decodeRelayFrame(bytes, federation), { kind: 'message', message: largest })
   const foreign = encodeRelayFrame(labelBytes('other'), { kind: 'message', message })
   t.throws(() => decodeRelayFrame(foreign, federation), { code: 'wrong-federation' })
   const frame = (one: wire.RelayFrame.$Properties) => encode(wire.RelayFrame, one)

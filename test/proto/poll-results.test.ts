@@ -5,6 +5,7 @@ import { formatPollLink, parsePollLink } from '../../proto/invites/poll-link.js'
 import type { Ballot } from '../../proto/polls/ballot.js'
 import { readPollResult, writePollResult } from '../../proto/polls/result-file.js'
 import { labelBytes, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { testBallot, testPoll, testResult } from '../support/polls.js'
 
 const federationId = labelBytes('federation')
@@ -56,7 +57,7 @@ const whole = resultOf(all, [all, all, [ann, bob]])
 
 t.test('what is written is read, and counted', async (t) => {
   t.equal(writePollResult(readPollResult(whole)), whole)
-  t.match(await countResultFiles([whole]), {
+  matches(t, await countResultFiles([whole]), {
     count: { votes: [1, 2], late: 0, double: 0 },
     members: { counted: 3, all: 4 },
   })
@@ -65,9 +66,9 @@ t.test('what is written is read, and counted', async (t) => {
 t.test('results of several who have counted are put together', async (t) => {
   const late = [ann, bob]
   const less = resultOf(all, [all, late, late])
-  t.match(await countResultFiles([less]), { count: { votes: [1, 1], late: 1 } })
-  t.match(await countResultFiles([less, whole]), { count: { votes: [1, 2], late: 0 } })
-  t.match(await countResultFiles([whole, less]), { count: { votes: [1, 2], late: 0 } })
+  matches(t, await countResultFiles([less]), { count: { votes: [1, 1], late: 1 } })
+  matches(t, await countResultFiles([less, whole]), { count: { votes: [1, 2], late: 0 } })
+  matches(t, await countResultFiles([whole, less]), { count: { votes: [1, 2], late: 0 } })
   await t.rejects(countResultFiles([resultOf(all, [all, all])]), {
     code: 'no-quorum',
     message: /Only 2 of 4 members/,

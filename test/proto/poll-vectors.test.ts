@@ -15,7 +15,7 @@ t.test('a changed link, result, service or pass is a changed protocol', async (t
 })
 
 t.test('the result is counted, and the pass is good on its day', async (t) => {
-  t.same((await countResultFiles([JSON.stringify(kept.result)])).count.votes, kept.votes)
+  t.strictSame((await countResultFiles([JSON.stringify(kept.result)])).count.votes, kept.votes)
   const nowMs = (kept.passDay + 0.5) * 86_400_000
   t.match(await verifyPass(JSON.stringify(kept.service), kept.pass, { nowMs }), /^2026-12-13-/)
 })

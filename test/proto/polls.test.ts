@@ -21,6 +21,7 @@ import { decodePollFile, encodePollHead } from '../../proto/polls/poll-file.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import { labelBytes, testFederation } from '../support/federation.js'
+import { matches } from '../support/matches.js'
 import { manifestOf, testBallot, testPoll, testTicket } from '../support/polls.js'
 
 const four = testFederation(4)
@@ -93,7 +94,7 @@ t.test('a lying member is found by its answer', async (t) => {
 t.test('a poll file is read as it was written, and holds for its federation', async (t) => {
   const manifest = manifestOf(four)
   const read = decodePollFile(file.bytes)
-  t.same(read, file)
+  t.strictSame(read, file)
   t.ok(verifyPollFile(read, manifest, portableSignatures))
   const other = manifestOf(testFederation(4, undefined, 'other'))
   t.throws(() => verifyPollFile(read, other, portableSignatures), { code: 'wrong-federation' })
@@ -170,7 +171,7 @@ t.test('a pass is good for its day', async (t) => {
   t.ok(isTicketOf(passes.file, ticket, quorum))
   t.notOk(isTicketOf(passes.file, { ...ticket, day: 3 }, quorum))
   t.notOk(isTicketOf(passes.file, { ...ticket, day: 7 }, quorum))
-  t.same(ticketMessage(passes.file, ticket).length > 64, true)
+  t.strictSame(ticketMessage(passes.file, ticket).length > 64, true)
 })
 
 t.test('what counts', async (t) => {
@@ -189,10 +190,10 @@ t.test('what counts', async (t) => {
     held(3, cat),
     held(3, cat),
   ])
-  t.match(count, { votes: [2, 0], double: 2, late: 1 })
-  t.same(count.counted, new Set([ann, bob].map((one) => bytesToHex(ballotId(one)))))
+  matches(t, count, { votes: [2, 0], double: 2, late: 1 })
+  t.strictSame(count.counted, new Set([ann, bob].map((one) => bytesToHex(ballotId(one)))))
   const careless = { ...countRules, countsDouble: true }
-  t.match(countBallots(2, 4, ballots, [held(0, ...ballots), held(1, ...ballots)], careless), {
+  matches(t, countBallots(2, 4, ballots, [held(0, ...ballots), held(1, ...ballots)], careless), {
     votes: [4, 1],
   })
 })

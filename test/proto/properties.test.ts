@@ -83,11 +83,12 @@ for (const [name, codec] of Object.entries(codecs)) {
   const samples = Object.values(codec.values).map((value) => codec.encode(value))
 
   t.test(`${name}: random bytes`, async (t) => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => holds(codec, bytes)),
-      { seed, numRuns: 300 },
+    t.doesNotThrow(() =>
+      fc.assert(
+        fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => holds(codec, bytes)),
+        { seed, numRuns: 300 },
+      ),
     )
-    t.pass()
   })
 
   t.test(`${name}: random bytes that look like protobuf`, async (t) => {
@@ -111,14 +112,15 @@ for (const [name, codec] of Object.entries(codecs)) {
           ),
         ),
       )
-    fc.assert(
-      fc.property(
-        message,
-        (bytes) => holds(codec, bytes) && holds(codec, concatBytes(Uint8Array.of(1), bytes)),
+    t.doesNotThrow(() =>
+      fc.assert(
+        fc.property(
+          message,
+          (bytes) => holds(codec, bytes) && holds(codec, concatBytes(Uint8Array.of(1), bytes)),
+        ),
+        { seed, numRuns: 200 },
       ),
-      { seed, numRuns: 200 },
     )
-    t.pass()
   })
 
   t.test(`${name}: damaged samples`, async (t) => {
@@ -150,6 +152,7 @@ for (const [name, codec] of Object.entries(codecs)) {
   })
 
   t.test(`${name}: deep nesting and endless groups`, async (t) => {
+    const failures: string[] = []
     for (let field = 1; field <= 15; field++) {
       let nested: Uint8Array = new Uint8Array()
       for (let depth = 0; depth < 60; depth++) {
@@ -162,24 +165,27 @@ for (const [name, codec] of Object.entries(codecs)) {
         new Uint8Array(2_000).fill((field << 3) | 2),
         new Uint8Array(2_000).fill(0xff),
       ]) {
-        if (!holds(codec, bytes)) t.fail(`field ${field}`)
-        if (!holds(codec, concatBytes(Uint8Array.of(1), bytes))) t.fail(`field ${field}, version 1`)
+        if (!holds(codec, bytes)) failures.push(`field ${field}`)
+        if (!holds(codec, concatBytes(Uint8Array.of(1), bytes)))
+          failures.push(`field ${field}, version 1`)
       }
     }
-    t.pass()
+    t.strictSame(failures, [])
   })
 
   t.test(`${name}: as many empty parts as a message can have`, async (t) => {
+    const failures: string[] = []
     for (let field = 1; field <= 18; field++) {
       const tag = field < 16 ? [(field << 3) | 2] : [((field << 3) & 0x7f) | 0x82, field >> 4]
       for (const length of [250, 4_000, 90_000]) {
         const part = Uint8Array.from([...tag, 0])
         const bytes = new Uint8Array(length - (length % part.length) + 1).fill(1)
         for (let at = 1; at < bytes.length; at += part.length) bytes.set(part, at)
-        if (!holds(codec, bytes) || !holds(codec, bytes.subarray(1))) t.fail(`field ${field}`)
+        if (!holds(codec, bytes) || !holds(codec, bytes.subarray(1)))
+          failures.push(`field ${field}`)
       }
     }
-    t.pass()
+    t.strictSame(failures, [])
   })
 
   t.test(`${name}: what is too long is refused unread`, async (t) => {
@@ -203,42 +209,44 @@ t.test('every registration that can be signed comes back', async (t) => {
   const codec = codecs.registration as Codec
   const owner = testOwner('owner')
   const counters = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
-  fc.assert(
-    fc.property(names, content, counters, (name, one, counter) => {
-      const all = { ...claimContent(federation, name, one), ownerKey: owner.publicKey }
-      const signed = signRegistration(all, owner, counter)
-      const bytes = codec.encode(signed)
-      return (
-        equalBytes(codec.encode(codec.decode(bytes)), bytes) &&
-        signed.issuedAtMs === one.issuedAtMs &&
-        signed.admissionCounter === counter &&
-        signed.epoch === one.epoch
-      )
-    }),
-    { seed, numRuns: 60 },
+  t.doesNotThrow(() =>
+    fc.assert(
+      fc.property(names, content, counters, (name, one, counter) => {
+        const all = { ...claimContent(federation, name, one), ownerKey: owner.publicKey }
+        const signed = signRegistration(all, owner, counter)
+        const bytes = codec.encode(signed)
+        return (
+          equalBytes(codec.encode(codec.decode(bytes)), bytes) &&
+          signed.issuedAtMs === one.issuedAtMs &&
+          signed.admissionCounter === counter &&
+          signed.epoch === one.epoch
+        )
+      }),
+      { seed, numRuns: 60 },
+    ),
   )
-  t.pass()
 })
 
 t.test('text from users is refused or taken, never anything else', async (t) => {
-  fc.assert(
-    fc.property(fc.string({ unit: 'binary', maxLength: 120 }), fc.nat(130), (text, at) => {
-      for (const parse of [
-        () => parseInvite(text),
-        () => parseInvite(`rookery:${'0'.repeat(64)}@${text}`),
-        () => parseInvite(`rookery:${'0'.repeat(64).slice(0, at)}${text}`),
-        () => normaliseName(text),
-        () => nameFault(text, defaultNameGrammar),
-      ]) {
-        try {
-          parse()
-        } catch (error) {
-          if (!(error instanceof RefusedError)) throw error
+  t.doesNotThrow(() =>
+    fc.assert(
+      fc.property(fc.string({ unit: 'binary', maxLength: 120 }), fc.nat(130), (text, at) => {
+        for (const parse of [
+          () => parseInvite(text),
+          () => parseInvite(`rookery:${'0'.repeat(64)}@${text}`),
+          () => parseInvite(`rookery:${'0'.repeat(64).slice(0, at)}${text}`),
+          () => normaliseName(text),
+          () => nameFault(text, defaultNameGrammar),
+        ]) {
+          try {
+            parse()
+          } catch (error) {
+            if (!(error instanceof RefusedError)) throw error
+          }
         }
-      }
-      return true
-    }),
-    { seed, numRuns: 300 },
+        return true
+      }),
+      { seed, numRuns: 300 },
+    ),
   )
-  t.pass()
 })

@@ -63,7 +63,7 @@ t.test('proposals travel with or without claim and valid round', async (t) => {
     { proposal: valid, prevotes, claim },
   ]) {
     const again = decodeProposalOffer(encodeProposalOffer(offer))
-    t.same(again, offer)
+    t.strictSame(again, offer)
     t.ok(verifyProposalOffer(again, four.chain, nodeSignatures))
   }
 })
@@ -140,7 +140,7 @@ t.test('claims of both kinds travel, verify and name their slot', async (t) => {
   const approved: Claim = { kind: 'manifest', manifest: next.manifest, approvals: next.approvals }
   for (const one of [claim, approved]) {
     const again = decodeClaim(encodeClaim(one))
-    t.same(again, one)
+    t.strictSame(again, one)
     t.ok(verifyClaim(again, four.chain, nodeSignatures))
     t.ok(verifyClaim(again, later.chain, nodeSignatures), 'also when the chain has gone on')
     t.equal(claimSlot(again).length + claimId(again).length, 64)

@@ -46,7 +46,7 @@ t.test('messages become the points of RFC 9380', async (t) => {
     const point = hashed.toAffine()
     const written = ({ c0, c1 }: typeof point.x) =>
       [c0, c1].map((part) => part.toString(16).padStart(96, '0'))
-    t.same([written(point.x), written(point.y)], [x, y], message.slice(0, 20))
+    t.strictSame([written(point.x), written(point.y)], [x, y], message.slice(0, 20))
   }
 })
 
@@ -55,7 +55,7 @@ t.test('unblinded, answers of signers are the signatures that others make', asyn
     // Our secrets begin with 1, and seeds with 0.
     const seed = (BigInt(`0x${secret}`) - 1n).toString(16).padStart(2 * scalarSeedBytes, '0')
     const signer = blindSigner(hexToBytes(seed))
-    t.same(signer.publicKey, hexToBytes(publicKey))
+    t.strictSame(signer.publicKey, hexToBytes(publicKey))
     return signer
   })
   const checks = [isSignedBy, loadSignerCheck().check]
@@ -68,7 +68,7 @@ t.test('unblinded, answers of signers are the signatures that others make', asyn
       asked.map((signer) => signBlinded(signer, blinded.point)),
       blinded,
     )
-    t.same(signature, hexToBytes(one.signature))
+    t.strictSame(signature, hexToBytes(one.signature))
     const keys = asked.map(({ publicKey }) => publicKey)
     const [other = new Uint8Array()] = signers.map(({ publicKey }) => publicKey).reverse()
     for (const check of checks) {

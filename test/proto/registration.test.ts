@@ -51,7 +51,7 @@ t.test('every valid shape travels and verifies', async (t) => {
   ]
   for (const [what, one] of valid) {
     const again = decodeSignedRegistration(encodeSignedRegistration(one))
-    t.same(again, one, what)
+    t.strictSame(again, one, what)
     t.ok(verifyRegistration(again, nodeSignatures))
   }
 })
@@ -143,7 +143,7 @@ t.test('the id is of the bytes alone; the slot of federation, name and sequence'
     nodeP256Signer(testOwnerKey('owner of alice')),
     9,
   )
-  t.same(again.id, alice.id, 'another signature and counter')
+  t.strictSame(again.id, alice.id, 'another signature and counter')
   t.notSame(again.signature, alice.signature)
   t.notSame(sign({ issuedAtMs: 1 }).id, alice.id)
   const slots = [
@@ -153,13 +153,13 @@ t.test('the id is of the bytes alone; the slot of federation, name and sequence'
     nameSlot(labelBytes('other'), 'alice', 0),
   ]
   t.equal(new Set(slots.map(String)).size, slots.length)
-  t.same(alice.slot, slots[0])
+  t.strictSame(alice.slot, slots[0])
 })
 
 t.test('a nymCHAT client signs 32 hex digits that commit to the bytes', async (t) => {
   const one = sign({ scheme: 'nymchat' })
   t.match(nymchatNonce(one.bytes), /^[0-9a-f]{32}$/)
-  t.same(registrationSigningBytes(one.bytes, 'nymchat'), asciiBytes(nymchatNonce(one.bytes)))
+  t.strictSame(registrationSigningBytes(one.bytes, 'nymchat'), asciiBytes(nymchatNonce(one.bytes)))
   t.equal(registrationSigningBytes(one.bytes, 'native')[0], 0xff, 'no text begins like this')
   const native = { ...one, signature: owner.sign(registrationSigningBytes(one.bytes, 'native')) }
   t.throws(() => verifyRegistration(native, nodeSignatures), { code: 'bad-signature' })
@@ -173,6 +173,6 @@ t.test('signatures of others and over other bytes are refused', async (t) => {
 })
 
 t.test('who may log in', async (t) => {
-  t.same(loginKeys(alice), [alice.ownerKey])
-  t.same(loginKeys(sign({ devices: keys(2) })), keys(2))
+  t.strictSame(loginKeys(alice), [alice.ownerKey])
+  t.strictSame(loginKeys(sign({ devices: keys(2) })), keys(2))
 })

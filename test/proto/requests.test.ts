@@ -24,10 +24,10 @@ for (const [name, { decode, encode: write, values }] of Object.entries(codecs)) 
   t.test(`every ${name} comes back as it went`, async (t) => {
     for (const [which, value] of Object.entries(values)) {
       const bytes = write(value)
-      t.same(decode(bytes), value, which)
-      t.same(write(decode(bytes)), bytes, which)
+      t.strictSame(decode(bytes), value, which)
+      t.strictSame(write(decode(bytes)), bytes, which)
       t.equal(Object.getPrototypeOf(bytes), Uint8Array.prototype, 'plain bytes, in Node too')
-      t.same(decode(Buffer.from(bytes)), value, `${which} from a Buffer`)
+      t.strictSame(decode(Buffer.from(bytes)), value, `${which} from a Buffer`)
     }
   })
 }
@@ -148,8 +148,8 @@ t.test('answers that say nothing that is known', async (t) => {
 })
 
 t.test('the id of a request that is wrong otherwise', async (t) => {
-  t.same(requestIdOf(request({})), id)
-  t.same(requestIdOf(request({ lookup: { names: ['Alice'] } })), id)
+  t.strictSame(requestIdOf(request({})), id)
+  t.strictSame(requestIdOf(request({ lookup: { names: ['Alice'] } })), id)
   t.equal(requestIdOf(request({ id: labelBytes('x', 15), ping: {} })), undefined)
   t.equal(requestIdOf(new Uint8Array()), undefined)
   t.equal(requestIdOf(Uint8Array.of(1, 0xff, 0xff)), undefined)

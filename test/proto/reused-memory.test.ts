@@ -13,8 +13,8 @@ const pathOf = (length: number) => [new Uint8Array(32).fill(7), new Uint8Array(l
 t.test('an encoding is its own, whatever was encoded before and after it', async (t) => {
   const encoded = lengths.map((length) => encode(wire.VoteProof, { path: pathOf(length) }))
   for (const [i, bytes] of encoded.entries()) {
-    t.same(bytes, wire.VoteProof.encode({ path: pathOf(lengths[i] ?? 0) }).finish())
-    t.same(decodeExact(wire.VoteProof, bytes, 200_000, 'Proof').path, pathOf(lengths[i] ?? 0))
+    t.strictSame(bytes, wire.VoteProof.encode({ path: pathOf(lengths[i] ?? 0) }).finish())
+    t.strictSame(decodeExact(wire.VoteProof, bytes, 200_000, 'Proof').path, pathOf(lengths[i] ?? 0))
   }
 })
 
@@ -28,9 +28,9 @@ t.test('what cannot be encoded leaves nothing behind', async (t) => {
     },
   }
   t.throws(() => encode(wire.Certificate, { registration }), /Not there/)
-  t.same(encode(wire.VoteProof, proof), expected)
+  t.strictSame(encode(wire.VoteProof, proof), expected)
   t.throws(() => decodeExact(wire.VoteProof, Uint8Array.of(0x0a, 9), 100, 'Proof'), /Proof/)
-  t.same(decodeExact(wire.VoteProof, expected, 100, 'Proof').path, proof.path)
+  t.strictSame(decodeExact(wire.VoteProof, expected, 100, 'Proof').path, proof.path)
 })
 
 t.test('an encoding within another: each is whole', async (t) => {
@@ -43,8 +43,8 @@ t.test('an encoding within another: each is whole', async (t) => {
   }
   const innerBytes = wire.VoteProof.encode(inner).finish()
   const expected = wire.VoteProof.encode({ leafCount: 9, path: [innerBytes] }).finish()
-  t.same(encode(wire.VoteProof, outer), expected)
-  t.same(encode(wire.VoteProof, outer), expected)
+  t.strictSame(encode(wire.VoteProof, outer), expected)
+  t.strictSame(encode(wire.VoteProof, outer), expected)
 })
 
 t.test('the hash of parts is the hash of what they make together', async (t) => {
@@ -57,10 +57,10 @@ t.test('the hash of parts is the hash of what they make together', async (t) => 
   for (const length of [0, 31, 64, 508, 509, 510, 2_000, 64, 0]) {
     const whole = concatBytes(...parts(length))
     const expected = plainBytes(createHash('sha256').update(whole).digest())
-    t.same(sha256OfParts(...parts(length)), expected, `${length}`)
-    t.same(sha256(whole), expected)
+    t.strictSame(sha256OfParts(...parts(length)), expected, `${length}`)
+    t.strictSame(sha256(whole), expected)
   }
   const first = sha256OfParts(Uint8Array.of(1))
   sha256OfParts(Uint8Array.of(2))
-  t.same(first, sha256(Uint8Array.of(1)), 'a hash is not the memory of the next')
+  t.strictSame(first, sha256(Uint8Array.of(1)), 'a hash is not the memory of the next')
 })

@@ -36,7 +36,7 @@ t.test('answers about rings, and rings, that are malformed', async (t) => {
   t.throws(() => decodeResponse(short), { code: 'malformed' }, 'a compressed key')
   const never = response({ leavePushAddress: { untilMs: 8.64e15 + 1 } })
   t.throws(() => decodeResponse(never), { code: 'malformed' }, 'kept beyond any date')
-  t.same(decodeRing(encodeRing(secret)), secret)
+  t.strictSame(decodeRing(encodeRing(secret)), secret)
   t.equal(encodeRing(secret).length, limits.ringFrameBytes)
   t.throws(() => decodeRing(encodeRing(id)), { code: 'malformed' })
   t.throws(() => decodeRing(new Uint8Array(limits.ringFrameBytes + 1)), { code: 'oversized' })

@@ -43,7 +43,7 @@ const bytesOf = (text: string) => Uint8Array.from(Buffer.from(text, 'hex'))
 
 t.test('the page reads and writes every message as nodes do', async (t) => {
   const codecs = await pageCodecs()
-  t.same(Object.keys(codecs), Object.keys(vectors.messages))
+  t.strictSame(Object.keys(codecs), Object.keys(vectors.messages))
   for (const [kind, messages] of Object.entries(vectors.messages)) {
     const codec = codecs[kind]
     for (const [which, bytes] of Object.entries(messages)) {
@@ -79,6 +79,6 @@ t.test('the page takes what nodes take, and refuses what they refuse', async (t)
           others.push(`${hex(damaged)}: ${expected}`)
       }
     }
-    t.same(others, [], kind)
+    t.strictSame(others, [], kind)
   }
 })

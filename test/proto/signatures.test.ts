@@ -75,17 +75,17 @@ t.test('each signs what the other verifies, under the same public key', async (t
   for (let i = 0; i < 8; i++) {
     const seed = keyBytes(`seed ${i}`)
     const scalar = scalarOf(`scalar ${i}`)
-    t.same(nodeEd25519Signer(seed).publicKey, ed25519Signer(seed).publicKey)
-    t.same(nodeEd25519Signer(seed).sign(message), ed25519Signer(seed).sign(message))
-    t.same(nodeP256Signer(scalar).publicKey, p256Signer(scalar).publicKey)
+    t.strictSame(nodeEd25519Signer(seed).publicKey, ed25519Signer(seed).publicKey)
+    t.strictSame(nodeEd25519Signer(seed).sign(message), ed25519Signer(seed).sign(message))
+    t.strictSame(nodeP256Signer(scalar).publicKey, p256Signer(scalar).publicKey)
     const { publicKey, sign } = nodeP256Signer(scalar)
     t.ok(portableSignatures.verifyP256(publicKey, message, sign(message)))
     t.ok(nodeSignatures.verifyP256(publicKey, message, p256Signer(scalar).sign(message)))
   }
   for (const { seed, key, message, signature } of rfc8032) {
     const signer = nodeEd25519Signer(hexToBytes(seed))
-    t.same(signer.publicKey, hexToBytes(key))
-    t.same(signer.sign(hexToBytes(message)), hexToBytes(signature))
+    t.strictSame(signer.publicKey, hexToBytes(key))
+    t.strictSame(signer.sign(hexToBytes(message)), hexToBytes(signature))
   }
 })
 
@@ -136,33 +136,34 @@ t.test('both agree on random mutations of keys, messages and signatures', async 
     key: mutation,
     signature: mutation,
   })
-  fc.assert(
-    fc.property(arbitrary, ({ signer, message, odd, key, signature }) => {
-      const pick = <T>(list: readonly T[], i: number) => list[i % list.length] as T
-      const one = pick(edwards, signer)
-      const edwardsCase =
-        odd === null
-          ? { publicKey: one.publicKey, message, signature: one.sign(message) }
-          : pick(edwardsOdd, odd)
-      const two = pick(weierstrass, signer)
-      const weierstrassCase =
-        odd === null
-          ? { publicKey: two.publicKey, message, signature: two.sign(message) }
-          : pick(weierstrassOdd, odd)
-      for (const [verify, { publicKey, message: text, signature: bytes }] of [
-        ['verifyEd25519', edwardsCase],
-        ['verifyP256', weierstrassCase],
-      ] as const) {
-        const arguments_ = [mutate(publicKey, key), text, mutate(bytes, signature)] as const
-        if (portableSignatures[verify](...arguments_) !== nodeSignatures[verify](...arguments_)) {
-          return false
+  t.doesNotThrow(() =>
+    fc.assert(
+      fc.property(arbitrary, ({ signer, message, odd, key, signature }) => {
+        const pick = <T>(list: readonly T[], i: number) => list[i % list.length] as T
+        const one = pick(edwards, signer)
+        const edwardsCase =
+          odd === null
+            ? { publicKey: one.publicKey, message, signature: one.sign(message) }
+            : pick(edwardsOdd, odd)
+        const two = pick(weierstrass, signer)
+        const weierstrassCase =
+          odd === null
+            ? { publicKey: two.publicKey, message, signature: two.sign(message) }
+            : pick(weierstrassOdd, odd)
+        for (const [verify, { publicKey, message: text, signature: bytes }] of [
+          ['verifyEd25519', edwardsCase],
+          ['verifyP256', weierstrassCase],
+        ] as const) {
+          const arguments_ = [mutate(publicKey, key), text, mutate(bytes, signature)] as const
+          if (portableSignatures[verify](...arguments_) !== nodeSignatures[verify](...arguments_)) {
+            return false
+          }
         }
-      }
-      return true
-    }),
-    { seed: 20_260_101, numRuns: 400 },
+        return true
+      }),
+      { seed: 20_260_101, numRuns: 400 },
+    ),
   )
-  t.pass()
 })
 
 const rfc8032 = [

@@ -67,7 +67,7 @@ t.test('refusal codes are those of the schema', async (t) => {
     .filter((entry): entry is [string, number] => typeof entry[1] === 'number' && entry[1] > 0)
     .map(([name, number]): [string, number] => [name.toLowerCase().replaceAll('_', '-'), number])
   const kinds = Object.entries(refusalKinds).map(([code, { wire: number }]) => [code, number])
-  t.same(kinds, names)
+  t.strictSame(kinds, names)
   for (const [code, number] of names) t.equal(refusalCode(number), code)
   t.equal(refusalCode(0), undefined)
   t.equal(refusalCode(names.length + 1), undefined)
@@ -75,7 +75,7 @@ t.test('refusal codes are those of the schema', async (t) => {
 
 t.test('a refusal answers with its code and never with half a character', async (t) => {
   const refused = new RefusedError('quarantined', 'Later.', 5_000)
-  t.same(refusalOf(refused), {
+  t.strictSame(refusalOf(refused), {
     code: 'quarantined',
     sentence: 'Later.',
     retry: true,
@@ -98,12 +98,16 @@ t.test('invites', async (t) => {
     [address, 'other'],
     Array.from({ length: 16 }, (_, i) => `a${i}`),
   ]) {
-    t.same(parseInvite(formatInvite({ federationId: id, addresses })), {
+    t.strictSame(parseInvite(formatInvite({ federationId: id, addresses })), {
       federationId: id,
       addresses,
     })
   }
-  t.same(parseInvite(`  rookery:${hex}@x\n`).addresses, ['x'], 'space round it is not part of it')
+  t.strictSame(
+    parseInvite(`  rookery:${hex}@x\n`).addresses,
+    ['x'],
+    'space round it is not part of it',
+  )
   const wrong: [string, RegExp][] = [
     ['', /begins with 'rookery:'/],
     [`https://x/${hex}@x`, /begins with/],
@@ -175,11 +179,11 @@ t.test('work is found in slices, from any counter on', async (t) => {
       if (workBits(worked, i) >= 9) t.fail(`${i} was passed over`)
     }
   }
-  t.same(findWork(worked, 0).next(), { done: true, value: 0 })
+  t.strictSame(findWork(worked, 0).next(), { done: true, value: 0 })
 })
 
 t.test('domains keep statements apart', async (t) => {
-  t.same(
+  t.strictSame(
     domainBytes('vote-batch', Uint8Array.of(7)).slice(0, 11),
     Uint8Array.from([0xff, ...Buffer.from('rookery/1/')]),
   )

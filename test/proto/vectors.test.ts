@@ -24,10 +24,10 @@ const vectors = loadVectors('proto') as Vectors
 
 t.test('what is made today is byte for byte what was written down', async (t) => {
   const made = JSON.parse(JSON.stringify(makeVectors())) as Vectors
-  t.same(made.statements, vectors.statements)
-  t.same(made.messages, vectors.messages)
-  t.same(made.refused, vectors.refused)
-  t.same(made, vectors)
+  t.strictSame(made.statements, vectors.statements)
+  t.strictSame(made.messages, vectors.messages)
+  t.strictSame(made.refused, vectors.refused)
+  t.strictSame(made, vectors)
 })
 
 t.test('messages that were written down are still read', async (t) => {

@@ -35,9 +35,9 @@ t.test('batches of every size travel, verify and fall into standing votes', asyn
     const votes = Array.from({ length: count }, (_, i) => vote(i))
     const { batch, proofs } = signBatch(votes, 2, 77, voting)
     const again = decodeBatch(encodeBatch(batch))
-    t.same(again, batch)
+    t.strictSame(again, batch)
     const standing = standingVotes(verifyBatch(again, voting.publicKey, nodeSignatures))
-    t.same(
+    t.strictSame(
       standing,
       votes.map((one, i) => ({ vote: one, proof: proofs[i] })),
     )
@@ -77,7 +77,7 @@ t.test('a bad sibling spoils nothing', async (t) => {
   const signature = voting.sign(domainBytes('vote-batch', encode(wire.VoteBatchHeader, header)))
   const batch = { federationId, epoch: 3, number: 5, member: 0, votes, signature }
   const standing = standingVotes(verifyBatch(batch, voting.publicKey, nodeSignatures))
-  t.same(
+  t.strictSame(
     standing.map((one) => one.vote),
     [votes[0], votes[3]],
   )

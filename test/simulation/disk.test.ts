@@ -67,12 +67,12 @@ t.test('reads see what is not durable yet, and commits become durable one by one
   disk.commit(numbered(2), () => told.push(2))
   t.equal(disk.batchNumber(0, 0)?.number, 2)
   t.equal(disk.unsynced, 2)
-  t.same(told, [])
+  t.strictSame(told, [])
   time.runUntil(10)
-  t.same(told, [1])
+  t.strictSame(told, [1])
   t.equal(durable.length, 1)
   time.runUntil(20)
-  t.same(told, [1, 2])
+  t.strictSame(told, [1, 2])
 })
 
 t.test('a crash loses what was not durable, or keeps a part, and calls nobody', async (t) => {
@@ -82,7 +82,7 @@ t.test('a crash loses what was not durable, or keeps a part, and calls nobody', 
   disk.crash(1)
   t.equal(disk.batchNumber(0, 0)?.number, 1)
   time.runUntil(1_000)
-  t.same(told, [])
+  t.strictSame(told, [])
   t.equal(disk.batchNumber(0, 0)?.number, 1)
 })
 
@@ -94,7 +94,7 @@ t.test(
     const lossy = (number: number) =>
       disk.commit({ ...numbered(number), mayBeLost: true }, () => told.push(number))
     lossy(1)
-    t.same(told, [1])
+    t.strictSame(told, [1])
     time.runUntil(1_000)
     t.equal(durable.length, 0)
     disk.crash(0)
@@ -102,7 +102,7 @@ t.test(
     lossy(2)
     disk.commit(numbered(3), () => told.push(3))
     time.runUntil(2_000)
-    t.same(told, [1, 2, 3])
+    t.strictSame(told, [1, 2, 3])
     t.equal(durable.length, 2)
   },
 )

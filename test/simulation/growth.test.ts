@@ -2,8 +2,6 @@
 import t from 'tap'
 import { measureGrowth } from '../../tools/simulator/growth.js'
 
-t.setTimeout(600_000)
-
 /** The coordinator and each of the q - 1 others four times, then a certificate for every other member. */
 const messagesOf = { 5: 16, 16: 55, 31: 110 }
 

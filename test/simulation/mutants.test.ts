@@ -9,8 +9,6 @@ import { shrink } from '../../tools/simulator/shrink.js'
 import { breaksPromise, isFailure, verdictOf } from '../../tools/simulator/verdict.js'
 import { play } from '../../tools/simulator/world.js'
 
-t.setTimeout(300_000)
-
 const seedOf: Record<PlantedFault, number> = {
   'vote-before-durable': 6,
   'quorum-too-small': 1,

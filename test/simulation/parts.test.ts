@@ -23,10 +23,10 @@ t.test('events run by time, and in their order within one moment', async (t) => 
   const callOff = time.after(2, () => seen.push('called off'))
   callOff()
   time.runUntil(4)
-  t.same(seen, ['first', 'second', 'deferred'])
+  t.strictSame(seen, ['first', 'second', 'deferred'])
   t.equal(time.nowMs, 4)
   time.runUntil(10)
-  t.same(seen, ['first', 'second', 'deferred', 'late'])
+  t.strictSame(seen, ['first', 'second', 'deferred', 'late'])
 })
 
 t.test('a world without end is stopped', async (t) => {
@@ -59,9 +59,9 @@ t.test('an erased voting key is gone, unless a liar keeps it', async (t) => {
     ring.erase(0)
   }
   t.equal(honest.signer(0), undefined)
-  t.same(honest.held(), [])
+  t.strictSame(honest.held(), [])
   t.throws(() => honest.announce(0), /erased/)
-  t.same(liar.held(), [0])
+  t.strictSame(liar.held(), [0])
 })
 
 t.test('a cut works in one direction, and what is dropped is what was named', async (t) => {
@@ -84,7 +84,7 @@ t.test('a cut works in one direction, and what is dropped is what was named', as
   network.send(0, 1, standing)
   network.send(1, 0, standing)
   time.runUntil(100)
-  t.same(heard.splice(0), ['10 standing'])
+  t.strictSame(heard.splice(0), ['10 standing'])
   mend()
   const end = network.drop({ what: ['ranges'], from: [0], to: [1], share: 1 })
   for (const message of [standing, ranges]) {
@@ -92,11 +92,11 @@ t.test('a cut works in one direction, and what is dropped is what was named', as
     network.send(1, 0, message)
   }
   time.runUntil(200)
-  t.same(heard.splice(0).sort(), ['01 standing', '10 ranges', '10 standing'])
+  t.strictSame(heard.splice(0).sort(), ['01 standing', '10 ranges', '10 standing'])
   end()
   network.send(0, 1, ranges)
   time.runUntil(300)
-  t.same(heard, ['01 ranges'])
+  t.strictSame(heard, ['01 ranges'])
 })
 
 t.test('the ledger sees certificates that nobody has put together', async (t) => {
@@ -112,13 +112,13 @@ t.test('the ledger sees certificates that nobody has put together', async (t) =>
   const vote = { slot: 'slot', epoch: 0, round: 0, phase: 'precommit', value: 'v' } as const
   ledger.cast({ ...vote, member: 0 })
   ledger.cast({ ...vote, member: 1 })
-  t.same(certifiable, [], 'two honest votes of four are no quorum')
+  t.strictSame(certifiable, [], 'two honest votes of four are no quorum')
   const liar = bytesToHex(genesis.manifest.members[3]?.nodeKey ?? new Uint8Array())
   census.distrust(liar, 0)
-  t.same(certifiable.splice(0), ['v'], 'with a liar they are')
+  t.strictSame(certifiable.splice(0), ['v'], 'with a liar they are')
   t.equal(census.outside, undefined)
   ledger.cast({ ...vote, member: 1, value: 'w' })
-  t.same(certifiable.splice(0), ['two votes'])
+  t.strictSame(certifiable.splice(0), ['two votes'])
   census.distrust(bytesToHex(genesis.manifest.members[2]?.nodeKey ?? new Uint8Array()), 0)
   t.match(census.outside, /2 of 4 members of epoch 0 are faulty, 1 may be/)
 })

@@ -1,12 +1,9 @@
-/** The promises of polls hold in fresh worlds, and each planted fault is caught. */
-import { randomInt } from 'node:crypto'
+/** The promises of polls hold in worlds with fixed seeds, and each planted fault is caught. */
 import t from 'tap'
 import { playPoll } from '../../tools/simulator/polls/play-poll.js'
 import { type PollFault, pollFaults } from '../../tools/simulator/polls/poll-faults.js'
 import { makePoll } from '../../tools/simulator/polls/poll-scenario.js'
 import { runPolls, shrinkPoll } from '../../tools/simulator/polls/run-polls.js'
-
-t.setTimeout(300_000)
 
 const seedOf: Record<PollFault, number> = {
   'notes-two-tickets': 13,
@@ -23,13 +20,12 @@ const seedOf: Record<PollFault, number> = {
   'last-list-counts': 11,
 }
 
-t.test('the promises hold in 1,000 fresh polls', async (t) => {
-  const from = randomInt(2 ** 40)
-  t.comment(`1,000 polls from seed ${from}`)
-  for (const { scenario, broken } of runPolls(from, 1_000, {}).failures) {
+t.test('the promises hold in 1,000 polls', async (t) => {
+  const failures = runPolls(1_000, 1_000, {}).failures.map(({ scenario, broken }) => {
     const replay = `npm run simulate -- --family polls --seeds 1 --from ${scenario.seed} --trace`
-    t.fail(`${broken?.promise}: ${broken?.sentence} ${replay}`)
-  }
+    return `${broken?.promise}: ${broken?.sentence} ${replay}`
+  })
+  t.strictSame(failures, [])
 })
 
 for (const planted of pollFaults) {
@@ -49,6 +45,6 @@ t.test('a poll is its seed', async (t) => {
     playPoll(makePoll(seed), { trace: (line) => lines.push(line) })
     return lines
   }
-  for (const seed of [1, 2, 3, 4, 5]) t.same(traceOf(seed), traceOf(seed))
+  for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))
   t.notSame(traceOf(1), traceOf(2))
 })

@@ -63,7 +63,7 @@ t.test('two votes of the round in which it is expose their voter', async (t) => 
   const { member, witness, hear } = watched()
   hear(liar, { phase: 'precommit' })
   hear(liar, { phase: 'precommit', value: rival.id })
-  t.same(member.driver.status.exposed, [liar])
+  t.strictSame(member.driver.status.exposed, [liar])
   t.equal(witness.unexposed(), undefined)
 })
 
@@ -83,7 +83,7 @@ t.test(
     for (const ahead of [1, 2]) hear(ahead, { round: 2, value: undefined })
     t.equal(member.disk.slots()[0]?.round, 0)
     hear(liar, { phase: 'precommit', value: rival.id })
-    t.same(member.driver.status.exposed, [])
+    t.strictSame(member.driver.status.exposed, [])
     t.equal(witness.unexposed(), undefined)
   },
 )

@@ -1,5 +1,7 @@
-/** The promises hold in fresh worlds of every size. A failure prints the command that replays it. */
-import { randomInt } from 'node:crypto'
+/**
+ * The promises hold in worlds of every size. The seeds are fixed, so the expectations are exact. `npm run simulate` tries
+ * fresh seeds. A failure prints the command that replays it.
+ */
 import t, { type Test } from 'tap'
 import { makeScenario, type Wish } from '../../tools/simulator/make-scenario.js'
 import { runSeeds } from '../../tools/simulator/run-seeds.js'
@@ -7,8 +9,7 @@ import { isFailure, type Verdict, verdictOf } from '../../tools/simulator/verdic
 import { play } from '../../tools/simulator/world.js'
 
 const threads = 2
-// Minutes on a busy machine; nothing here depends on how long it takes.
-t.setTimeout(1_200_000)
+const from = 1_000
 
 async function verdicts(from: number, seeds: number, wish: Wish): Promise<Verdict[]> {
   const all: Verdict[] = []
@@ -17,22 +18,21 @@ async function verdicts(from: number, seeds: number, wish: Wish): Promise<Verdic
 }
 
 function expectKept(t: Test, all: readonly Verdict[], { members, family }: Wish): void {
-  for (const { seed, broken } of all.filter(isFailure)) {
-    const wish = `${members ? ` --members ${members}` : ''}${family ? ` --family ${family}` : ''}`
+  const wish = `${members ? ` --members ${members}` : ''}${family ? ` --family ${family}` : ''}`
+  const failures = all.filter(isFailure).map(({ seed, broken }) => {
     const replay = `npm run simulate -- --seeds 1 --from ${seed}${wish} --trace`
-    t.fail(`${broken?.promise}: ${broken?.sentence} ${replay}`)
-  }
+    return `${broken?.promise}: ${broken?.sentence} ${replay}`
+  })
+  t.strictSame(failures, [])
   // Also where names are by invitation: there they count from the last time that a liar used a number twice for the name.
   const afterHealing = Math.max(0, ...all.map((one) => (one.outside ? 0 : one.roundsAfterHealing)))
   t.ok(afterHealing <= 5, `at most 5 rounds after healing: ${afterHealing}`)
 }
 
-t.test('the promises hold in 1,000 fresh worlds', async (t) => {
-  const from = randomInt(2 ** 40)
+t.test('the promises hold in 1,000 worlds', async (t) => {
   const worlds = { 1: 50, 3: 275, 4: 325, 5: 150, 7: 150, 10: 50 }
   for (const [size, seeds] of Object.entries(worlds)) {
     const wish = { members: Number(size) }
-    t.comment(`${seeds} worlds of ${size} members from seed ${from}`)
     const all = await verdicts(from, seeds, wish)
     t.equal(all.length, seeds)
     expectKept(t, all, wish)
@@ -51,17 +51,13 @@ t.test('the promises hold in the worlds that failed among a million', async (t) 
   }
 })
 
-t.test('three rivals and two liars of seven end within 4 rounds in a calm world', async (t) => {
-  const from = randomInt(2 ** 40)
+t.test('three rivals and two liars of seven end within 3 rounds in calm worlds', async (t) => {
   const wish = { members: 7, family: 'calm-contest' } as const
-  t.comment(`150 calm worlds from seed ${from}`)
   const all = await verdicts(from, 150, wish)
   expectKept(t, all, wish)
-  const last = Math.max(...all.flatMap(({ rounds }) => rounds))
-  t.ok(last <= 3, `rounds 0 to 3: ${last}`)
-  // In a rare one all members hear of the same rival first.
-  const contested = all.filter((one) => one.contested > 0).length
-  t.ok(contested > 140, `${contested} of 150 contested`)
+  t.equal(Math.max(...all.flatMap(({ rounds }) => rounds)), 2, 'rounds 0 to 2')
+  const uncontested = all.filter((one) => one.contested === 0).map(({ seed }) => seed)
+  t.strictSame(uncontested, [1_089], 'only in the world where no rival has an invitation')
 })
 
 t.test('a world is its seed: the same trace twice, and on any thread', async (t) => {
@@ -70,9 +66,9 @@ t.test('a world is its seed: the same trace twice, and on any thread', async (t)
     play(makeScenario(seed), { trace: (line) => lines.push(line) })
     return lines
   }
-  for (const seed of [1, 2, 3, 4, 5]) t.same(traceOf(seed), traceOf(seed))
+  for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))
   t.notSame(traceOf(1), traceOf(2))
-  t.same(
+  t.strictSame(
     await verdicts(1, 40, {}),
     Array.from({ length: 40 }, (_, i) => verdictOf(1 + i, {})),
   )
@@ -81,7 +77,7 @@ t.test('a world is its seed: the same trace twice, and on any thread', async (t)
 t.test('worlds outside the fault assumption are told apart', async (t) => {
   const all = await verdicts(1, 60, { family: 'outside' })
   const outside = all.filter((one) => one.outside !== undefined)
-  t.ok(outside.length > 30, `${outside.length} of 60`)
+  t.equal(outside.length, 56)
   t.match(outside[0]?.outside, /members of epoch \d+ are faulty/)
   t.notOk(outside.some(isFailure), 'what breaks there is no failure')
 })

@@ -2,18 +2,19 @@
 import t from 'tap'
 import { makePlan, type SoakPlan, textsFor } from '../../tools/soak/plan.js'
 import { faultsOf, showFault, type UserReport } from '../../tools/soak/verdict.js'
+import { containing, matches } from '../support/matches.js'
 
 const wishes = { users: 10, messages: 400, seed: 'a', nodes: 4 }
 
 t.test('a plan is drawn from its seed alone, and every text is another one', async (t) => {
   const plan = makePlan(wishes)
-  t.same(makePlan(wishes), plan)
+  t.strictSame(makePlan(wishes), plan)
   t.notSame(makePlan({ ...wishes, seed: 'b' }), plan)
   const texts = plan.users.flatMap((user) => user.texts)
   t.equal(texts.length, 400)
   t.equal(new Set(texts.map(({ text }) => text)).size, 400)
   t.ok(texts.some(({ text }) => text.length > 2_000) && texts.some(({ text }) => text.length < 100))
-  t.same(
+  t.strictSame(
     plan.groups.map(({ members }) => members.length),
     [4, 4],
     'two users are in no group',
@@ -26,7 +27,7 @@ t.test('a plan is drawn from its seed alone, and every text is another one', asy
     }
   }
   const homes = plan.users.map((user) => user.homes)
-  t.same(homes.slice(0, 5), [[0], [1, 2], [2], [3, 0], [0]])
+  t.strictSame(homes.slice(0, 5), [[0], [1, 2], [2], [3, 0], [0]])
 })
 
 t.test('people who send pictures say the same texts', async (t) => {
@@ -34,7 +35,7 @@ t.test('people who send pictures say the same texts', async (t) => {
   const all = textsOf(makePlan({ ...wishes, hasPictures: true }))
   const pictures = all.filter(({ hasPicture }) => hasPicture)
   t.ok(pictures.length > 5 && pictures.length < 50, `${pictures.length} pictures`)
-  t.same(
+  t.strictSame(
     all.map(({ hasPicture: _, ...text }) => text),
     textsOf(makePlan(wishes)),
   )
@@ -55,7 +56,7 @@ t.test('a text of a group is due to all other members, of a pair to the other', 
   const inGroups = plan.users.flatMap(({ texts }) => texts).filter(({ kind }) => kind === 'group')
   t.ok(inGroups.length > 20)
   t.equal(due, 400 + 2 * inGroups.length)
-  t.same(faultsOf(plan, perfect(plan)), [])
+  t.strictSame(faultsOf(plan, perfect(plan)), [])
 })
 
 type Spoil = (report: UserReport, text: string) => UserReport
@@ -81,8 +82,12 @@ for (const [kind, spoil] of spoilt) {
     const [first, ...others] = perfect(plan)
     if (first === undefined) throw new Error('A user.')
     const faults = faultsOf(plan, [spoil(first, first.received[0] ?? ''), ...others])
-    t.match(faults, [{ kind, user: 'user-1' }])
-    t.match(showFault(faults[0] ?? { kind: 'missing', user: '', text: '' }), `${kind} at user-1`)
+    matches(t, faults, [{ kind, user: 'user-1' }])
+    matches(
+      t,
+      showFault(faults[0] ?? { kind: 'missing', user: '', text: '' }),
+      containing(`${kind} at user-1`),
+    )
   })
 }
 

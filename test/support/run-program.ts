@@ -13,7 +13,7 @@ export interface Ended {
 
 /**
  * Starts a program and collects what it prints.
- * @param file of the repository, such as `dist/programs/rookery-node.js`
+ * @param file of the repository, such as `dist/node/main.js`
  * @param nodeOptions of Node.js, before the program
  */
 export function startProgram(

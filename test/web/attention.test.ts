@@ -29,24 +29,28 @@ t.test('a page asks when it comes into sight', async (t) => {
   const rookery = async () => ({ client, name: 'alice', messenger }) as unknown as Rookery
   const stop = followAttention({ turn, rookery })
   await settled()
-  t.same(done, [], 'nobody can be reached')
+  t.strictSame(done, [], 'nobody can be reached')
   client = {}
   turn.value += 1
   await settled()
-  t.same(done, ['asks'], 'now somebody can')
+  t.strictSame(done, ['asks'], 'now somebody can')
 
   mock.timers.tick(10 * 3_600_000)
   for (let again = 0; again < 5; again++) {
     turn.value += 1
     await settled()
   }
-  t.same(done.splice(0), ['asks'], 'it asks no more, however long it is in sight, and connects')
+  t.strictSame(
+    done.splice(0),
+    ['asks'],
+    'it asks no more, however long it is in sight, and connects',
+  )
 
   await look('hidden')
-  t.same(done.splice(0), ['sends'])
+  t.strictSame(done.splice(0), ['sends'])
   await look('visible')
-  t.same(done.splice(0), ['asks'])
+  t.strictSame(done.splice(0), ['asks'])
   stop()
   await look('hidden')
-  t.same(done, [])
+  t.strictSame(done, [])
 })

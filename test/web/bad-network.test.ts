@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import t, { type Test } from 'tap'
 import { type Reach, ReachWatch } from '../../client/web/page/account/reach.js'
 import { answered, newestAnswer } from '../../client/web/page/answered.js'
+import { matches } from '../support/matches.js'
 
 /** A server that answers when the test says so. */
 async function silentServer(t: Test) {
@@ -62,7 +63,7 @@ t.test('online is said when nodes answer', async (t) => {
         pinged = resolve
       }),
   })
-  const is = (reach: Reach, when: string) => t.match(watch.reach.value, reach, when)
+  const is = (reach: Reach, when: string) => matches(t, watch.reach.value, reach, when)
   watch.begin()
   watch.heedCarrier('connected', undefined)
   is({ state: 'connecting' }, 'a gateway is not enough')

@@ -7,6 +7,7 @@ import type { Account } from '../../client/web/page/account/account.js'
 import { Chats } from '../../client/web/page/account/chats.js'
 import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
 import { openTogether } from '../../tools/testing/index.js'
+import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
 
 const vault = openVault(new Uint8Array(32).fill(7))
@@ -33,11 +34,11 @@ t.test('the first text of a new group is not taken for that of a stranger', asyn
   const chats = new Chats(account, new SealedNotes(vault, emptyStorage()))
   while (!chats.isRead.value) await new Promise(setImmediate)
   rookery = rookeryWith(['lake', 'hill'])
-  t.same(await Promise.all(['#lake', '#hill'].map((key) => chats.standingOf(key))), [
+  t.strictSame(await Promise.all(['#lake', '#hill'].map((key) => chats.standingOf(key))), [
     'open',
     'open',
   ])
-  t.same(
+  t.strictSame(
     [...chats.byKey.value.keys()].sort(),
     ['#hill', '#lake'],
     'none takes the place of another',
@@ -70,9 +71,9 @@ t.test(
     const chats = new Chats(account, notes)
     while (!chats.isRead.value) await new Promise(setImmediate)
     t.equal(chats.unread.value, 1)
-    t.match(chats.byKey.value.get('@bob'), { unread: 1, conversation: { isMuted: true } })
-    t.match(chats.byKey.value.get('@carol'), { conversation: { isPinned: true } })
-    t.same([notes.read('muted chats'), notes.read('pinned chats')], [undefined, undefined])
+    matches(t, chats.byKey.value.get('@bob'), { unread: 1, conversation: { isMuted: true } })
+    matches(t, chats.byKey.value.get('@carol'), { conversation: { isPinned: true } })
+    t.strictSame([notes.read('muted chats'), notes.read('pinned chats')], [undefined, undefined])
     await chats.mark('@bob', { isMuted: false })
     t.equal(chats.unread.value, 2)
     chats.close()

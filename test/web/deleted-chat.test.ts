@@ -39,16 +39,16 @@ t.test('what waits in a deleted chat is never sent, and later texts are', async 
   for (const text of ['one', 'two', 'three']) texts.add('@bob', text, undefined)
   texts.add('@dora', 'hello', undefined)
   await settled()
-  t.same(sent, ['dora: hello'])
+  t.strictSame(sent, ['dora: hello'])
 
   isTrusted = true
   texts.discardAll('@bob')
   await settled()
-  t.same(sent, ['dora: hello'])
-  t.same(texts.all.value, [])
-  t.same(new UnsentTexts(account, notes).all.value, [], 'nor by the next page')
+  t.strictSame(sent, ['dora: hello'])
+  t.strictSame(texts.all.value, [])
+  t.strictSame(new UnsentTexts(account, notes).all.value, [], 'nor by the next page')
 
   texts.add('@bob', 'a new chat', undefined)
   await settled()
-  t.same(sent, ['dora: hello', 'bob: a new chat'])
+  t.strictSame(sent, ['dora: hello', 'bob: a new chat'])
 })

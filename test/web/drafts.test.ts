@@ -6,6 +6,7 @@ import { openVault } from '../../client/store/vault.js'
 import { Drafts } from '../../client/web/page/account/drafts.js'
 import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
 import { UnsavedEdits } from '../../client/web/page/account/unsaved-edits.js'
+import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
 
 const vault = openVault(new Uint8Array(32).fill(7))
@@ -21,7 +22,7 @@ t.test('a draft and changes of a message outlive the page, sealed', async (t) =>
   const next = new Drafts(new SealedNotes(vault, storage)).of('@bob')
   t.equal(next.text.value, 'a secret')
   t.equal(next.words.value, 'Hello you')
-  t.match(next.edited.value, { key: message.key, text: 'Hello' })
+  matches(t, next.edited.value, { key: message.key, text: 'Hello' })
 })
 
 t.test('whoever changes a message that goes meanwhile keeps his words', async (t) => {
@@ -37,7 +38,7 @@ t.test('whoever changes a message that goes meanwhile keeps his words', async (t
     message: { ...message, kind: 'note', note: 'deleted' },
   })
   t.equal(draft.text.value, 'Tomorrow?\nHello you')
-  t.same([draft.edited.value, draft.answered.value], [undefined, undefined])
+  t.strictSame([draft.edited.value, draft.answered.value], [undefined, undefined])
 })
 
 /** @param edit may refuse it */
@@ -66,9 +67,9 @@ t.test('an edit that a page could not save is saved by the next one', async (t) 
   const saved: string[] = []
   const account = accountThat(async (_key, text) => saved.push(text))
   await emptied(new UnsavedEdits(account, new SealedNotes(vault, storage), () => {}))
-  t.same(saved, ['Hello you'])
+  t.strictSame(saved, ['Hello you'])
   const last = new UnsavedEdits(account, new SealedNotes(vault, storage), () => {})
-  t.same(last.all.value, [], 'once')
+  t.strictSame(last.all.value, [], 'once')
 })
 
 t.test('an edit waits for room, and says so', async (t) => {
@@ -93,5 +94,5 @@ t.test('words for a message that was deleted go back to their writer', async (t)
   const edits = new UnsavedEdits(account, notes, (...words) => back.push(words.join(' ')))
   edits.add('@bob', message.key, 'Hello you')
   await emptied(edits)
-  t.same(back, ['@bob Hello you'])
+  t.strictSame(back, ['@bob Hello you'])
 })

@@ -18,11 +18,11 @@ const sources = ['client/core', 'client/library', 'client/messaging', 'node']
 
 t.test('each sentence of a table is one that the library or a node says', async (t) => {
   const all = Object.keys({ ...english.sentences, ...german.sentences })
-  t.same(
+  t.strictSame(
     all.filter((sentence) => !sources.includes(sentence)),
     [],
   )
-  t.same(
+  t.strictSame(
     Object.keys(english.sentences).filter((one) => !(one in german.sentences)),
     [],
   )

@@ -41,5 +41,5 @@ t.test('a link ends where its address does', async (t) => {
     ['javascript:alert(1) and ftp://example.org', []],
     ['no link', []],
   ] as const
-  for (const [text, links] of cases) t.same(linksIn(text), links, text)
+  for (const [text, links] of cases) t.strictSame(linksIn(text), links, text)
 })

@@ -3,6 +3,7 @@ import t from 'tap'
 import type { Message } from '../../client/library/index.js'
 import { isFileStuck, progressOf } from '../../client/web/page/views/message-state.js'
 import { reactionGroups } from '../../client/web/page/views/reactions.js'
+import { matches } from '../support/matches.js'
 
 const message = { conversation: '@bob', state: 'delivered', deliveries: {} } as unknown as Message
 
@@ -13,14 +14,14 @@ t.test('new words are not delivered because the old ones are', async (t) => {
   const edit = { number: 1, conversation: '@bob', key: 'a', text: 'b' }
   t.equal(progressOf({ ...message, edited }, edit).state, 'waiting')
   const failed = progressOf(message, { ...edit, problem: new Error('No room') })
-  t.match(failed, { state: 'failed', deliveries: { '@bob': { reason: 'No room' } } })
+  matches(t, failed, { state: 'failed', deliveries: { '@bob': { reason: 'No room' } } })
 })
 
 t.test('a picture is not delivered because its words are', async (t) => {
   const waiting = progressOf({ ...message, upload: { state: 'waiting' } }, undefined)
   t.equal(waiting.state, 'waiting')
   const upload = { state: 'failed', reason: 'Stopped.' } as const
-  t.match(progressOf({ ...message, upload }, undefined), {
+  matches(t, progressOf({ ...message, upload }, undefined), {
     state: 'failed',
     deliveries: { '@bob': { reason: 'Stopped.' } },
   })
@@ -32,11 +33,11 @@ t.test('each emoji has its place, whoever comes or goes', async (t) => {
   const bob = { name: 'bob', emoji: '👍' }
   const carol = { name: 'carol', emoji: '❤️' }
   const ours = { name: 'dora', emoji: '👍' }
-  t.same(reactionGroups([bob, carol, ours], 'dora'), [
+  t.strictSame(reactionGroups([bob, carol, ours], 'dora'), [
     { emoji: '❤️', names: ['carol'], isOurs: false },
     { emoji: '👍', names: ['dora', 'bob'], isOurs: true },
   ])
-  t.same(
+  t.strictSame(
     reactionGroups([bob, carol], 'dora').map(({ emoji }) => emoji),
     ['❤️', '👍'],
   )

@@ -36,7 +36,7 @@ function chatsThat(isMuted: boolean): Chats {
 t.test('a muted chat tells nothing', async (t) => {
   const shown = shownFromNow()
   await notify(message, chatsThat(true), false)
-  t.same(shown, [])
+  t.strictSame(shown, [])
 })
 
 t.test('with a lock, nothing of a text is in a notification', async (t) => {

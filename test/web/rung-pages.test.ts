@@ -21,7 +21,7 @@ t.test(
   async (t) => {
     const seen = page('visible', false)
     t.equal(await havePagesFetch([seen.one], 10), true)
-    t.same(seen.told, [{ kind: 'ring' }], 'it fetches all the same')
+    t.strictSame(seen.told, [{ kind: 'ring' }], 'it fetches all the same')
     t.equal(await havePagesFetch([page('hidden', true).one], 60_000), true)
   },
 )

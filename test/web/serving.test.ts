@@ -15,10 +15,9 @@ import { readSite, type SiteConfiguration } from '../../client/web/site-files.js
 import { formatInvite } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
 import { start } from '../client/rookery.js'
+import { matches } from '../support/matches.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 import { begin, run } from './command.js'
-
-t.setTimeout(120_000)
 
 const apiUrl = 'http://127.0.0.1:8900/api'
 const local = { kind: 'local', apiUrl } as const
@@ -63,8 +62,8 @@ t.test('every file comes whole, with its type and its policy', async (t) => {
   const configuration = { invite, mixnet: local }
   const url = await served(t, configuration)
   const page = await ask(url)
-  t.match(page, { status: 200, body: /<script type="module" src="app.js">/ })
-  t.match(page.headers, {
+  matches(t, page, { status: 200, body: /<script type="module" src="app.js">/ })
+  matches(t, page.headers, {
     'content-type': 'text/html; charset=utf-8',
     'content-security-policy':
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; media-src blob:; " +
@@ -79,7 +78,7 @@ t.test('every file comes whole, with its type and its policy', async (t) => {
   })
   for (const worker of ['worker.js', 'nym-sdk-worker.js']) {
     const { headers } = await ask(`${url}${worker}?start=%7B%7D`)
-    t.match(headers, {
+    matches(t, headers, {
       'content-type': 'text/javascript; charset=utf-8',
       'content-security-policy':
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https: wss: ws: http:",
@@ -89,7 +88,12 @@ t.test('every file comes whole, with its type and its policy', async (t) => {
   t.strictSame(told, configuration)
   for (const [path, file] of readSite(configuration)) {
     const { status, headers, body } = await ask(url + path)
-    t.match({ status, headers }, { status: 200, headers: { 'content-type': /^\w+\/[\w+]+/ } }, path)
+    matches(
+      t,
+      { status, headers },
+      { status: 200, headers: { 'content-type': /^\w+\/[\w+]+/ } },
+      path,
+    )
     t.equal(sha256(body), file.sha256, path)
   }
 })
@@ -105,16 +109,16 @@ t.test('what a browser has is not sent again, unless its headers are others', as
   const url = await served(t, { mixnet: local })
   const { etag = '' } = (await ask(url)).headers
   const again = await ask(url, { headers: { 'if-none-match': `"other", W/${etag}` } })
-  t.match(again, { status: 304, body: '' })
+  matches(t, again, { status: 304, body: '' })
   const elsewhere = await served(t, { mixnet: { kind: 'nym' } })
-  t.match(await ask(elsewhere, { headers: { 'if-none-match': etag } }), { status: 200 })
+  matches(t, await ask(elsewhere, { headers: { 'if-none-match': etag } }), { status: 200 })
 })
 
 t.test('only this machine is answered, and only about files', async (t) => {
   const url = await served(t, { invite, mixnet: local })
   const { port } = new URL(url)
   for (const host of ['localhost', `LOCALHOST:${port}`, `127.0.0.1:${port}`, `[::1]:${port}`]) {
-    t.match(await ask(url, { headers: { host } }), { status: 200 }, host)
+    matches(t, await ask(url, { headers: { host } }), { status: 200 }, host)
   }
   const strangers = ['rebound.example', `rebound.example:${port}`, '127.0.0.1.example', '10.0.0.1']
   for (const host of strangers) {
@@ -122,8 +126,8 @@ t.test('only this machine is answered, and only about files', async (t) => {
     t.equal(status, 421, host)
     t.notMatch(body, 'rookery:')
   }
-  t.match(await ask(url, { method: 'HEAD' }), { status: 200, body: '' })
-  t.match(await ask(url, { method: 'POST' }), { status: 405, headers: { allow: 'GET, HEAD' } })
+  matches(t, await ask(url, { method: 'HEAD' }), { status: 200, body: '' })
+  matches(t, await ask(url, { method: 'POST' }), { status: 405, headers: { allow: 'GET, HEAD' } })
   for (const path of [
     'missing.js',
     '../site-files.js',
@@ -131,7 +135,7 @@ t.test('only this machine is answered, and only about files', async (t) => {
     'page/main.js',
     '/',
   ]) {
-    t.match(await ask(url + path), { status: 404 }, path)
+    matches(t, await ask(url + path), { status: 404 }, path)
   }
 })
 
@@ -166,10 +170,10 @@ t.test('the command takes invite and mixnet from the home, also while that is op
   const activeName = () => Promise.reject(new Error('Nobody speaks here'))
   const opened = { home, client: undefined, connectMs: 0, activeName, close: async () => {} }
   const shared = await shareHome(running, { opened, holder: 'rookery serve' })
-  t.match(await told(words), { ...wanted, stderr: '' }, 'by the process that has it open')
+  matches(t, await told(words), { ...wanted, stderr: '' }, 'by the process that has it open')
   await shared.close()
   home.close()
-  t.match(await told(words), { ...wanted, stderr: '' })
+  matches(t, await told(words), { ...wanted, stderr: '' })
 
   const other = inviteOf(8)
   const asked = await told([...words, '--invite', `"${other}".`, '--mixnet', 'nym'])
@@ -185,8 +189,11 @@ t.test('a port that is taken, and other mistakes', async (t) => {
   t.teardown(() => other.close())
   const { port } = other.address() as AddressInfo
   const taken = await run(['web', '--port', String(port), '--json'])
-  t.match(taken, { exitCode: 1, stderr: new RegExp(`^Port ${port} is taken by another program`) })
-  t.match(JSON.parse(taken.stdout), { ok: false, error: { code: 'EADDRINUSE' } })
+  matches(t, taken, {
+    exitCode: 1,
+    stderr: new RegExp(`^Port ${port} is taken by another program`),
+  })
+  matches(t, JSON.parse(taken.stdout), { ok: false, error: { code: 'EADDRINUSE' } })
   const mistakes: readonly (readonly [words: string[], reason: RegExp])[] = [
     [['--port', 'x'], /--port must be a whole number/],
     [['--invite', 'rookery:12'], /invite/],
@@ -194,7 +201,7 @@ t.test('a port that is taken, and other mistakes', async (t) => {
     [['--mixnet', 'local'], /needs --mixnet-api/],
   ]
   for (const [words, reason] of mistakes) {
-    t.match(await run(['web', ...words]), { exitCode: 2, stdout: '', stderr: reason })
+    matches(t, await run(['web', ...words]), { exitCode: 2, stdout: '', stderr: reason })
   }
 })
 
@@ -217,7 +224,7 @@ t.test(
     }
     t.equal(asked, `${url}\n`)
     serving.process.kill('SIGTERM')
-    t.match(await serving.ended, { exitCode: 0, stderr: '' })
+    matches(t, await serving.ended, { exitCode: 0, stderr: '' })
   },
 )
 
@@ -225,7 +232,7 @@ t.test('--export writes what would be served, with headers and hashes', async (t
   const folder = t.testdir()
   const site = join(folder, 'new', 'site')
   const words = ['web', '--export', site, '--invite', invite, '--mixnet', 'nym']
-  t.match(await run(words), { exitCode: 0, stdout: /Next: / })
+  matches(t, await run(words), { exitCode: 0, stdout: /Next: / })
   const files = readSite({ invite, mixnet: { kind: 'nym' } })
   const forHosts = ['SHA256SUMS', '_headers', 'nginx.conf']
   t.strictSame(readdirSync(site).sort(), [...files.keys(), ...forHosts].sort())
@@ -246,7 +253,7 @@ t.test('--export writes what would be served, with headers and hashes', async (t
 
   writeFileSync(join(site, 'app.js'), 'an earlier version')
   const again = await run([...words, '--json'])
-  t.match(JSON.parse(again.stdout), {
+  matches(t, JSON.parse(again.stdout), {
     ok: true,
     folder: site,
     files: { 'app.js': files.get('app.js')?.sha256 },
@@ -262,7 +269,7 @@ t.test('--export leaves alone what is none of its own', async (t) => {
   mkdirSync(join(folder, 'grown'))
   const exported = (name: string) =>
     run(['web', '--export', join(folder, name), '--invite', invite, '--mixnet', 'nym'])
-  t.match(await exported('grown'), { exitCode: 0 })
+  matches(t, await exported('grown'), { exitCode: 0 })
   writeFileSync(join(folder, 'grown', 'notes.txt'), 'mine')
   for (const [name, stranger] of [
     ['site', 'index.html'],
@@ -271,7 +278,7 @@ t.test('--export leaves alone what is none of its own', async (t) => {
   ] as const) {
     const before = readdirSync(join(folder, name))
     const stderr = new RegExp(`holds something else: ${stranger}`)
-    t.match(await exported(name), { exitCode: 2, stdout: '', stderr }, name)
+    matches(t, await exported(name), { exitCode: 2, stdout: '', stderr }, name)
     t.strictSame(readdirSync(join(folder, name)), before)
   }
 })

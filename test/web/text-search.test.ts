@@ -55,32 +55,35 @@ t.test('texts are read once, and what happens to them later is followed', async 
     '#club': talk(300, 1, 'boat'),
   })
   const search = new TextSearch(account)
-  t.same(textsOf(await search.find('bridge  999', options())), ['Bridge 999'])
+  t.strictSame(textsOf(await search.find('bridge  999', options())), ['Bridge 999'])
   t.equal(counts.read, 1_300)
 
   const message = put('@jon', 5_000, 'A bridge, again 999')
   tell({ kind: 'message', message })
-  t.same(textsOf(await search.find('999 bridge', options())), ['A bridge, again 999', 'Bridge 999'])
+  t.strictSame(textsOf(await search.find('999 bridge', options())), [
+    'A bridge, again 999',
+    'Bridge 999',
+  ])
   tell({
     kind: 'message-changed',
     conversation: '@jon',
     message: put('@jon', 5_000, 'A tunnel'),
   })
-  t.same(textsOf(await search.find('tunnel', options())), ['A tunnel'])
-  t.same(textsOf(await search.find('again', options())), [])
+  t.strictSame(textsOf(await search.find('tunnel', options())), ['A tunnel'])
+  t.strictSame(textsOf(await search.find('again', options())), [])
   messages.delete('@jon 2000')
   tell({ kind: 'message-removed', conversation: '@jon', key: '@jon 2000', id: '' })
-  t.same(textsOf(await search.find('999', options())), [])
+  t.strictSame(textsOf(await search.find('999', options())), [])
   t.equal(counts.read, 1_300, 'nothing was read again')
 
   for (const key of [...messages.keys()]) if (key.startsWith('#club')) messages.delete(key)
   tell({ kind: 'conversation-deleted', conversation: '#club' })
-  t.same(textsOf(await search.find('boat', options())), [])
+  t.strictSame(textsOf(await search.find('boat', options())), [])
 
   // Another device of the user brings them without naming each.
   put('@jon', 1, 'a bridge of 1999')
   tell({ kind: 'history-progress', direction: 'in' })
-  t.same(textsOf(await search.find('1999', options())), ['a bridge of 1999'])
+  t.strictSame(textsOf(await search.find('1999', options())), ['a bridge of 1999'])
   search.close()
 })
 
@@ -91,7 +94,7 @@ t.test('of many texts the newest of all chats are found, and no older ones are r
   })
   const search = new TextSearch(account)
   const found = await search.find('word', options(20))
-  t.same(
+  t.strictSame(
     found.map(({ place }) => place),
     Array.from({ length: 20 }, (_, i) => 20_000 - i),
   )
@@ -107,8 +110,8 @@ t.test('what is found is shown while the search goes on', async (t) => {
   const shown: (readonly string[])[] = []
   const onFound = (messages: readonly Message[]) => shown.push(textsOf(messages))
   const found = await search.find('boat', { ...options(), onFound })
-  t.same(shown[0], ['a new boat'])
-  t.same(textsOf(found), ['a new boat', 'an old boat'])
+  t.strictSame(shown[0], ['a new boat'])
+  t.strictSame(textsOf(found), ['a new boat', 'an old boat'])
   search.close()
 })
 
@@ -124,8 +127,8 @@ t.test('a text that changes while it is read is found as it is then', async (t) 
   }
   const search = new TextSearch({ ...account, rookery: async () => changing })
   await search.find('boat', options())
-  t.same(textsOf(await search.find('boat', options())), [])
-  t.same(textsOf(await search.find('bridge', options())), ['a bridge'])
+  t.strictSame(textsOf(await search.find('boat', options())), [])
+  t.strictSame(textsOf(await search.find('bridge', options())), ['a bridge'])
   search.close()
 })
 
@@ -137,7 +140,7 @@ t.test('a search goes on when another Rookery takes over', async (t) => {
   }
   let current: Rookery = { ...next, texts: closed('This Rookery is closed.') }
   const search = new TextSearch({ ...account, rookery: async () => current })
-  t.same(textsOf(await search.find('boat', options())), ['a boat'])
+  t.strictSame(textsOf(await search.find('boat', options())), ['a boat'])
   const broken = { ...next, texts: () => Promise.reject(new ClientError('closed', 'For good.')) }
   const other = new TextSearch({ ...account, rookery: async () => broken })
   await t.rejects(other.find('boat', options()), /For good/)

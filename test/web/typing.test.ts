@@ -55,8 +55,13 @@ t.test('a name is understood as it is typed or pasted', async (t) => {
     'Write to me: http://127.0.0.1:7480/#/bob?rookery:00ff@a.b@c',
   ]
   for (const typed of bob) t.equal(nameIn(typed), 'bob', typed)
-  t.same(namesIn('@Ann, bob;carol  https://chat.example/#/dave'), ['ann', 'bob', 'carol', 'dave'])
-  t.same(namesIn('张三、bob'), ['张三', 'bob'])
+  t.strictSame(namesIn('@Ann, bob;carol  https://chat.example/#/dave'), [
+    'ann',
+    'bob',
+    'carol',
+    'dave',
+  ])
+  t.strictSame(namesIn('张三、bob'), ['张三', 'bob'])
   const ours = `https://chat.example/#/bob?rookery:${'00'.repeat(32)}@a`
   t.notOk(isElsewhere('bob', new Uint8Array(32)))
   t.notOk(isElsewhere('https://chat.example/#/bob?rookery:00', new Uint8Array(32)), 'cut off')

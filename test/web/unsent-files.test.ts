@@ -15,6 +15,7 @@ import {
 import { factsNamed } from '../../client/web/page/account/page-facts.js'
 import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
 import { UnsentFiles } from '../../client/web/page/account/unsent-files.js'
+import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
 
 const federation = '0123456789abcdef'
@@ -76,10 +77,10 @@ t.test('a file goes along with a lock, and leaves once', async (t) => {
   await settled(third)
   t.equal(sent.length, 1, 'the home had it')
   const [held] = third.all.value
-  t.match(held, { number, isHeld: true })
+  matches(t, held, { number, isHeld: true })
   t.strictSame(await third.contentOf({ number }), picture.subarray(1), 'with all that was said')
   await third.discard({ number })
-  t.same(await factsNamed('unsent file '), [], 'nothing is left of them')
+  t.strictSame(await factsNamed('unsent file '), [], 'nothing is left of them')
   third.close()
 })
 
@@ -93,7 +94,7 @@ t.test('without room nothing is sent, and nothing is left', async (t) => {
   }
   await t.rejects(files.add('@bob', picture, facts), { name: 'QuotaExceededError' })
   Object.getPrototypeOf(localStorage).setItem = setItem
-  t.same(files.all.value, [])
-  t.same(await factsNamed('unsent file '), [])
+  t.strictSame(files.all.value, [])
+  t.strictSame(await factsNamed('unsent file '), [])
   files.close()
 })

@@ -11,6 +11,7 @@ import {
   type Told,
 } from '../../tools/year/ledger.js'
 import { dayMs } from '../../tools/year/simulated-time.js'
+import { matches } from '../support/matches.js'
 
 const told = (state: Told['state'], reason?: string, atMs = 20 * dayMs): Told => ({
   state,
@@ -122,7 +123,7 @@ t.test('what is wrong with a text', (t) => {
   for (const [name, given, expected] of cases) {
     const fault = faultOf(...given)
     if (expected === undefined) t.equal(fault, undefined, name)
-    else t.match(fault, expected, name)
+    else matches(t, fault, expected, name)
   }
   t.end()
 })
@@ -178,9 +179,9 @@ t.test('a device that was away is asked when it is back', (t) => {
   look(['bob-1'])
   ledger.delete('deleted')
   ledger.show('late', 'bob', 'bob-2')
-  t.same(faults, [], 'it is away')
+  t.strictSame(faults, [], 'it is away')
   for (let times = 0; times < 2; times++) look(expected)
-  t.match(faults, [{ sentence: /^'lost' .* is missing on bob-2, which was away$/ }])
+  matches(t, faults, [{ sentence: /^'lost' .* is missing on bob-2, which was away$/ }])
   t.equal(faults.length, 1)
   t.end()
 })
@@ -197,15 +198,15 @@ t.test('a ledger tells each fault once, also of what was settled long ago', (t) 
   ledger.tell('three', 'bob', 'alice-9', told('delivered'))
   ledger.leave('@bob', 'carol')
   for (let times = 0; times < 2; times++) ledger.check(() => at(2, 'bob-2'))
-  t.match(faults, [{ kind: 'state went back' }, { kind: /never came/ }, { kind: /never came/ }])
+  matches(t, faults, [{ kind: 'state went back' }, { kind: /never came/ }, { kind: /never came/ }])
   t.equal(faults.length, 3)
   ledger.show('one', 'bob', 'bob-2')
   ledger.tell('one', 'bob', 'alice-1', told('expired'))
-  t.match(faults.slice(3), [{ kind: 'shown twice' }, { kind: 'state went back' }])
+  matches(t, faults.slice(3), [{ kind: 'shown twice' }, { kind: 'state went back' }])
   ledger.write({ ...written, text: 'four' }, ['bob'])
   ledger.show('four', 'bob', 'bob-2')
   ledger.show('four', 'bob', 'bob-2')
-  t.match(faults.at(-1), { kind: 'shown twice', sentence: /'four' of day 1 for bob/ })
+  matches(t, faults.at(-1), { kind: 'shown twice', sentence: /'four' of day 1 for bob/ })
   ledger.write({ ...written, text: 'five' }, ['bob'])
   t.equal(ledger.openOf('alice-1'), 2)
   ledger.forget('alice', 'bob')

@@ -46,7 +46,7 @@ t.test('a text that goes in its time is no fault', async (t) => {
   lifetimes.remove(device, removed)
   time.elapsedMs = 9 * dayMs
   await lifetimes.check()
-  t.same([faults, lifetimes.gone], [[], 1])
+  t.strictSame([faults, lifetimes.gone], [[], 1])
 })
 
 t.test('one that goes hours before, or should have stayed, is', async (t) => {
@@ -54,7 +54,7 @@ t.test('one that goes hours before, or should have stayed, is', async (t) => {
     const { faults, time, device, lifetimes } = await written(lifetimeMs)
     time.elapsedMs = dayMs / 2
     lifetimes.remove(device, removed)
-    t.same(faults, ['vanished'])
+    t.strictSame(faults, ['vanished'])
   }
 })
 
@@ -62,10 +62,10 @@ t.test('and one that is still there long after', async (t) => {
   const { faults, time, lifetimes } = await written()
   time.elapsedMs = 2 * dayMs
   await lifetimes.check()
-  t.same(faults, [], 'its device may have been off')
+  t.strictSame(faults, [], 'its device may have been off')
   time.elapsedMs = 3 * dayMs
   await lifetimes.check()
-  t.same(faults, ['outlives'])
+  t.strictSame(faults, ['outlives'])
 })
 
 t.test(
@@ -85,6 +85,6 @@ t.test(
     time.elapsedMs = 5 * dayMs
     lifetimes.show(drawer, text)
     for (const one of [drawer, laptop]) lifetimes.remove(one, { ...removed, ...of })
-    t.same(faults, ['vanished'], 'he may not have looked at the laptop')
+    t.strictSame(faults, ['vanished'], 'he may not have looked at the laptop')
   },
 )

@@ -6,6 +6,7 @@ import jpeg from 'jpeg-js'
 import { PNG } from 'pngjs'
 import t from 'tap'
 import { withoutDetails } from '../../../client/messaging/files/picture-details/without-details.js'
+import { containing, matches } from '../../support/matches.js'
 import { repositoryFile } from '../../support/vectors.js'
 
 const [width, height] = [40, 24]
@@ -77,7 +78,7 @@ t.test('a JPEG keeps its pixels, its colours and how it was held', async (t) => 
   const plain = withoutDetails(given)
   t.ok(before.equals(given), 'what was given is as it was')
   t.notMatch(latin(plain), telling)
-  t.match(latin(plain), 'ICC_PROFILE\0\x01\x01colours')
+  matches(t, latin(plain), containing('ICC_PROFILE\0\x01\x01colours'))
   t.ok(latin(plain).includes(turned(6)))
   const seen = (file: Uint8Array) => Buffer.from(jpeg.decode(file, { useTArray: true }).data)
   t.ok(seen(plain).equals(seen(given)))
@@ -88,7 +89,7 @@ t.test('a JPEG keeps its pixels, its colours and how it was held', async (t) => 
 t.test('a PNG does too', async (t) => {
   const plain = withoutDetails(drawing())
   t.notMatch(latin(plain), telling)
-  t.match(latin(plain), 'pHYs')
+  matches(t, latin(plain), containing('pHYs'))
   t.ok(latin(plain).includes(turned(8)))
   t.ok(PNG.sync.read(Buffer.from(plain)).data.equals(pixels), 'also its checksums are right')
   t.ok(Buffer.from(withoutDetails(plain)).equals(plain))
@@ -97,7 +98,7 @@ t.test('a PNG does too', async (t) => {
 t.test('WebP, AVIF and HEIC, as programs have written them', async (t) => {
   for (const type of ['webp', 'avif', 'heic']) {
     const given = sample(type)
-    t.match(latin(given), telling)
+    matches(t, latin(given), telling)
     const plain = withoutDetails(given)
     t.notMatch(latin(plain), telling, type)
     t.ok(Buffer.from(withoutDetails(plain)).equals(plain))
@@ -140,7 +141,7 @@ t.test('damaged ones tell nothing, or are refused', async (t) => {
       )
       if (isTelling) t.fail(what)
     } catch (error) {
-      t.match(error, { code: 'invalid-input', message: /--keep-details/ })
+      matches(t, error, { code: 'invalid-input', message: /--keep-details/ })
       refused += 1
     }
   }

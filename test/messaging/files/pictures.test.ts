@@ -82,7 +82,7 @@ t.test('small pictures of people who are known, a random moment later', async (t
   t.equal((await comes(10, { isDoubtful: true })).tookMs, undefined, 'of a changed key')
   deleted(key)
   await files.close()
-  t.same([await memory.all('files'), await memory.all('pieces')], [[], []])
+  t.strictSame([await memory.all('files'), await memory.all('pieces')], [[], []])
 })
 
 t.test('none of a stranger', async (t) => {

@@ -63,7 +63,7 @@ t.test('a piece opens by its own key, id and number only, and hides the size', a
   t.equal(openPiece(file, 4, changed), undefined)
   t.equal(openPiece(file, 4, sealed.subarray(1)), undefined)
   t.equal(sealPiece(file, 0, new Uint8Array()).length, sealed.length)
-  t.same([0, 1, pieceBytes, pieceBytes + 1].map(countPieces), [1, 1, 1, 2])
+  t.strictSame([0, 1, pieceBytes, pieceBytes + 1].map(countPieces), [1, 1, 1, 2])
 })
 
 t.test('what a node has already is not sent again', async (t) => {
@@ -71,10 +71,10 @@ t.test('what a node has already is not sent again', async (t) => {
   const { pieces, counts, run } = await sending(content, home)
   home.pieces.push(pieces[0], undefined, pieces[2], undefined, undefined)
   await run()
-  t.same(home.pieces, pieces)
+  t.strictSame(home.pieces, pieces)
   const sent = home.heard.flatMap((body) => (body.kind === 'shelve' ? [body.number] : []))
-  t.same(sent, [1, 3, 4])
-  t.same(counts, [2, 3, 4, 5])
+  t.strictSame(sent, [1, 3, 4])
+  t.strictSame(counts, [2, 3, 4, 5])
 })
 
 t.test('the next home takes it when the first is gone, full or has no shelf', async (t) => {
@@ -86,7 +86,7 @@ t.test('the next home takes it when the first is gone, full or has no shelf', as
     const [away, home] = [shelf(first), shelf()]
     const { pieces, run } = await sending(content, away, home)
     await run()
-    t.same(home.pieces, pieces)
+    t.strictSame(home.pieces, pieces)
   }
 })
 

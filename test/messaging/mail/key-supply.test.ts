@@ -1,9 +1,8 @@
 /** Key packages at our home nodes: never used up unnoticed, never made without end. */
 import t from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { matches } from '../../support/matches.js'
 import { postOffice } from '../post-office.js'
-
-t.setTimeout(300_000)
 
 t.test('each home node gets its own, and is filled up when few are left', async (t) => {
   const office = await postOffice(t)
@@ -16,16 +15,16 @@ t.test('each home node gets its own, and is filled up when few are left', async 
   t.equal(all.length, 50)
   t.equal(new Set(all).size, 50, 'none is at two nodes')
   t.ok([1, 2].every((member) => published(member)?.lastResort !== undefined))
-  t.match(made, { packages: 50, lastResorts: 2 })
+  matches(t, made, { packages: 50, lastResorts: 2 })
   const sender = await office.enter()
   const take = () => office.clock.outcome(sender.mail.takeKeyPackages('bob', sender.within()))
-  for (let i = 0; i < 15; i++) t.match(await take(), [{ isLastResort: false }])
+  for (let i = 0; i < 15; i++) matches(t, await take(), [{ isLastResort: false }])
   await office.clock.run(600_000)
   t.equal(published(2)?.packages.length, 10, 'ten are enough')
   await take()
   await office.clock.run(600_000)
   t.equal(published(2)?.packages.length, 25)
-  t.match(made, { packages: 66, lastResorts: 2 })
+  matches(t, made, { packages: 66, lastResorts: 2 })
 })
 
 t.test(
@@ -80,7 +79,7 @@ t.test('whoever has fetched can be written to: key packages are published before
     return taken
   })
   t.equal(await office.clock.outcome(fetching), 0)
-  t.same(published, [25, 25])
+  t.strictSame(published, [25, 25])
   t.ok(mailbox.homes.every((home) => home.isSupplied))
   await office.clock.outcome(mailbox.close())
 })

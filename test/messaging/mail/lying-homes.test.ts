@@ -6,8 +6,6 @@ import type { Twist } from '../../client/hand-made-node.js'
 import { refusal } from '../mailbox-node.js'
 import { letter, postOffice } from '../post-office.js'
 
-t.setTimeout(300_000)
-
 const message = (number: number, place = number): WaitingMessage => {
   const { messageId, envelope } = letter('bob', number)
   return { place, messageId, envelope, storedAtMs: 1_795_228_800_000 }

@@ -3,6 +3,7 @@ import t from 'tap'
 import { fetchWaiting } from '../../../client/library/messenger/fetching.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { filled } from '../../client/small-federation.js'
+import { matches } from '../../support/matches.js'
 import { refusal } from '../mailbox-node.js'
 import {
   type Guest,
@@ -11,8 +12,6 @@ import {
   type PostOffice,
   postOffice,
 } from '../post-office.js'
-
-t.setTimeout(300_000)
 
 const send = (recipient: string, number: number, bytes?: number) =>
   ({ kind: 'send', ...letter(recipient, number, bytes) }) as const
@@ -285,7 +284,7 @@ t.test('homes that come and go', async (t) => {
     changes += 1
   })
   await office.clock.run(90_000)
-  t.match(box.mailbox.homes, [
+  matches(t, box.mailbox.homes, [
     { state: 'unreachable', reason: /did not answer/ },
     { state: 'refused', reason: 'No: unknown-device.' },
   ])
@@ -299,7 +298,7 @@ t.test('homes that come and go', async (t) => {
   office.twist(2, undefined)
   office.twist(1, undefined)
   await office.clock.until(() => statesOf(box).every((state) => state === 'live'))
-  t.match(box.mailbox.homes[0], { reason: undefined })
+  matches(t, box.mailbox.homes[0], { reason: undefined })
   t.ok(changes >= 4)
   stop()
   const before = changes

@@ -21,9 +21,9 @@ import { loginKeys } from '../../../proto/names/registration.js'
 import { temporaryFolder } from '../../client/local-federation.js'
 import { hasty } from '../../client/rig.js'
 import { filled } from '../../client/small-federation.js'
+import { matches } from '../../support/matches.js'
+import { until } from '../../support/until.js'
 import { letter, receiptKey } from '../post-office.js'
-
-t.setTimeout(300_000)
 
 interface Place {
   teardown(run: () => unknown): void
@@ -63,10 +63,6 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
 }
 
 const within = (timeoutMs = 30_000) => deadlineIn(systemClock, timeoutMs)
-
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5))
-}
 
 type Person = Awaited<ReturnType<Awaited<ReturnType<typeof realPlace>>['enter']>>
 
@@ -110,19 +106,19 @@ t.test('a letter from post to pull, and what its sender can ask', async (t) => {
   const { mail } = await place.enter()
   await until(() => mailbox.homes[0]?.state === 'live')
   const sent = letter('bob', 1)
-  t.match(await mail.post(sent, within()), { outcome: 'stored', node: homeNodes[0] })
+  matches(t, await mail.post(sent, within()), { outcome: 'stored', node: homeNodes[0] })
   await until(() => taken.length === 1)
   t.strictSame(taken, [1])
   const state = () => mail.stateOf(sent, receiptKey(1), undefined, within())
-  while ((await state()) !== 'fetched') await mailbox.fetch(within())
-  t.pass('its sender is told')
-  t.match(await mail.takeKeyPackages('bob', within()), [
+  const isFetched = () => mailbox.fetch(within()).then(async () => (await state()) === 'fetched')
+  await t.resolves(until(isFetched), 'its sender is told')
+  matches(t, await mail.takeKeyPackages('bob', within()), [
     { device: device.publicKey, isLastResort: false },
   ])
   const order = { group: filled(3), epoch: 0 }
   const [home = filled(0)] = homeNodes
-  t.match(await mail.postInOrder(letter('bob', 2), order, home, within()), { outcome: 'stored' })
-  t.match(await mail.postInOrder(letter('bob', 3), order, home, within()), {
+  matches(t, await mail.postInOrder(letter('bob', 2), order, home, within()), { outcome: 'stored' })
+  matches(t, await mail.postInOrder(letter('bob', 3), order, home, within()), {
     outcome: 'conflict',
     messageId: letter('bob', 2).messageId,
   })

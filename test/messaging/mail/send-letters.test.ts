@@ -2,17 +2,16 @@
 import t from 'tap'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { filled } from '../../client/small-federation.js'
+import { matches } from '../../support/matches.js'
 import { refusal } from '../mailbox-node.js'
 import { letter, postOffice, receiptKey } from '../post-office.js'
-
-t.setTimeout(300_000)
 
 t.test('the first home node stores it', async (t) => {
   const office = await postOffice(t)
   const bob = office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
   const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
-  t.match(posted, { outcome: 'stored', node: office.nodeKey(2) })
+  matches(t, posted, { outcome: 'stored', node: office.nodeKey(2) })
   t.equal(office.at(2).waiting(bob.publicKey).length, 1)
   t.equal(office.at(1).waiting(bob.publicKey).length, 0)
 })
@@ -23,17 +22,17 @@ t.test('a silent home node is passed over, and not waited for by the next letter
   const { mail, within } = await office.enter()
   office.twist(2, (said) => (said.kind === 'send' ? undefined : said))
   const first = await office.clock.outcome(mail.post(letter('bob', 1), within()))
-  t.match(first, { outcome: 'stored', node: office.nodeKey(1) })
+  matches(t, first, { outcome: 'stored', node: office.nodeKey(1) })
   const heard = office.requests(2, 'send')
   const before = office.clock.elapsedMs()
   const second = await office.clock.outcome(mail.post(letter('bob', 2), within()))
-  t.match(second, { outcome: 'stored', node: office.nodeKey(1) })
+  matches(t, second, { outcome: 'stored', node: office.nodeKey(1) })
   t.equal(office.requests(2, 'send'), heard)
   t.ok(office.clock.elapsedMs() - before < 1_000)
   office.twist(2, undefined)
   await office.clock.run(61_000)
   const third = await office.clock.outcome(mail.post(letter('bob', 3), within()))
-  t.match(third, { node: office.nodeKey(2) }, 'it is asked again')
+  matches(t, third, { node: office.nodeKey(2) }, 'it is asked again')
 })
 
 t.test('with all home nodes silent another node relays it', async (t) => {
@@ -64,7 +63,7 @@ t.test(
       for (const home of [1, 2, 3]) office.twist(home, undefined)
       const before = office.clock.elapsedMs()
       const posted = await office.clock.outcome(mail.post(letter('bob', 2), within()))
-      t.match(posted, { outcome: 'stored' })
+      matches(t, posted, { outcome: 'stored' })
       const tookMs = office.clock.elapsedMs() - before
       t.ok(tookMs < (isOtherKnown ? 5_000 : 45_000), `${tookMs} ms`)
     }
@@ -81,7 +80,9 @@ t.test('who is no home node does not store, whatever it says', async (t) => {
       said.kind === 'send' ? { kind: 'send', outcome: 'stored', untilMs: 5 } : said,
     )
   }
-  t.match(await office.clock.outcome(mail.post(letter('bob', 1), within())), { outcome: 'queued' })
+  matches(t, await office.clock.outcome(mail.post(letter('bob', 1), within())), {
+    outcome: 'queued',
+  })
 })
 
 t.test('lost answers: the same bytes again, stored once', async (t) => {
@@ -104,7 +105,7 @@ t.test('a full mailbox', async (t) => {
   const { mail, within } = await office.enter()
   office.at(2).full = true
   const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
-  t.match(posted, { outcome: 'stored', node: office.nodeKey(1) }, 'the next home node has room')
+  matches(t, posted, { outcome: 'stored', node: office.nodeKey(1) }, 'the next home node has room')
   t.equal(office.requests(2, 'send'), 1, 'is not asked again')
   office.at(1).full = true
   await t.rejects(office.clock.outcome(mail.post(letter('bob', 2), within())), {
@@ -128,7 +129,7 @@ t.test('a node that asks for patience gets it', async (t) => {
   })
   const before = office.clock.elapsedMs()
   const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
-  t.match(posted, { outcome: 'stored', node: office.nodeKey(2) })
+  matches(t, posted, { outcome: 'stored', node: office.nodeKey(2) })
   t.ok(office.clock.elapsedMs() - before >= 4_000)
 })
 
@@ -143,7 +144,7 @@ t.test('nobody, no mailbox, and a mailbox since a moment ago', async (t) => {
     code: 'no-mailbox',
   })
   office.name('bob', [3], { owner, isUpdate: true })
-  t.match(await office.clock.outcome(mail.post(letter('bob', 1), within())), {
+  matches(t, await office.clock.outcome(mail.post(letter('bob', 1), within())), {
     outcome: 'stored',
     node: office.nodeKey(3),
   })
@@ -156,7 +157,7 @@ t.test('home nodes that changed since the name was looked up', async (t) => {
   await office.clock.outcome(mail.addressee('bob', within()))
   office.name('bob', [3], { owner, isUpdate: true })
   office.twist(2, (said) => (said.kind === 'send' ? undefined : said))
-  t.match(await office.clock.outcome(mail.post(letter('bob', 1), within())), {
+  matches(t, await office.clock.outcome(mail.post(letter('bob', 1), within())), {
     outcome: 'stored',
     node: office.nodeKey(3),
   })
@@ -171,13 +172,13 @@ t.test('addressees are looked up once in five minutes, or when asked for', async
   const find = (isFresh: boolean) =>
     office.clock.outcome(mail.addressee('bob', within(), { isFresh }))
   const first = await find(false)
-  t.match(first, { sequence: 0, ownerKey: owner.publicKey, homeNodes: [office.nodeKey(2)] })
+  matches(t, first, { sequence: 0, ownerKey: owner.publicKey, homeNodes: [office.nodeKey(2)] })
   t.strictSame(first.devices, [owner.publicKey])
   office.name('bob', [1], { owner, isUpdate: true, devices: [filled(2, 33), filled(3, 33)] })
-  t.match(await find(false), { sequence: 0 })
+  matches(t, await find(false), { sequence: 0 })
   t.equal(lookups(), 1)
-  t.match(await find(true), { sequence: 1, devices: [filled(2, 33), filled(3, 33)] })
-  t.match(await find(false), { sequence: 1 })
+  matches(t, await find(true), { sequence: 1, devices: [filled(2, 33), filled(3, 33)] })
+  matches(t, await find(false), { sequence: 1 })
   t.equal(lookups(), 2)
   await office.clock.run(5 * 60_000)
   await find(false)
@@ -197,7 +198,7 @@ t.test('a home node that has come back at another address', async (t) => {
   })
   moved.names.set('bob', place.federation.certify(requireName(place.at(2).names.get('bob'))))
   Object.assign(place.nodes, { 2: moved })
-  t.match(await office.clock.outcome(mail.post(letter('bob', 2), within())), {
+  matches(t, await office.clock.outcome(mail.post(letter('bob', 2), within())), {
     outcome: 'stored',
     node: office.nodeKey(2),
   })
@@ -270,15 +271,16 @@ t.test('key packages come from the first home node that has some', async (t) => 
     packages: [{ device: key, package: filled(1), isLastResort: false }],
   })
   office.twist(1, (said) => (said.kind === 'take-key-package' ? given(device.publicKey) : said))
-  t.match(await take(), [{ device: device.publicKey, package: filled(1) }])
+  matches(t, await take(), [{ device: device.publicKey, package: filled(1) }])
   office.twist(2, (said) => (said.kind === 'take-key-package' ? given(filled(7, 33)) : said))
-  t.match(
+  matches(
+    t,
     await take(),
     [{ device: device.publicKey }],
     'what no device of the name has is left out',
   )
   office.name('bob', [2, 1], { owner: device, isUpdate: true, devices: [filled(7, 33)] })
-  t.match(await take(), [{ device: filled(7, 33) }], 'a device that was listed meanwhile')
+  matches(t, await take(), [{ device: filled(7, 33) }], 'a device that was listed meanwhile')
   for (const member of [1, 2]) office.twist(member, () => undefined)
   await t.rejects(take(), { code: 'timeout' })
 })
@@ -295,11 +297,11 @@ t.test('a key package of one device leaves those of the others', async (t) => {
   const { mail, within } = await office.enter()
   const take = (key: Uint8Array) => office.clock.outcome(mail.takeKeyPackages('bob', within(), key))
   const left = () => [...office.at(2).shelves.values()].map(({ packages }) => packages.length)
-  t.same(left(), [25])
+  t.strictSame(left(), [25])
   t.strictSame(await take(other.publicKey), [])
-  t.same(left(), [25])
-  t.match(await take(device.publicKey), [{ device: device.publicKey }])
-  t.same(left(), [24])
+  t.strictSame(left(), [25])
+  matches(t, await take(device.publicKey), [{ device: device.publicKey }])
+  t.strictSame(left(), [24])
 })
 
 t.test(
@@ -327,14 +329,19 @@ t.test(
     having(3, other.publicKey)
     const { mail, within } = await office.enter()
     const taken = await office.clock.outcome(mail.takeKeyPackages('bob', within()))
-    t.same(
+    t.strictSame(
       taken.map((one) => one.device),
       devices,
     )
-    t.same(asked, [2, 1], 'and then nobody else')
+    t.strictSame(asked, [2, 1], 'and then nobody else')
     office.twist(1, () => undefined)
     const some = office.clock.outcome(mail.takeKeyPackages('bob', within()))
-    t.match(await some, [{ device: device.publicKey }], 'one that is silent changes nothing')
+    matches(
+      t,
+      await some,
+      devices.map((device) => ({ device })),
+      'one that is silent changes nothing',
+    )
   },
 )
 

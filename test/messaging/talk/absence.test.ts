@@ -1,9 +1,7 @@
 /** Whoever was away for weeks or months is in each conversation again, without anybody's help. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { one, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const dayMs = 86_400_000
 
@@ -21,11 +19,11 @@ for (const days of [31, 91, 180, 400]) {
     const group = await alice.messenger.createGroup('Walks', ['bob'])
     await alice.messenger.sendGroup(group, 'Welcome')
     await clock.pass(3_600_000)
-    t.same(alice.warnings(), [])
+    t.strictSame(alice.warnings(), [])
     await bob.open()
     await clock.pass(3_600_000)
-    t.same(await bob.texts('@alice'), ['Are you back?'])
-    t.same(await bob.texts(group), ['Welcome'])
+    t.strictSame(await bob.texts('@alice'), ['Are you back?'])
+    t.strictSame(await bob.texts(group), ['Welcome'])
     for (const each of [alice, bob]) await each.messenger.close()
   })
 }
@@ -40,13 +38,13 @@ t.test('somebody away for two years cannot be written to, and the reason is true
   await alice.messenger.send('bob', 'Are you back?')
   await clock.pass(60_000)
   const [text] = await alice.messenger.history('@bob')
-  t.match(text?.deliveries?.bob, {
+  matches(t, text?.deliveries?.bob, {
     state: 'waiting',
     reason: /not been online for more than a year/,
   })
   await bob.open()
   await clock.pass(2 * 3_600_000)
-  t.same(await bob.texts('@alice'), ['Are you back?'])
+  t.strictSame(await bob.texts('@alice'), ['Are you back?'])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -83,13 +81,14 @@ for (const placesKnown of ['14 days', 'a year'] as const) {
       await carol.messenger.sendGroup(group, 'Thanks')
       await clock.pass(dayMs)
       const since = ['Hello', 'I am back', 'Welcome back', 'Thanks']
-      for (const each of [alice, bob]) t.same((await each.texts(group)).slice(-4), since, each.name)
+      for (const each of [alice, bob])
+        t.strictSame((await each.texts(group)).slice(-4), since, each.name)
       // Carol did not know yet that he was there when she wrote that she was back.
-      t.same(await dave.texts(group), ['Hello', 'Welcome back', 'Thanks'])
+      t.strictSame(await dave.texts(group), ['Hello', 'Welcome back', 'Thanks'])
       const lost = placesKnown === 'a year' ? 0 : 1
-      t.same((await carol.texts(group)).slice(lost - 4), since.slice(lost))
-      t.same(carol.messenger.conversation(group)?.members, ['alice', 'bob', 'dave'])
-      t.same(
+      t.strictSame((await carol.texts(group)).slice(lost - 4), since.slice(lost))
+      t.strictSame(carol.messenger.conversation(group)?.members, ['alice', 'bob', 'dave'])
+      t.strictSame(
         [alice, bob, carol, dave].flatMap((each) => each.warnings()),
         [],
       )
@@ -120,8 +119,8 @@ t.test('whoever comes back to a quiet group changes it only when all can follow'
   const all = [alice, bob, carol, dave, erin]
   for (const each of all) {
     const seen = each.messenger.conversation(group)?.members ?? []
-    t.same([each.name, ...seen].sort(), ['alice', 'bob', 'carol', 'dave', 'erin'], each.name)
-    t.same(each.warnings(), [])
+    t.strictSame([each.name, ...seen].sort(), ['alice', 'bob', 'carol', 'dave', 'erin'], each.name)
+    t.strictSame(each.warnings(), [])
     await each.messenger.close()
   }
 })
@@ -147,16 +146,16 @@ t.test(
       const texts = await alice.messenger.history(group)
       return texts.find(({ text }) => text === 'Sunday?')?.deliveries?.carol
     }
-    t.match(await stateAtCarol(), { state: 'stored' })
+    matches(t, await stateAtCarol(), { state: 'stored' })
     await bob.messenger.close()
     // The invitation of carol has expired, the text has not.
     await clock.pass(5 * dayMs)
     await carol.open()
     await clock.pass(3_600_000)
-    t.match(await stateAtCarol(), { state: 'delivered', reason: /not yet by 'carol'/ })
+    matches(t, await stateAtCarol(), { state: 'delivered', reason: /not yet by 'carol'/ })
     await alice.messenger.leave(group)
     await clock.pass(4 * dayMs)
-    t.match(await stateAtCarol(), { state: 'stored', reason: /cannot confirm it/ })
+    matches(t, await stateAtCarol(), { state: 'stored', reason: /cannot confirm it/ })
     for (const each of [alice, carol]) await each.messenger.close()
   },
 )

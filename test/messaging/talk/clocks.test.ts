@@ -4,9 +4,6 @@ import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { type Device, one, type World, world } from './people.js'
 import { noFaults } from './post-office.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const second = 1_000
 const hour = 3_600 * second
 const day = 24 * hour
@@ -52,7 +49,7 @@ t.test('two who answer each other, by clocks that nobody sets right', async (t) 
     const bob = await withClock(place, 'bob', ofBob ?? 0)
     await talk(place, [alice, bob], (from, to, text) => from.messenger.send(to.name, text))
     const what = `alice ${ofAlice} ms, bob ${ofBob} ms`
-    t.same([await alice.texts('@bob'), await bob.texts('@alice')], [inOrder, inOrder], what)
+    t.strictSame([await alice.texts('@bob'), await bob.texts('@alice')], [inOrder, inOrder], what)
     for (const each of [alice, bob]) await each.messenger.close()
   }
 })
@@ -77,7 +74,7 @@ t.test('what is written offline, when only this computer can say what time it is
       place.office.isDown = false
     })
     const both = [await alice.texts('@bob'), await bob.texts('@alice')]
-    t.same(both, [inOrder, inOrder], `${skewMs} ms`)
+    t.strictSame(both, [inOrder, inOrder], `${skewMs} ms`)
     const [last] = (await bob.messenger.history('@alice')).slice(-1)
     t.ok(Math.abs((last?.place ?? 0) / 1_000 - place.clock.nowMs()) < hour, 'shown as of now')
     for (const each of [alice, bob]) await each.messenger.close()
@@ -122,7 +119,7 @@ for (const { what, hoursMax, faults, pauseMs } of [
         const wrong = order.filter((text, at) => {
           return had.get(text)?.some((earlier) => order.indexOf(earlier) > at)
         })
-        t.same(wrong, [], `${each.name}, seed ${seed}`)
+        t.strictSame(wrong, [], `${each.name}, seed ${seed}`)
       }
       // Whoever closes waits for what is on its way.
       place.office.faults = noFaults

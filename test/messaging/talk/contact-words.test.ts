@@ -1,10 +1,8 @@
 /** Friends learn the word by which home nodes keep room for them; strangers and earlier programs do not. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { Device, one, person, register, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -35,18 +33,18 @@ t.test('whoever is written to can get through', async (t) => {
   t.notOk(first.includes(true), 'bob does not know her yet')
   await clock.pass(hourMs)
   const answer = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'At five'))
-  t.same(answer, [true])
+  t.strictSame(answer, [true])
   const next = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Fine'))
-  t.same(next, [true])
+  t.strictSame(next, [true])
   await alice.messenger.block('bob')
-  t.same(
+  t.strictSame(
     await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'Or six')),
     [true],
     'nothing shows him that she has blocked him',
   )
   const strange = await contactsIn(place, 'alice', () => eve.messenger.send('alice', 'Hello?'))
   t.notOk(strange.includes(true))
-  for (const each of [alice, bob, eve]) t.same(each.warnings(), [])
+  for (const each of [alice, bob, eve]) t.strictSame(each.warnings(), [])
   for (const each of [alice, bob, eve]) await each.messenger.close()
 })
 
@@ -63,7 +61,7 @@ t.test('in a group, and on all devices of a name', async (t) => {
   await laptop.messenger.sendGroup(key, 'Hello')
   await clock.pass(hourMs)
   const toBob = await contactsIn(place, 'bob', () => carol.messenger.sendGroup(key, 'Hi'))
-  t.same(toBob, [true])
+  t.strictSame(toBob, [true])
   t.equal(office.words.get('bob')?.length, 1, 'both devices have the same')
   await alice.messenger.sendGroup(key, 'Welcome')
   await clock.pass(hourMs)
@@ -85,24 +83,25 @@ t.test('a flood that uses the word brings a new one, and friends hear of it', as
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   const numbers = () => (office.words.get('alice') ?? []).map(({ number }) => number)
-  t.same(numbers(), [1])
+  t.strictSame(numbers(), [1])
   office.flooded.add('alice')
   await clock.pass(3 * dayMs)
-  t.same(numbers(), [1], 'friends may not have heard of this one yet')
+  t.strictSame(numbers(), [1], 'friends may not have heard of this one yet')
   await clock.pass(6 * dayMs)
-  t.same(numbers(), [2, 1])
+  t.strictSame(numbers(), [2, 1])
   const before = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'Yes'))
-  t.same(before, [true], 'the one before still counts')
+  t.strictSame(before, [true], 'the one before still counts')
   office.flooded.delete('alice')
   await alice.messenger.send('bob', 'At five')
   await clock.pass(hourMs)
   const rows = await bob.memory.all('words')
-  t.match(
+  matches(
+    t,
     rows.find((row) => row.key === 'alice'),
     { words: [{ number: 2 }] },
   )
   await clock.pass(30 * dayMs)
-  t.same(numbers(), [2, 1], 'there is no other without a flood')
+  t.strictSame(numbers(), [2, 1], 'there is no other without a flood')
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -118,7 +117,7 @@ t.test('a home that is made anew learns the word from its home node', async (t) 
   register(place, 'alice', [restored], 2, alice.signer.publicKey)
   await restored.open()
   await clock.pass(hourMs)
-  t.same(office.words.get('alice'), before)
+  t.strictSame(office.words.get('alice'), before)
   const letters = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'Yes'))
   t.ok(letters.length > 0 && !letters.includes(false))
   for (const each of [restored, bob]) await each.messenger.close()
@@ -135,7 +134,7 @@ t.test('a program of an earlier version gets texts as before', async (t) => {
   await place.clock.pass(hourMs)
   await alice.messenger.send('bob', 'At five')
   await place.clock.pass(hourMs)
-  t.same((await bob.texts('@alice')).toSorted(), ['At five', 'Tea?', 'Yes'])
-  t.same([...alice.warnings(), ...bob.warnings()], [])
+  t.strictSame((await bob.texts('@alice')).toSorted(), ['At five', 'Tea?', 'Yes'])
+  t.strictSame([...alice.warnings(), ...bob.warnings()], [])
   for (const each of [alice, bob]) await each.messenger.close()
 })

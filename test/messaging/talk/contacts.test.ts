@@ -1,9 +1,7 @@
 /** Whom one believes: pinned keys, strangers, and what they can make us keep. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { type Device, one, register, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 async function told(place: ReturnType<typeof world>, from: Device, to: Device, text: string) {
   await from.messenger.send(to.name, text)
@@ -32,10 +30,10 @@ for (const isAnswered of [true, false]) {
       return all.find(({ text }) => text === 'I am off')?.deliveries?.bob
     }
     const reason = "The key of 'bob' has changed. Compare the safety number, then accept it."
-    t.match(await delivery(), { state: /^(stored|delivered|waiting)$/, reason })
+    matches(t, await delivery(), { state: /^(stored|delivered|waiting)$/, reason })
     await alice.messenger.accept('bob')
     await clock.pass(2 * 3_600_000)
-    t.same(await delivery(), { state: 'delivered' })
+    t.strictSame(await delivery(), { state: 'delivered' })
     t.equal((await bob.texts('@alice')).filter((text) => text === 'I am off').length, 1)
     await alice.messenger.close()
     await bob.messenger.close()
@@ -54,20 +52,20 @@ t.test('a changed key is a warning; nothing is sent until it is accepted', async
   const otherOwner = place.random(33)
   otherOwner[0] = 2
   register(place, 'bob', [bob], 2, otherOwner)
-  t.match(await alice.messenger.checkContact('bob'), { state: 'changed' })
+  matches(t, await alice.messenger.checkContact('bob'), { state: 'changed' })
   t.ok(alice.events.some(({ kind }) => kind === 'contact-changed'))
   t.not(alice.messenger.safetyNumber('bob'), number)
   await t.rejects(alice.messenger.send('bob', 'now?'), { code: 'key-changed' })
   await t.rejects(alice.messenger.createGroup('Us', ['bob']), { code: 'key-changed' })
   await told(place, bob, alice, 'is it me?')
   const doubtful = (await alice.messenger.history('@bob')).filter((one) => one.isDoubtful)
-  t.same(
+  t.strictSame(
     doubtful.map(({ text }) => text),
     ['is it me?'],
   )
 
   await alice.messenger.accept('bob')
-  t.match(alice.messenger.contacts(), [{ name: 'bob', state: 'known' }])
+  matches(t, alice.messenger.contacts(), [{ name: 'bob', state: 'known' }])
   await told(place, alice, bob, 'now.')
   await told(place, bob, alice, 'good')
   t.equal((await alice.messenger.history('@bob')).at(-1)?.isDoubtful, false)
@@ -91,7 +89,7 @@ t.test('a key that changes while a text is on its way stops it', async (t) => {
     (await alice.messenger.history('@bob')).filter((one) => one.state).at(-1)
   await place.clock.until(async () => (await state())?.state === 'failed', 'stopped')
   t.match((await state())?.deliveries?.bob?.reason, /key of 'bob' has changed/)
-  t.same(await bob.texts('@alice'), ['before'])
+  t.strictSame(await bob.texts('@alice'), ['before'])
   await alice.messenger.accept('bob')
   await alice.messenger.retry((await state())?.key ?? '')
   await place.clock.until(async () => (await bob.texts('@alice')).length === 2, 'after accepting')
@@ -108,8 +106,8 @@ t.test('a member whose device no registration lists cannot come into a group', a
   // Before bob asks, the name has lost the device that wrote.
   register(place, 'mallory', [alice], 2)
   await place.clock.until(() => bob.warnings().length > 0, 'bob refuses')
-  t.match(bob.warnings(), [/^not-joined/])
-  t.same(bob.messenger.conversations(), [])
+  matches(t, bob.warnings(), [/^not-joined/])
+  t.strictSame(bob.messenger.conversations(), [])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -178,9 +176,9 @@ t.test('garbage changes nothing and holds nothing up', async (t) => {
     // The very bytes under another id: a replay, known by MLS.
     await take?.({ messageId: place.random(16), envelope, storedAtMs: undefined })
   }
-  t.same(await bob.texts('@alice'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one'])
   await told(place, alice, bob, 'two')
-  t.same(bob.warnings(), [])
+  t.strictSame(bob.warnings(), [])
   await alice.messenger.close()
   await bob.messenger.close()
 })

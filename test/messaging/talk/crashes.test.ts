@@ -6,9 +6,6 @@
 import t from 'tap'
 import { type Device, one, reopened, sayUntilSaid, type World, world } from './people.js'
 
-// Some sixty whole conversations, on a machine that may be busy.
-t.setTimeout(300_000)
-
 interface Outcome {
   /** The device that was to be cut off was. */
   readonly wasCut: boolean

@@ -2,9 +2,6 @@
 import t from 'tap'
 import { type Device, one, person, type World, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
@@ -28,7 +25,7 @@ async function reopen(device: Device, options: Device['options']): Promise<void>
 }
 
 async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.same(each.warnings(), [], each.address)
+  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
   for (const each of devices) await each.messenger.close()
   await clock.settle()
 }
@@ -49,7 +46,7 @@ t.test('the clock of one device is behind, which nobody notices', async (t) => {
   await clock.pass(30_000)
   await phone.messenger.deleteConversation('@carol')
   await clock.pass(2 * hourMs)
-  t.same([await phone.texts('@carol'), await laptop.texts('@carol')], [[], []])
+  t.strictSame([await phone.texts('@carol'), await laptop.texts('@carol')], [[], []])
   await closeAll(place, phone, laptop, carol)
 })
 
@@ -66,7 +63,7 @@ t.test('a text that has disappeared on one device goes from the other one, too',
   t.ok((await laptop.texts('@carol')).includes('a secret'))
   await phone.messenger.deleteConversation('@carol')
   await clock.pass(2 * hourMs)
-  t.same(await laptop.texts('@carol'), [])
+  t.strictSame(await laptop.texts('@carol'), [])
   await closeAll(place, phone, laptop, carol)
 })
 
@@ -80,7 +77,7 @@ t.test('what is written afterwards reaches the other device, wherever clocks are
   await phone.messenger.deleteConversation('@carol')
   await phone.messenger.send('carol', 'once more')
   await clock.pass(2 * hourMs)
-  for (const device of [phone, laptop]) t.same(await device.texts('@carol'), ['once more'])
+  for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
   await closeAll(place, phone, laptop, carol)
 })
 
@@ -95,9 +92,9 @@ t.test('nothing that is gone counts as new', async (t) => {
   await clock.pass(hourMs)
   await phone.messenger.deleteConversation('@carol')
   await clock.pass(2 * hourMs)
-  t.same(await laptop.texts('@carol'), ['news'])
+  t.strictSame(await laptop.texts('@carol'), ['news'])
   const news = await laptop.memory.all('news')
-  t.same(
+  t.strictSame(
     news.map(({ key }) => key),
     (await laptop.messenger.history('@carol')).map(({ key }) => key),
   )
@@ -113,6 +110,6 @@ t.test('old messages that are on their way stay away', async (t) => {
   await laptop.messenger.transfers.add(old)
   await carol.messenger.send('bob', 'once more')
   await clock.pass(2 * hourMs)
-  for (const device of [phone, laptop]) t.same(await device.texts('@carol'), ['once more'])
+  for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
   await closeAll(place, phone, laptop, carol)
 })

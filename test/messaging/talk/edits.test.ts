@@ -1,10 +1,8 @@
 /** Texts that their writer edits or deletes are the same for everybody in the end, in whichever order all of that comes. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { type Device, one, person, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const earlier = await earlierMessenger()
@@ -44,18 +42,18 @@ async function friends(seed: number) {
 t.test('an edited text is another one everywhere, and what it was stays readable', async (t) => {
   const { clock, bob, laptop, phone } = await friends(321)
   const { key } = await lastOf(laptop, '@bob')
-  t.match(await laptop.messenger.edit(key, 'two'), { text: 'two', edited: { state: 'waiting' } })
+  matches(t, await laptop.messenger.edit(key, 'two'), { text: 'two', edited: { state: 'waiting' } })
   await clock.pass(5_000)
-  t.same(await seen(bob, '@alice'), ['two (one)'], 'it leaves at once')
+  t.strictSame(await seen(bob, '@alice'), ['two (one)'], 'it leaves at once')
   await clock.pass(hourMs)
-  t.match(await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
+  matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
   // Both at once.
   await Promise.all([laptop.messenger.edit(key, 'three'), phone.messenger.edit(key, 'four')])
   await clock.pass(2 * hourMs)
   const all = await Promise.all([seen(bob, '@alice'), seen(laptop, '@bob'), seen(phone, '@bob')])
-  t.match(all[0], [/^(three|four) \(one\) \(two\) \((three|four)\)$/])
-  t.same(all, [all[0], all[0], all[0]])
-  t.same(await laptop.memory.all('outbox'), [])
+  matches(t, all[0], [/^(three|four) \(one\) \(two\) \((three|four)\)$/])
+  t.strictSame(all, [all[0], all[0], all[0]])
+  t.strictSame(await laptop.memory.all('outbox'), [])
   await t.rejects(bob.messenger.edit((await lastOf(bob, '@alice')).key, 'x'), { code: 'refused' })
   await t.rejects(laptop.messenger.edit(key, ''), { code: 'invalid-input' })
   await closeAll(bob, laptop, phone)
@@ -70,7 +68,7 @@ t.test('an edit overtakes its text, or finds it lost or held', async (t) => {
   office.turnAround('bob', bob.signer.publicKey)
   await bob.open()
   await clock.pass(hourMs)
-  t.same(await seen(bob, '@alice'), ['one', 'three (two)'])
+  t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)'])
 
   office.dropped.add('bob')
   const lost = await laptop.messenger.send('bob', 'four')
@@ -78,20 +76,20 @@ t.test('an edit overtakes its text, or finds it lost or held', async (t) => {
   office.dropped.delete('bob')
   await laptop.messenger.edit(lost.key, 'five')
   await clock.pass(hourMs)
-  t.same(await seen(bob, '@alice'), ['one', 'three (two)', 'five'])
-  t.match(await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
+  t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five'])
+  matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
 
   await bob.messenger.block('alice')
   const held = await laptop.messenger.send('bob', 'six')
   await clock.pass(hourMs)
   await laptop.messenger.edit(held.key, 'seven')
   await clock.pass(hourMs)
-  t.match(await lastOf(laptop, '@bob'), { state: 'held', edited: { state: 'held' } })
+  matches(t, await lastOf(laptop, '@bob'), { state: 'held', edited: { state: 'held' } })
   await bob.messenger.unblock('alice')
   await clock.pass(3 * hourMs)
-  t.same(await seen(bob, '@alice'), ['one', 'three (two)', 'five', 'seven'])
-  t.match(await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
-  for (const device of [bob, laptop, phone]) t.same(await device.memory.all('owed'), [])
+  t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five', 'seven'])
+  matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
+  for (const device of [bob, laptop, phone]) t.strictSame(await device.memory.all('owed'), [])
   await closeAll(bob, laptop, phone)
 })
 
@@ -101,17 +99,17 @@ t.test('a deleted text is a note, and does not come back', async (t) => {
   await laptop.messenger.edit(key, 'still secret')
   await clock.pass(hourMs)
   await bob.messenger.react((await lastOf(bob, '@alice')).key, '🤫')
-  t.match(await laptop.messenger.deleteForAll(key), { kind: 'note', note: 'deleted', text: '' })
+  matches(t, await laptop.messenger.deleteForAll(key), { kind: 'note', note: 'deleted', text: '' })
   await clock.pass(2 * hourMs)
   for (const [device, conversation] of [
     [bob, '@alice'],
     [laptop, '@bob'],
     [phone, '@bob'],
   ] as const) {
-    t.same(await seen(device, conversation), ['one', 'deleted'], device.name)
+    t.strictSame(await seen(device, conversation), ['one', 'deleted'], device.name)
     const rows = JSON.stringify(await device.memory.all('history'))
     t.notMatch(rows, /secret/, 'nothing of it is kept')
-    t.same(await device.memory.all('outbox'), [])
+    t.strictSame(await device.memory.all('outbox'), [])
   }
   t.equal((await bob.memory.all('news')).length, 1, 'the first text')
   await t.rejects(laptop.messenger.edit(key, 'again'), { code: 'unknown-name' })
@@ -125,15 +123,15 @@ t.test('a deleted text is a note, and does not come back', async (t) => {
   office.turnAround('bob', bob.signer.publicKey)
   await bob.open()
   await clock.pass(2 * hourMs)
-  t.same(await seen(bob, '@alice'), ['one', 'deleted'])
-  t.same(await seen(laptop, '@bob'), ['one', 'deleted', 'deleted'])
-  t.same(await seen(phone, '@bob'), ['one', 'deleted'], 'its copy had not left')
+  t.strictSame(await seen(bob, '@alice'), ['one', 'deleted'])
+  t.strictSame(await seen(laptop, '@bob'), ['one', 'deleted', 'deleted'])
+  t.strictSame(await seen(phone, '@bob'), ['one', 'deleted'], 'its copy had not left')
   await laptop.messenger.send('carol', 'Are you there?')
   const unsent = await lastOf(laptop, '@carol')
   await laptop.messenger.deleteForAll(unsent.key)
   const carol = await one(laptop.world, 'carol')
   await clock.pass(2 * hourMs)
-  t.same(carol.messenger.conversations(), [])
+  t.strictSame(carol.messenger.conversations(), [])
   await closeAll(bob, laptop, phone, carol)
 })
 
@@ -150,14 +148,16 @@ t.test('an earlier program gets an edit as a text, and no deletion', async (t) =
   await clock.pass(hourMs)
   await alice.messenger.edit(key, 'at six')
   await clock.pass(hourMs)
-  t.same(await bob.texts(group), ['at six'])
-  t.same(await carol.texts(group), ['at five', 'Edited: at six'])
-  t.match(await lastOf(alice, group), { edited: { deliveries: { carol: { state: 'delivered' } } } })
+  t.strictSame(await bob.texts(group), ['at six'])
+  t.strictSame(await carol.texts(group), ['at five', 'Edited: at six'])
+  matches(t, await lastOf(alice, group), {
+    edited: { deliveries: { carol: { state: 'delivered' } } },
+  })
   await alice.messenger.deleteForAll(key)
   await clock.pass(80 * hourMs)
-  t.same(await bob.texts(group), [])
-  t.same(await carol.texts(group), ['at five', 'Edited: at six'])
-  t.same(carol.warnings(), [])
-  t.same(await alice.memory.all('outbox'), [])
+  t.strictSame(await bob.texts(group), [])
+  t.strictSame(await carol.texts(group), ['at five', 'Edited: at six'])
+  t.strictSame(carol.warnings(), [])
+  t.strictSame(await alice.memory.all('outbox'), [])
   await closeAll(alice, bob, carol)
 })

@@ -2,9 +2,6 @@
 import t from 'tap'
 import { type Device, one, register, type World, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
@@ -27,7 +24,7 @@ async function reopen(device: Device, options: Device['options']): Promise<void>
 }
 
 async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.same(each.warnings(), [], each.address)
+  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
   for (const each of devices) await each.messenger.close()
   await clock.settle()
 }
@@ -48,9 +45,9 @@ t.test('a receipt is faster than the answer of the node', async (t) => {
   isSlow = true
   await alice.messenger.send('bob', 'two')
   await clock.pass(10 * 60_000)
-  t.same(await alice.texts('@bob'), ['one', 'two'])
+  t.strictSame(await alice.texts('@bob'), ['one', 'two'])
   await clock.pass(3 * hourMs)
-  t.same(await alice.texts('@bob'), ['one'])
+  t.strictSame(await alice.texts('@bob'), ['one'])
   await clock.pass(3 * hourMs)
   await closeAll(place, alice, bob)
 })
@@ -64,12 +61,12 @@ t.test('a text waits for its file to leave', async (t) => {
     upload: { state: 'waiting' },
   })
   await clock.pass(5 * hourMs)
-  t.same(await alice.texts('@bob'), ['one', 'Our tea'])
+  t.strictSame(await alice.texts('@bob'), ['one', 'Our tea'])
   await alice.messenger.noteUpload(key, undefined)
   await clock.pass(hourMs - 60_000)
-  t.same(await alice.texts('@bob'), ['one', 'Our tea'])
+  t.strictSame(await alice.texts('@bob'), ['one', 'Our tea'])
   await clock.pass(2 * 60_000)
-  t.same(await alice.texts('@bob'), ['one'])
+  t.strictSame(await alice.texts('@bob'), ['one'])
   await closeAll(place, alice, bob)
 })
 
@@ -86,13 +83,13 @@ t.test('a time that was set by a clock of the future can be changed', async (t) 
     alice.messenger.conversation('@bob')?.lifetimeMs,
     bob.messenger.conversation('@alice')?.lifetimeMs,
   ]
-  t.same(lifetimes(), [dayMs, dayMs])
+  t.strictSame(lifetimes(), [dayMs, dayMs])
   await alice.messenger.setLifetime('@bob', 0)
   await clock.pass(hourMs)
-  t.same(lifetimes(), [0, 0])
+  t.strictSame(lifetimes(), [0, 0])
   await bob.messenger.setLifetime('@alice', hourMs)
   await clock.pass(hourMs)
-  t.same(lifetimes(), [hourMs, hourMs])
+  t.strictSame(lifetimes(), [hourMs, hourMs])
   await closeAll(place, alice, bob)
 })
 
@@ -105,7 +102,7 @@ t.test('somebody else who has the name now changes nothing', async (t) => {
   await bob.messenger.setLifetime('@alice', hourMs)
   await bob.messenger.send('alice', 'it is me')
   await clock.pass(hourMs)
-  t.same(await alice.texts('@bob'), ['one', 'it is me'])
+  t.strictSame(await alice.texts('@bob'), ['one', 'it is me'])
   t.equal(alice.messenger.conversation('@bob')?.lifetimeMs, 0)
   await closeAll(place, alice, bob)
 })

@@ -1,11 +1,9 @@
 /** A text with a file that waits at a node: whoever can fetch it learns how, the others that there is one. */
 import t from 'tap'
 import type { openMessenger } from '../../../client/messaging/talk/messenger.js'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
 import { one, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const found = await earlierMessenger()
@@ -33,14 +31,14 @@ t.test('a text with a file, and without words', async (t) => {
   t.equal(file?.name, 'tea.jpg')
   await clock.pass(hourMs)
   const [seen] = await bob.messenger.history('@alice')
-  t.match(seen, { kind: 'text', text: '', file: { ...photo, name: 'tea.jpg' } })
+  matches(t, seen, { kind: 'text', text: '', file: { ...photo, name: 'tea.jpg' } })
   await alice.messenger.edit(key, 'Our tea')
   await clock.pass(hourMs)
-  t.match(await bob.messenger.history('@alice'), [{ text: 'Our tea', file: { id: photo.id } }])
+  matches(t, await bob.messenger.history('@alice'), [{ text: 'Our tea', file: { id: photo.id } }])
   await alice.messenger.edit(key, '')
   await alice.messenger.send('bob', 'Nice?')
   await clock.pass(hourMs)
-  t.same(await bob.texts('@alice'), ['', 'Nice?'])
+  t.strictSame(await bob.texts('@alice'), ['', 'Nice?'])
   await t.rejects(alice.messenger.send('bob', ''), { code: 'invalid-input' })
   const odd = { file: { ...photo, key: filled(2).subarray(1) } }
   await t.rejects(alice.messenger.send('bob', '', odd), { code: 'invalid-input' })
@@ -55,14 +53,14 @@ t.test('an earlier program reads that there is one', { skip }, async (t) => {
   if (bob === undefined) throw new Error('No device.')
   await alice.messenger.send('bob', 'Look', { file: photo })
   await clock.pass(hourMs)
-  t.same(await bob.texts('@alice'), ['Photo: update to see it\nLook'])
-  t.match(await alice.messenger.history('@bob'), [{ state: 'delivered' }])
+  t.strictSame(await bob.texts('@alice'), ['Photo: update to see it\nLook'])
+  matches(t, await alice.messenger.history('@bob'), [{ state: 'delivered' }])
   await update(bob)
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await alice.messenger.send('bob', '', { file: photo })
   await clock.pass(hourMs)
-  t.match((await bob.messenger.history('@alice')).at(-1), { file: { id: photo.id } })
-  t.same(bob.warnings(), [])
+  matches(t, (await bob.messenger.history('@alice')).at(-1), { file: { id: photo.id } })
+  t.strictSame(bob.warnings(), [])
   for (const each of [alice, bob]) await each.messenger.close()
 })

@@ -1,10 +1,8 @@
 /** What members know of a group's link, however late they came or heard of it: nobody comes in who should not. */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
+import { matches } from '../../support/matches.js'
 import { type Device, one, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -46,7 +44,7 @@ t.test('whoever came later does not let in who was taken out before', async (t) 
   await clock.until(() => entryAt(frank, group) === 'anybody', 'frank is in')
 
   const ofFrank = (await frank.messenger.link(group)) ?? ''
-  t.match(await eve.messenger.join(ofFrank), { names: ['frank', 'alice', 'bob'] })
+  matches(t, await eve.messenger.join(ofFrank), { names: ['frank', 'alice', 'bob'] })
   await clock.until(() => knocking(frank, group).includes('eve'), 'eve has to wait')
   await clock.pass(hourMs)
   t.notOk(isIn(eve, group))

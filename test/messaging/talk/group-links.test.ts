@@ -7,11 +7,9 @@ import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.
 import { seal } from '../../../client/messaging/envelope/envelope.js'
 import { knocksMax } from '../../../client/messaging/talk/state/limits.js'
 import { parseGroupLink } from '../../../proto/invites/group-link.js'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { Device, federationId, one, person, register, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const found = await earlierMessenger()
 const skip = typeof found === 'string' ? found : false
@@ -70,20 +68,20 @@ t.test('who has the link asks, a member lets her in, and she reads the next text
   t.match(link, /^rookery-group:[a-z2-7]+$/)
 
   const asked = await eve.messenger.join(`Come to ${link.slice(0, 40)}\n${link.slice(40)} soon`)
-  t.match(asked, { title: 'Walks', names: ['alice', 'bob'], state: 'asked' })
+  matches(t, asked, { title: 'Walks', names: ['alice', 'bob'], state: 'asked' })
   await clock.until(() => knocking(bob, group).includes('eve'), 'bob sees it, too')
-  t.same(knocking(alice, group), ['eve'])
+  t.strictSame(knocking(alice, group), ['eve'])
   t.notOk(isIn(eve, group))
 
   await bob.messenger.letIn(group, 'eve')
   await clock.until(() => isIn(eve, group), 'eve is in')
-  t.same(eve.messenger.joining(), [])
+  t.strictSame(eve.messenger.joining(), [])
   await alice.messenger.sendGroup(group, 'To the lake?')
   await clock.until(async () => (await eve.texts(group)).length === 1, 'eve reads')
-  t.same([...knocking(alice, group), ...knocking(bob, group)], [])
+  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
   t.equal(eve.messenger.conversation(group)?.entry, 'by-hand', 'she knows the link now')
   t.equal(await eve.messenger.join(link), group, 'the link leads to the group')
-  t.same([...alice.warnings(), ...bob.warnings(), ...eve.warnings()], [])
+  t.strictSame([...alice.warnings(), ...bob.warnings(), ...eve.warnings()], [])
   await close(alice, bob, eve)
 })
 
@@ -100,15 +98,15 @@ t.test('contacts of a member come in at once, strangers wait for a tap', async (
   await stranger.messenger.join(link)
   await clock.until(() => isIn(friend, group), 'the friend is in')
   await clock.until(() => knocking(bob, group).length === 1, 'the stranger waits')
-  t.same(knocking(bob, group), ['stranger'])
+  t.strictSame(knocking(bob, group), ['stranger'])
   t.notOk(isIn(stranger, group))
 
   await alice.messenger.turnAway(group, 'stranger')
-  t.same(knocking(alice, group), [], 'alice is asked no more')
+  t.strictSame(knocking(alice, group), [], 'alice is asked no more')
   await stranger.messenger.join(link)
   await clock.pass(60_000)
-  t.same(knocking(alice, group), [], 'also when the stranger asks again')
-  t.same(knocking(bob, group), ['stranger'])
+  t.strictSame(knocking(alice, group), [], 'also when the stranger asks again')
+  t.strictSame(knocking(bob, group), ['stranger'])
   await close(alice, bob, friend, stranger)
 })
 
@@ -142,17 +140,17 @@ t.test(
     await late.messenger.join(link)
     await comes(late)
     for (const member of [alice, bob]) {
-      t.same((await notes(member)).slice(1), [
+      t.strictSame((await notes(member)).slice(1), [
         'friend joined with the group link, as a contact of bob.',
         'bob approved the request from stranger.',
         'late joined with the group link, through alice.',
       ])
     }
-    t.same((await notes(friend)).slice(0, 2), [
+    t.strictSame((await notes(friend)).slice(0, 2), [
       'bob added friend.',
       'bob approved the request from stranger.',
     ])
-    t.same((await notes(stranger)).slice(0, 2), [
+    t.strictSame((await notes(stranger)).slice(0, 2), [
       'bob added stranger.',
       'You have no other chat with anyone in this group.',
     ])
@@ -168,15 +166,15 @@ t.test('whom nobody answers hears so after a week, and can still come in', async
   const state = () => eve.messenger.joining().map((one) => one.state)
   await eve.messenger.join(link)
   await clock.pass(7 * 86_400_000 - 60_000)
-  t.same(state(), ['asked'])
+  t.strictSame(state(), ['asked'])
   await clock.pass(120_000)
-  t.same(state(), ['unanswered'])
+  t.strictSame(state(), ['unanswered'])
   t.equal(eve.events.filter(({ kind }) => kind === 'joining-changed').length, 1)
   await eve.messenger.join(link)
-  t.same(state(), ['asked'], 'asking again starts another week')
+  t.strictSame(state(), ['asked'], 'asking again starts another week')
   await bob.messenger.letIn(group, 'eve')
   await clock.until(() => isIn(eve, group), 'eve is in')
-  t.same(state(), [])
+  t.strictSame(state(), [])
   await close(alice, bob, eve)
 })
 
@@ -188,7 +186,7 @@ t.test('anybody comes in, but whoever was taken out comes back by hand only', as
   if (eve === undefined || tablet === undefined) throw new Error('No devices.')
   await eve.messenger.join(link)
   await clock.until(() => isIn(eve, group) && isIn(tablet, group), 'on both devices')
-  t.same([...knocking(alice, group), ...knocking(bob, group)], [])
+  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
 
   await bob.messenger.remove(group, 'eve')
   const isOut = () => [eve, tablet].every((one) => !isIn(one, group))
@@ -232,7 +230,7 @@ t.test('whoever is named in a link has left: the next one is asked', async (t) =
   await clock.until(() => !isIn(alice, group), 'alice is out')
   await eve.messenger.join(link)
   await clock.until(() => isIn(eve, group), 'bob lets her in', 600_000)
-  t.same(eve.messenger.conversation(group)?.members, ['bob'])
+  t.strictSame(eve.messenger.conversation(group)?.members, ['bob'])
 
   const carol = await one(place, 'carol')
   await bob.messenger.leave(group)
@@ -280,7 +278,7 @@ t.test('a link that is cut off, or has a slip in it, asks nobody', async (t) => 
   }
   const slip = link.replace(/.(?=.{20}$)/, (letter) => (letter === 'a' ? 'b' : 'a'))
   await t.rejects(eve.messenger.join(slip), { code: 'invalid-input', message: /has a typo/ })
-  t.same(eve.messenger.joining(), [])
+  t.strictSame(eve.messenger.joining(), [])
   await close(alice, bob, eve)
 })
 
@@ -308,8 +306,8 @@ t.test('a device that the name does not list asks in vain', async (t) => {
   await thief.open()
   await thief.messenger.join(link)
   await clock.pass(600_000)
-  t.same([...knocking(alice, group), ...knocking(bob, group)], [])
-  t.same(alice.messenger.conversation(group)?.members, ['bob'])
+  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
+  t.strictSame(alice.messenger.conversation(group)?.members, ['bob'])
   t.notOk(isIn(eve, group))
   await close(alice, bob, eve, thief)
 })
@@ -327,13 +325,13 @@ t.test('a member with an earlier program notices nothing but who comes', { skip 
   await olga.messenger.acceptRequest(group)
   await alice.messenger.changeLink(group, { entry: 'by-hand' })
   const asked = await eve.messenger.join((await alice.messenger.link(group)) ?? '')
-  t.match(asked, { names: ['alice'] }, 'olga could not answer')
+  matches(t, asked, { names: ['alice'] }, 'olga could not answer')
   await clock.until(() => knocking(alice, group).includes('eve'), 'alice is asked')
   await alice.messenger.letIn(group, 'eve')
   await clock.until(() => isIn(eve, group), 'eve is in')
   await clock.until(() => olga.messenger.conversation(group)?.members.length === 2, 'olga sees her')
   await olga.messenger.sendGroup(group, 'Welcome')
   await clock.until(async () => (await eve.texts(group)).length === 1, 'eve reads')
-  t.same(olga.warnings(), [])
+  t.strictSame(olga.warnings(), [])
   await close(alice, olga, eve)
 })

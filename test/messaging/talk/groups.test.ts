@@ -3,18 +3,16 @@ import t from 'tap'
 import { openEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup } from '../../../client/messaging/mls/group.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
+import { matches } from '../../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from '../copied-key.js'
 import { Device, one, person, register, world } from './people.js'
 import { noFaults } from './post-office.js'
 import { closeAll, joined, three } from './three-members.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 t.test('a text to a group is delivered by member', async (t) => {
   const place = world(21)
   const { alice, bob, carol, key } = await three(place)
-  t.same(bob.messenger.conversation(key)?.title, 'Walks')
+  t.strictSame(bob.messenger.conversation(key)?.title, 'Walks')
   t.equal(bob.messenger.conversation(key)?.creator, 'alice')
   await bob.messenger.sendGroup(key, 'To the lake?')
   carol.kill()
@@ -27,7 +25,7 @@ t.test('a text to a group is delivered by member', async (t) => {
   t.equal((await state())?.state, 'stored', 'the least far')
   await carol.open()
   await place.clock.until(async () => (await state())?.state === 'delivered', 'carol has it')
-  t.same(await alice.texts(key), ['To the lake?'])
+  t.strictSame(await alice.texts(key), ['To the lake?'])
   await closeAll([alice, bob, carol])
 })
 
@@ -44,7 +42,7 @@ t.test('what is said at once in a new group stands below the coming of who reads
   await place.clock.until(hasText, 'bob has it')
   await begun
   const shown = await bob.messenger.history(key)
-  t.same(
+  t.strictSame(
     shown.map(({ note, text }) => note ?? text),
     ['joined', 'To the lake?'],
   )
@@ -94,7 +92,7 @@ t.test('two changes at once: one is placed, the other is made anew on top of it'
   await erin.messenger.sendGroup(key, 'Hello all')
   for (const each of [alice, bob, carol, dave]) {
     await place.clock.until(async () => (await each.texts(key)).includes('Hello all'), 'heard')
-    t.same(each.warnings(), [])
+    t.strictSame(each.warnings(), [])
   }
   await closeAll([alice, bob, carol, dave, erin])
 })
@@ -129,12 +127,12 @@ t.test('a commit whose maker is gone is shown by the sequencer, and followed', a
   bob.cut = { afterCommits: bob.commits + 2, isDurable: false }
   await place.clock.until(() => !bob.isAlive, 'bob is gone')
   await place.clock.until(joined(alice.messenger, key, ['bob', 'carol', 'dave']), 'alice has it')
-  t.same(carol.messenger.conversation(key)?.members, ['alice', 'bob'], 'carol was not told')
+  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob'], 'carol was not told')
   await carol.messenger.invite(key, ['erin'])
   const all = ['alice', 'bob', 'dave', 'erin']
   await place.clock.until(joined(carol.messenger, key, all), 'carol took it, and made hers anew')
   await place.clock.until(joined(erin.messenger, key, ['alice', 'bob', 'carol', 'dave']), 'erin in')
-  t.same(carol.warnings(), [])
+  t.strictSame(carol.warnings(), [])
   await closeAll([alice, carol, erin])
 })
 
@@ -149,11 +147,11 @@ t.test('who missed a commit keeps what comes after it, asks, and reads it', asyn
   place.office.swallowed.clear()
   await bob.messenger.sendGroup(key, 'after it')
   await place.clock.pass(60_000)
-  t.same(await carol.texts(key), [], 'not yet')
+  t.strictSame(await carol.texts(key), [], 'not yet')
   await carol.messenger.close()
   await carol.open()
   await place.clock.until(async () => (await carol.texts(key)).includes('after it'), 'read')
-  t.same(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
   await closeAll([alice, bob, carol, dave])
 })
 
@@ -170,9 +168,9 @@ t.test('who is removed reads no more; who leaves is removed by another', async (
   await alice.messenger.sendGroup(key, 'Without carol')
   await place.clock.until(async () => (await bob.texts(key)).length === 2, 'bob reads')
   await place.clock.pass(60_000)
-  t.same(await carol.texts(key), ['Hello'])
+  t.strictSame(await carol.texts(key), ['Hello'])
   const [hello] = (await alice.messenger.history(key)).filter(({ text }) => text === 'Hello')
-  t.same(hello?.deliveries?.carol, { state: 'delivered' }, 'carol says so when she has to go')
+  t.strictSame(hello?.deliveries?.carol, { state: 'delivered' }, 'carol says so when she has to go')
   await t.rejects(carol.messenger.sendGroup(key, 'Hey'), { code: 'refused' })
   await t.rejects(alice.messenger.remove(key, 'alice'), { code: 'invalid-input' })
   await alice.messenger.sendGroup(key, 'Are you going?')
@@ -183,9 +181,13 @@ t.test('who is removed reads no more; who leaves is removed by another', async (
   await place.clock.until(joined(alice.messenger, key, []), 'bob is gone')
   const history = await alice.messenger.history(key)
   const notes = history.flatMap(({ note, names }) => (note ? [`${note} ${names?.join()}`] : []))
-  t.same(notes, ['created bob,carol', 'removed carol', 'left bob', 'removed bob'])
+  t.strictSame(notes, ['created bob,carol', 'removed carol', 'left bob', 'removed bob'])
   const deliveries = history.find(({ text }) => text === 'Are you going?')?.deliveries
-  t.same(deliveries, { bob: { state: 'delivered' } }, 'what he has read, he says before he goes')
+  t.strictSame(
+    deliveries,
+    { bob: { state: 'delivered' } },
+    'what he has read, he says before he goes',
+  )
   await closeAll([alice, bob, carol])
 })
 
@@ -208,7 +210,7 @@ t.test('who was away, removed and invited again reads what was said to him befor
   await place.clock.pass(60_000)
   await bob.open()
   await place.clock.pass(3_600_000)
-  t.same(await bob.texts(key), ['Are you back?'])
+  t.strictSame(await bob.texts(key), ['Are you back?'])
   await closeAll([alice, bob, carol])
 })
 
@@ -245,7 +247,7 @@ t.test('a group with somebody who cannot be written to is not made at all', asyn
   const alice = await one(place, 'alice')
   await one(place, 'bob')
   await t.rejects(alice.messenger.createGroup('Two', ['bob', 'nobody']), { code: 'unknown-name' })
-  t.same(alice.messenger.conversations(), [])
+  t.strictSame(alice.messenger.conversations(), [])
   await alice.messenger.close()
 })
 
@@ -275,8 +277,8 @@ t.test(
     }
     await second.messenger.send('bob', 'from the second')
     await place.clock.until(async () => (await bob.texts('@alice')).length === 3, 'all three')
-    t.same(await bob.texts('@alice'), ['before', 'to both', 'from the second'])
-    t.same(alice.warnings(), [])
+    t.strictSame(await bob.texts('@alice'), ['before', 'to both', 'from the second'])
+    t.strictSame(alice.warnings(), [])
     await closeAll([alice, bob, second])
   },
 )
@@ -303,7 +305,7 @@ t.test('a device of a contact that is listed no more is removed by others', asyn
     'the laptop has it',
   )
   t.equal(laptop.messenger.conversation('@bob')?.ownDevices, 1, 'the phone is no member')
-  t.same(bob.warnings(), [])
+  t.strictSame(bob.warnings(), [])
   await closeAll([laptop, bob])
 })
 
@@ -325,8 +327,8 @@ t.test('a node that calls an invitation expired takes nobody out who speaks', as
   await dave.messenger.sendGroup(key, 'Hello')
   await place.clock.until(async () => (await carol.texts(key)).length === 1, 'heard')
   await place.clock.pass(86_400_000)
-  t.same(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
-  t.same(carol.warnings(), [])
+  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+  t.strictSame(carol.warnings(), [])
   await closeAll([alice, bob, carol, dave])
 })
 
@@ -364,10 +366,10 @@ t.test(
     await mallory.open()
     await alice.messenger.invite(key, ['mallory', 'dave'])
     await place.clock.until(joined(dave.messenger, key, ['alice', 'bob', 'carol']), 'dave in')
-    t.match(alice.warnings(), [
+    matches(t, alice.warnings(), [
       /^not-changed: 'mallory' could not be added: .*'mallory' has the encryption key of '(bob|carol)'/,
     ])
-    t.same(mallory.messenger.conversations(), [])
+    t.strictSame(mallory.messenger.conversations(), [])
     await closeAll([alice, bob, carol, dave, mallory])
   },
 )

@@ -3,9 +3,6 @@ import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/talk/state/limits.js'
 import { Device, one, register, type World, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
@@ -52,8 +49,8 @@ for (const seed of [201, 202]) {
     await place.clock.pass(60_000)
     t.equal((await bob.texts('@bot')).length, 24, 'the others come within a minute')
     await place.clock.pass(2 * hourMs)
-    t.same(new Set(Object.values(await statesOf(bot, 'bob'))), new Set(['delivered']))
-    t.same(await bob.memory.all('owed'), [], 'nobody is asked any more')
+    t.strictSame(new Set(Object.values(await statesOf(bot, 'bob'))), new Set(['delivered']))
+    t.strictSame(await bob.memory.all('owed'), [], 'nobody is asked any more')
     await closeAll(bob, bot)
   })
 
@@ -64,8 +61,8 @@ for (const seed of [201, 202]) {
     await clock.pass(30_000)
     await bob.messenger.unblock('eve')
     await clock.pass(2 * hourMs)
-    t.same(await bob.texts('@eve'), ['one', 'two', 'three'])
-    t.same(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
+    t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
+    t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
     await closeAll(bob, eve)
   })
 }
@@ -83,8 +80,8 @@ t.test('the two letters come the other way round', async (t) => {
   place.office.turnAround('eve', eve.signer.publicKey)
   await eve.open()
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts('@eve'), ['one', 'two', 'three'])
-  t.same(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
+  t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
+  t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
   await closeAll(bob, eve)
 })
 
@@ -93,15 +90,15 @@ t.test('whoever is away for months is asked again', async (t) => {
   await bob.messenger.block('eve')
   await eve.messenger.send('bob', 'three')
   await clock.pass(3 * hourMs)
-  t.same(await statesOf(eve, 'bob'), { one: 'delivered', three: 'held' })
+  t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'held' })
   await eve.messenger.close()
   await bob.messenger.unblock('eve')
   await clock.pass(100 * dayMs)
   await eve.open()
   await clock.pass(dayMs)
-  t.same(await bob.texts('@eve'), ['one', 'two', 'three'])
-  t.same(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
-  t.same(await bob.memory.all('owed'), [])
+  t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
+  t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
+  t.strictSame(await bob.memory.all('owed'), [])
   await closeAll(bob, eve)
 })
 
@@ -115,11 +112,15 @@ t.test('the device that held a text is gone: the next one brings it along', asyn
   register(place, 'bob', [next], 2, bob.signer.publicKey)
   await next.open()
   await clock.pass(dayMs)
-  t.same(await statesOf(eve, 'bob'), { one: 'delivered', three: 'held' })
+  t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'held' })
   await eve.messenger.send('bob', 'four')
   await clock.pass(3 * hourMs)
-  t.same(await next.texts('@eve'), ['three', 'four'])
-  t.same(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered', four: 'delivered' })
+  t.strictSame(await next.texts('@eve'), ['three', 'four'])
+  t.strictSame(await statesOf(eve, 'bob'), {
+    one: 'delivered',
+    three: 'delivered',
+    four: 'delivered',
+  })
   await closeAll(next, eve)
 })
 
@@ -131,12 +132,12 @@ t.test('a deleted stranger: what was held comes when he is accepted later', asyn
   await clock.pass(3 * hourMs)
   await bob.messenger.dismissRequest('@bot')
   await clock.pass(3 * dayMs)
-  t.same(bob.messenger.conversations(), [], 'nothing comes back by itself')
+  t.strictSame(bob.messenger.conversations(), [], 'nothing comes back by itself')
   t.equal((await statesOf(bot, 'bob'))['21'], 'held')
   await bob.messenger.send('bot', 'who are you?')
   await clock.pass(3 * hourMs)
   const texts = (await bob.texts('@bot')).map((text) => text.slice(0, 8).trim())
-  t.same(texts.sort(), ['20', '21', '22', '23', 'who are'])
-  t.same(new Set(Object.values(await statesOf(bot, 'bob'))), new Set(['delivered']))
+  t.strictSame(texts.sort(), ['20', '21', '22', '23', 'who are'])
+  t.strictSame(new Set(Object.values(await statesOf(bot, 'bob'))), new Set(['delivered']))
   await closeAll(bob, bot)
 })

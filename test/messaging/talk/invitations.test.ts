@@ -1,9 +1,7 @@
 /** Invitations that nobody fetches in time are repeated: whoever comes back is in the group by himself. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { type Device, one, person, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(800_000)
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -51,7 +49,7 @@ for (const [what, isInvitedLater] of [
         const untrue = told.filter(
           ({ text, state }) => state === 'delivered' && !shown.includes(text),
         )
-        t.same(untrue, [], `${writer.name} is told the truth after ${hour + 3} hours`)
+        t.strictSame(untrue, [], `${writer.name} is told the truth after ${hour + 3} hours`)
       }
     }
     for (const each of [alice, bob])
@@ -65,7 +63,7 @@ for (const [what, isInvitedLater] of [
       for (const { text, state } of told)
         t.equal(state, shown.includes(text) ? 'delivered' : 'expired', text)
     }
-    t.same(
+    t.strictSame(
       [alice, bob, dave].flatMap((each) => each.warnings()),
       [],
     )
@@ -88,7 +86,7 @@ t.test('an invitation is repeated whose node is silent when it expires', async (
   await alice.messenger.sendGroup(group, 'Are you back?')
   await bob.open()
   await clock.pass(hourMs)
-  t.same(await bob.texts(group), ['Are you back?'])
+  t.strictSame(await bob.texts(group), ['Are you back?'])
   await closeAll(alice, bob)
 })
 
@@ -105,7 +103,7 @@ t.test('an invitation of two devices is repeated for both', async (t) => {
   for (const each of bobs) await each.open()
   await clock.pass(hourMs)
   for (const each of bobs) {
-    t.same(await each.texts(group).catch(() => 'no such group'), ['Are you back?'])
+    t.strictSame(await each.texts(group).catch(() => 'no such group'), ['Are you back?'])
   }
   await closeAll(alice, ...bobs)
 })
@@ -122,7 +120,7 @@ t.test('who was away learns from nodes what somebody has read who was invited ag
   await clock.pass(10_000)
   await alice.messenger.close()
   await clock.pass(5 * dayMs)
-  t.same(await carol.texts(group), ['I am off'])
+  t.strictSame(await carol.texts(group), ['I am off'])
   await bob.messenger.remove(group, 'carol')
   await clock.pass(hourMs)
   await bob.messenger.invite(group, ['carol'])
@@ -137,8 +135,8 @@ t.test('who was away learns from nodes what somebody has read who was invited ag
   await alice.open()
   await clock.pass(2 * dayMs)
   const told = [{ text: 'I am off', state: 'delivered' }]
-  t.same(await toldBy(alice, group, 'carol'), told)
-  t.same(await carol.texts(group), ['I am off'], 'once')
+  t.strictSame(await toldBy(alice, group, 'carol'), told)
+  t.strictSame(await carol.texts(group), ['I am off'], 'once')
   await closeAll(alice, bob, carol)
 })
 
@@ -159,7 +157,7 @@ t.test('a node gives out old key packages first, since its clock was wrong', asy
   await bob.messenger.acceptRequest(group)
   await alice.messenger.sendGroup(group, 'There you are')
   await clock.pass(hourMs)
-  t.same(await bob.texts(group), ['There you are'])
+  t.strictSame(await bob.texts(group), ['There you are'])
   await closeAll(alice, bob)
 })
 
@@ -171,22 +169,22 @@ t.test('whoever is away for more than a year is taken out, and can be invited ag
   await dave.messenger.close()
   const group = await alice.messenger.createGroup('Walks', ['dave'])
   await clock.pass(390 * dayMs)
-  t.same(alice.messenger.conversation(group)?.members, ['dave'])
-  t.same(alice.warnings(), [])
+  t.strictSame(alice.messenger.conversation(group)?.members, ['dave'])
+  t.strictSame(alice.warnings(), [])
   t.ok(office.accepted.length < 3 * 30, `${office.accepted.length} letters`)
   await alice.messenger.sendGroup(group, 'Are you there?')
   await clock.pass(30 * dayMs)
-  t.same(alice.messenger.conversation(group)?.members, [])
-  t.match(alice.warnings(), [/^not-changed: 'dave' could not be added/])
-  t.match(await toldBy(alice, group, 'dave'), [{ state: 'failed' }])
-  t.same(await alice.memory.all('outbox'), [])
+  t.strictSame(alice.messenger.conversation(group)?.members, [])
+  matches(t, alice.warnings(), [/^not-changed: 'dave' could not be added/])
+  matches(t, await toldBy(alice, group, 'dave'), [{ state: 'failed' }])
+  t.strictSame(await alice.memory.all('outbox'), [])
   await dave.open()
   await clock.pass(dayMs)
   await alice.messenger.invite(group, ['dave'])
   await clock.pass(hourMs)
   await alice.messenger.sendGroup(group, 'Welcome back')
   await clock.pass(hourMs)
-  t.same(await dave.texts(group), ['Welcome back'])
+  t.strictSame(await dave.texts(group), ['Welcome back'])
   await closeAll(alice, dave)
 })
 
@@ -213,14 +211,14 @@ t.test('a node that wrongly calls an invitation expired cuts nobody off', async 
   isWrong = false
   await clock.pass(dayMs)
   const epochOf = async (each: Device) => (await each.memory.all('groups')).map((row) => row.epoch)
-  t.same(await epochOf(dave), await epochOf(alice), 'dave follows the group')
+  t.strictSame(await epochOf(dave), await epochOf(alice), 'dave follows the group')
   await alice.messenger.sendGroup(group, 'Who is there?')
   await clock.pass(hourMs)
   await dave.messenger.sendGroup(group, 'I am')
   await clock.pass(hourMs)
   for (const each of [alice, bob, dave]) {
-    t.same((await each.texts(group)).slice(1), ['Who is there?', 'I am'], each.name)
-    t.same(each.warnings(), [])
+    t.strictSame((await each.texts(group)).slice(1), ['Who is there?', 'I am'], each.name)
+    t.strictSame(each.warnings(), [])
   }
   await closeAll(alice, bob, dave)
 })
@@ -261,10 +259,10 @@ t.test('a tablet comes out of its drawer into what began without it', async (t) 
     ['@carol', 'And you'],
   ] as const) {
     const expected = [`${text} today?`, `${text} tomorrow?`]
-    t.same((await phone.texts(key)).slice(-2), expected)
-    t.same((await tablet.texts(key).catch((): string[] => [])).slice(-2), expected)
+    t.strictSame((await phone.texts(key)).slice(-2), expected)
+    t.strictSame((await tablet.texts(key).catch((): string[] => [])).slice(-2), expected)
   }
-  t.same(
+  t.strictSame(
     [phone, tablet, bob, carol].flatMap((each) => each.warnings()),
     [],
   )
@@ -290,11 +288,12 @@ t.test('who invited leaves, and another member repeats the invitation', async (t
   await clock.pass(3 * dayMs)
   await bob.messenger.sendGroup(group, 'Now it is the two of us')
   await clock.pass(hourMs)
-  t.same(await dave.texts(group), ['A pity', 'Now it is the two of us'])
-  t.same(await toldBy(alice, group, 'dave'), [{ text: 'Bye', state: 'stored' }])
-  t.same(await toldBy(alice, group, 'bob'), [{ text: 'Bye', state: 'delivered' }])
-  t.same(await alice.texts(group), ['Bye'], 'whoever has left reads no more')
-  for (const each of [alice, bob, dave]) t.same(await each.memory.all('outbox'), [], each.name)
+  t.strictSame(await dave.texts(group), ['A pity', 'Now it is the two of us'])
+  t.strictSame(await toldBy(alice, group, 'dave'), [{ text: 'Bye', state: 'stored' }])
+  t.strictSame(await toldBy(alice, group, 'bob'), [{ text: 'Bye', state: 'delivered' }])
+  t.strictSame(await alice.texts(group), ['Bye'], 'whoever has left reads no more')
+  for (const each of [alice, bob, dave])
+    t.strictSame(await each.memory.all('outbox'), [], each.name)
   await closeAll(alice, bob, dave)
 })
 
@@ -315,9 +314,9 @@ t.test('who leaves and is away for weeks is not told that her last text failed',
   await clock.pass(30 * dayMs)
   await alice.open()
   await clock.pass(3 * dayMs)
-  t.same(await bob.texts(group), ['Bye'])
+  t.strictSame(await bob.texts(group), ['Bye'])
   const [told] = await toldBy(alice, group, 'bob')
   t.ok(['stored', 'delivered'].includes(told?.state ?? ''), `it is ${told?.state}`)
-  t.same(await alice.memory.all('outbox'), [])
+  t.strictSame(await alice.memory.all('outbox'), [])
   await closeAll(alice, bob)
 })

@@ -4,9 +4,6 @@ import { unreadMsMax } from '../../../client/messaging/talk/records/endings.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { type Device, one, person, type World, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
@@ -39,7 +36,7 @@ const notesOf = async ({ messenger }: Device, key: string) =>
   )
 
 async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.same(each.warnings(), [], each.address)
+  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
   for (const each of devices) await each.messenger.close()
   await clock.settle()
 }
@@ -54,7 +51,7 @@ t.test('a text goes after it was sent, or read, with all that was said of it', a
     [phone, '@bob'],
   ] as const) {
     t.equal(lifetimeOf(device, key), dayMs)
-    t.same(await notesOf(device, key), [['bob', '86400']])
+    t.strictSame(await notesOf(device, key), [['bob', '86400']])
   }
   const { key } = await laptop.messenger.send('bob', 'a secret')
   await laptop.messenger.edit(key, 'a better secret')
@@ -62,31 +59,32 @@ t.test('a text goes after it was sent, or read, with all that was said of it', a
   await read(bob, '@alice')
   await bob.messenger.react(key.replace('@bob', '@alice'), '🤫')
   await clock.pass(13 * hourMs)
-  t.same(await laptop.texts('@bob'), ['one', 'a better secret'], 'it was not there for a day')
+  t.strictSame(await laptop.texts('@bob'), ['one', 'a better secret'], 'it was not there for a day')
   await clock.pass(hourMs + minuteMs)
-  t.same(await laptop.texts('@bob'), ['one'])
-  t.same(await bob.texts('@alice'), ['one', 'a better secret'], 'bob has read it later')
+  t.strictSame(await laptop.texts('@bob'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'a better secret'], 'bob has read it later')
   await clock.pass(10 * hourMs)
   for (const [device, conversation] of [
     [bob, '@alice'],
     [laptop, '@bob'],
     [phone, '@bob'],
   ] as const) {
-    t.same(await device.texts(conversation), ['one'], device.address)
+    t.strictSame(await device.texts(conversation), ['one'], device.address)
     const rows = await Promise.all(
       (['history', 'news', 'endings', 'seen', 'drafts'] as const).map((table) =>
         device.memory.all(table),
       ),
     )
     t.notMatch(JSON.stringify(rows), /secret|🤫/, 'nothing of it is kept')
-    t.same(await device.memory.all('endings'), [])
+    t.strictSame(await device.memory.all('endings'), [])
   }
   t.ok(bob.events.some((event) => event.kind === 'message-removed'))
   await laptop.messenger.setLifetime('@bob', 0)
   await laptop.messenger.send('bob', 'this stays')
   await clock.pass(40 * dayMs)
-  for (const device of [laptop, phone]) t.same(await device.texts('@bob'), ['one', 'this stays'])
-  t.same(await bob.texts('@alice'), ['one', 'this stays'])
+  for (const device of [laptop, phone])
+    t.strictSame(await device.texts('@bob'), ['one', 'this stays'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'this stays'])
   await t.rejects(laptop.messenger.setLifetime('@bob', 1_500), { code: 'invalid-input' })
   await t.rejects(laptop.messenger.setLifetime('@bob', 29 * dayMs), { code: 'invalid-input' })
   await closeAll(place, bob, laptop, phone)
@@ -100,16 +98,16 @@ t.test('who is away finds the text, and an unread one goes in the end', async (t
   await phone.messenger.close()
   await laptop.messenger.send('bob', 'two')
   await clock.pass(5 * dayMs)
-  t.same(await laptop.texts('@bob'), ['one'])
+  t.strictSame(await laptop.texts('@bob'), ['one'])
   await phone.open()
   await bob.open()
   await clock.pass(minuteMs)
-  t.same(await phone.texts('@bob'), ['one'], 'its time was over before it came')
-  t.same(await bob.texts('@alice'), ['one', 'two'])
+  t.strictSame(await phone.texts('@bob'), ['one'], 'its time was over before it came')
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
   await clock.pass(8 * dayMs)
-  t.same(await bob.texts('@alice'), ['one', 'two'], 'bob has not looked yet')
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'bob has not looked yet')
   await clock.pass(unreadMsMax)
-  t.same(await bob.texts('@alice'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one'])
   await closeAll(place, bob, laptop, phone)
 })
 
@@ -126,7 +124,7 @@ t.test('a device that was away removes what was answered on another one long ago
   await clock.pass(dayMs)
   await phone.open()
   await clock.pass(hourMs)
-  t.same(await phone.texts('@bob'), ['one'])
+  t.strictSame(await phone.texts('@bob'), ['one'])
   t.equal((await laptop.texts('@bob')).length, 1 + many.length, 'nobody has looked there')
   await closeAll(place, bob, laptop, phone)
 })
@@ -145,12 +143,12 @@ t.test(
     place.office.turnAround('bob', bob.signer.publicKey)
     await bob.open()
     await clock.pass(2 * hourMs)
-    t.same((await bob.texts('@alice')).sort(), ['after', 'before', 'one'])
+    t.strictSame((await bob.texts('@alice')).sort(), ['after', 'before', 'one'])
     await read(bob, '@alice')
     await clock.pass(2 * dayMs)
-    t.same(await bob.texts('@alice'), ['one', 'before'])
+    t.strictSame(await bob.texts('@alice'), ['one', 'before'])
     for (const device of [laptop, phone]) {
-      t.same(await device.texts('@bob'), ['one', 'before'], device.address)
+      t.strictSame(await device.texts('@bob'), ['one', 'before'], device.address)
     }
     await closeAll(place, bob, laptop, phone)
   },
@@ -165,7 +163,7 @@ t.test('two people who set it at once end with the same', async (t) => {
   ])
   await clock.pass(2 * hourMs)
   const all = [lifetimeOf(bob, '@alice'), lifetimeOf(laptop, '@bob'), lifetimeOf(phone, '@bob')]
-  t.same(all, [hourMs, hourMs, hourMs], 'of the same moment the shortest')
+  t.strictSame(all, [hourMs, hourMs, hourMs], 'of the same moment the shortest')
   await closeAll(place, bob, laptop, phone)
 })
 
@@ -178,14 +176,14 @@ t.test(
     await laptop.messenger.send('bob', 'three')
     await clock.pass(hourMs / 2)
     await read(bob, '@alice')
-    t.same(await bob.texts('@alice'), ['one', 'two', 'three'])
+    t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
     await clock.pass(dayMs)
     for (const [device, conversation] of [
       [bob, '@alice'],
       [laptop, '@bob'],
       [phone, '@bob'],
     ] as const) {
-      t.same(await device.texts(conversation), ['one', 'two'])
+      t.strictSame(await device.texts(conversation), ['one', 'two'])
     }
     await closeAll(place, bob, laptop, phone)
   },
@@ -208,23 +206,23 @@ t.test('no wrong clock keeps a text, or removes it early', async (t) => {
   for (const byMs of [30 * dayMs, -60 * dayMs]) {
     clock.shift(byMs)
     await clock.pass(3 * dayMs)
-    t.same(await bob.texts('@alice'), ['one', 'two'])
-    t.same(await laptop.texts('@bob'), ['one', 'two'])
+    t.strictSame(await bob.texts('@alice'), ['one', 'two'])
+    t.strictSame(await laptop.texts('@bob'), ['one', 'two'])
   }
   // Nobody can be reached, and the clock is ahead: it is hidden, and not lost.
   await bob.messenger.close()
   bob.options = { timeMs: () => clock.elapsedMs() + 20 * dayMs, openMailbox: noMailbox }
   await bob.open()
   await clock.pass(minuteMs)
-  t.same(await bob.texts('@alice'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one'])
   await bob.messenger.close()
   bob.options = { timeMs }
   await bob.open()
   await clock.pass(minuteMs)
-  t.same(await bob.texts('@alice'), ['one', 'two'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
   await clock.pass(dayMs)
-  t.same(await bob.texts('@alice'), ['one'])
-  t.same(await laptop.texts('@bob'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one'])
+  t.strictSame(await laptop.texts('@bob'), ['one'])
   await closeAll(place, bob, laptop, phone)
 })
 
@@ -243,18 +241,18 @@ t.test('a program that runs waits for a node when its clock leaps by weeks', asy
   const removals = () => bob.events.filter(({ kind }) => kind === 'message-removed').length
   leap.ms = 60 * dayMs
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts('@alice'), ['one', 'two'], 'the clock may have been set')
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'the clock may have been set')
   t.equal(removals(), 0)
   place.office.isDown = true
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts('@alice'), ['one'], 'nobody can say so: it is hidden')
+  t.strictSame(await bob.texts('@alice'), ['one'], 'nobody can say so: it is hidden')
   leap.ms = 0
   place.office.isDown = false
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts('@alice'), ['one', 'two'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
   await clock.pass(7 * dayMs)
-  t.same(await bob.texts('@alice'), ['one'])
-  t.same(await bob.memory.all('endings'), [])
+  t.strictSame(await bob.texts('@alice'), ['one'])
+  t.strictSame(await bob.memory.all('endings'), [])
   await closeAll(place, bob, laptop, phone)
 })
 
@@ -279,12 +277,13 @@ t.test('who comes into a group writes as the others do', async (t) => {
   await clock.pass(hourMs)
   await carol.messenger.acceptRequest(key)
   t.equal(lifetimeOf(carol, key), dayMs)
-  t.same(await notesOf(carol, key), [[undefined, '86400']], 'nobody says who has set it')
+  t.strictSame(await notesOf(carol, key), [[undefined, '86400']], 'nobody says who has set it')
   await carol.messenger.sendGroup(key, 'hello')
   await clock.pass(hourMs)
   for (const device of [bob, laptop]) await read(device, key)
   await clock.pass(dayMs)
-  for (const device of [bob, laptop, carol]) t.same(await device.texts(key), [], device.address)
+  for (const device of [bob, laptop, carol])
+    t.strictSame(await device.texts(key), [], device.address)
   await closeAll(place, bob, laptop, phone, carol)
 })
 
@@ -304,11 +303,11 @@ t.test('an earlier program keeps the texts', async (t) => {
   await carol.messenger.sendGroup(group, 'fine')
   await clock.pass(hourMs)
   for (const device of [alice, bob]) await read(device, group)
-  t.same(await bob.texts(group), ['at five', 'fine'])
+  t.strictSame(await bob.texts(group), ['at five', 'fine'])
   await clock.pass(2 * dayMs)
-  t.same(await bob.texts(group), [])
-  t.same(await alice.texts(group), [], 'here her texts go, too')
-  t.same(await carol.texts(group), ['at five', 'fine'])
-  t.same(carol.warnings(), [])
+  t.strictSame(await bob.texts(group), [])
+  t.strictSame(await alice.texts(group), [], 'here her texts go, too')
+  t.strictSame(await carol.texts(group), ['at five', 'fine'])
+  t.strictSame(carol.warnings(), [])
   await closeAll(place, alice, bob, carol)
 })

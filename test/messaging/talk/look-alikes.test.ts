@@ -55,10 +55,18 @@ t.test('who could be meant', async (t) => {
     },
   })
   const known = [contact('annabell'), contact('bob')]
-  t.same(lookAlikesOf(knowing(known, {}), 'annabe11'), ['annabell'])
-  t.same(lookAlikesOf(knowing(known, {}), 'annabell'), [], 'the contact itself')
-  t.same(lookAlikesOf(knowing(known, { '@annabe11': 'request' }), 'annabe11'), ['annabell'])
-  t.same(lookAlikesOf(knowing(known, { '@annabe11': 'open' }), 'annabe11'), [], 'known by now')
-  t.same(lookAlikesOf(knowing(known, { '@annabell': 'request' }), 'annabe11'), [], 'a stranger')
-  t.same(lookAlikesOf(knowing([contact('annabell', true)], {}), 'annabe11'), [], 'blocked')
+  t.strictSame(lookAlikesOf(knowing(known, {}), 'annabe11'), ['annabell'])
+  t.strictSame(lookAlikesOf(knowing(known, {}), 'annabell'), [], 'the contact itself')
+  t.strictSame(lookAlikesOf(knowing(known, { '@annabe11': 'request' }), 'annabe11'), ['annabell'])
+  t.strictSame(
+    lookAlikesOf(knowing(known, { '@annabe11': 'open' }), 'annabe11'),
+    [],
+    'known by now',
+  )
+  t.strictSame(
+    lookAlikesOf(knowing(known, { '@annabell': 'request' }), 'annabe11'),
+    [],
+    'a stranger',
+  )
+  t.strictSame(lookAlikesOf(knowing([contact('annabell', true)], {}), 'annabe11'), [], 'blocked')
 })

@@ -2,8 +2,6 @@
 import t from 'tap'
 import { Device, one, person, register, world } from './people.js'
 
-t.setTimeout(300_000)
-
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
 t.test('a device that comes back then has what was said to the others just before', async (t) => {
@@ -31,14 +29,14 @@ t.test('a device that comes back then has what was said to the others just befor
   await clock.pass(hourMs)
   await tablet.open()
   await clock.pass(2 * dayMs)
-  t.same((await tablet.texts('@carol')).slice(2), ['Is the tablet there?'])
+  t.strictSame((await tablet.texts('@carol')).slice(2), ['Is the tablet there?'])
   await carol.messenger.send('bob', 'And now?')
   await clock.pass(dayMs)
   const all = ['Hello', 'Hello yourself', 'Is the tablet there?', 'Not yet', 'And now?']
-  t.same(await phone.texts('@carol'), all)
-  t.same(await carol.texts('@bob'), all)
+  t.strictSame(await phone.texts('@carol'), all)
+  t.strictSame(await carol.texts('@bob'), all)
   // What he has written himself stays on the phone.
-  t.same(
+  t.strictSame(
     await tablet.texts('@carol'),
     all.filter((text) => text !== 'Not yet'),
   )

@@ -7,9 +7,6 @@ import { exampleOf } from '../../support/manual.js'
 import { repositoryFile } from '../../support/vectors.js'
 import { Device, register, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 t.test('two people greet each other', async (t) => {
   const example = exampleOf('docs/library.md', 'await openMessenger(')
   const dist = repositoryFile('dist/').href
@@ -28,5 +25,5 @@ t.test('two people greet each other', async (t) => {
   const { greet } = await import(pathToFileURL(file).href)
   const arrived = () => place.clock.pass(60_000)
   await greet({ alice: alice.begin(), bob: bob.begin(), arrived })
-  t.same(lines, ['waiting', 'alice Good morning!', 'delivered', 'true', 'alice To the lake?'])
+  t.strictSame(lines, ['waiting', 'alice Good morning!', 'delivered', 'true', 'alice To the lake?'])
 })

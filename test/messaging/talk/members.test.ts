@@ -1,9 +1,7 @@
 /** Members whom nobody here knows are looked up when they speak or are written to, not before. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { type Device, one, register, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 /** Opens a device again that notes for which names it asks nodes. */
 async function withNotes(place: World, device: Device): Promise<Set<string>> {
@@ -37,9 +35,9 @@ t.test(
     const walks = await alice.messenger.createGroup('Walks', ['bob', ...names])
     const isIn = (each: Device) => each.messenger.conversation(walks) !== undefined
     await clock.until(() => [bob, ...friends].every(isIn), 'joined')
-    t.same([...asked].sort(), ['alice', 'bob'])
+    t.strictSame([...asked].sort(), ['alice', 'bob'])
     t.equal(bob.messenger.conversation(walks)?.members.length, names.length + 1)
-    t.same(
+    t.strictSame(
       bob.messenger.contacts().map(({ name }) => name),
       ['alice'],
     )
@@ -47,15 +45,15 @@ t.test(
     await friends[3]?.messenger.acceptRequest(walks)
     await friends[3]?.messenger.sendGroup(walks, 'To the lake?')
     await clock.until(async () => (await bob.texts(walks)).length === 1, 'read')
-    t.same([...asked].sort(), ['alice', 'bob', 'friend3'])
+    t.strictSame([...asked].sort(), ['alice', 'bob', 'friend3'])
 
     await bob.messenger.acceptRequest(walks)
     await bob.messenger.sendGroup(walks, 'Yes!')
     await clock.until(async () => (await friends[4]?.texts(walks))?.length === 2, 'answered')
     await clock.pass(10_000)
-    t.same([...asked].sort(), ['alice', 'bob', ...names].sort())
+    t.strictSame([...asked].sort(), ['alice', 'bob', ...names].sort())
     t.equal(bob.messenger.contacts().length, names.length + 1)
-    t.same(bob.warnings(), [])
+    t.strictSame(bob.warnings(), [])
     for (const each of [alice, bob, ...friends]) await each.messenger.close()
   },
 )
@@ -77,8 +75,8 @@ t.test('a device that its name does not list is not heard, and taken out', async
   await stolen.messenger.acceptRequest(walks)
   await stolen.messenger.sendGroup(walks, 'It is me')
   await clock.until(() => bob.warnings().length > 0, 'not believed')
-  t.match(bob.warnings(), [/^unreadable: A message from 'carol' is hidden/])
-  t.same(await bob.texts(walks), [])
+  matches(t, bob.warnings(), [/^unreadable: A message from 'carol' is hidden/])
+  t.strictSame(await bob.texts(walks), [])
   const isOut = () => !bob.messenger.conversation(walks)?.members.includes('carol')
   await clock.until(isOut, 'taken out', 3_600_000)
   for (const each of [bob, stolen]) if (each.isAlive) await each.messenger.close()

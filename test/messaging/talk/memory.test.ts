@@ -27,9 +27,6 @@ import { sqliteMessageMemory } from '../../../client/store/sqlite-message-memory
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { Device, federationId, register, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const scryptCost = { costLog2: 4, blockSize: 1, parallelism: 1 }
 const device = new Uint8Array(33).fill(2)
 
@@ -64,10 +61,10 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
       before = page.from
     }
     const places = (all: readonly { place?: number }[]) => all.map(({ place }) => place)
-    t.same(places(read), places(rows).reverse())
-    t.same(read.map(({ text }) => text).sort(), rows.map(({ text }) => text).sort())
-    t.same(await textPage(memory, '@nobody', 9), { texts: [], from: 0 })
-    t.same(await textPage(memory, '@bob', 0), { texts: [], from: 0 })
+    t.strictSame(places(read), places(rows).reverse())
+    t.strictSame(read.map(({ text }) => text).sort(), rows.map(({ text }) => text).sort())
+    t.strictSame(await textPage(memory, '@nobody', 9), { texts: [], from: 0 })
+    t.strictSame(await textPage(memory, '@bob', 0), { texts: [], from: 0 })
   })
 
   t.test(`${name}: what is put comes back, equal and not the same`, async (t) => {
@@ -75,14 +72,14 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
     const state: StateRow = { key: 'g', state: Uint8Array.of(1, 2, 3) }
     await memory.commit([{ table: 'states', put: state }])
     const found = await memory.get('states', 'g')
-    t.same(found, state)
+    t.strictSame(found, state)
     t.equal(found?.state.constructor, Uint8Array)
     state.state[0] = 9
     t.equal((await memory.get('states', 'g'))?.state[0], 1)
-    t.same(await memory.all('states'), [{ key: 'g', state: Uint8Array.of(1, 2, 3) }])
+    t.strictSame(await memory.all('states'), [{ key: 'g', state: Uint8Array.of(1, 2, 3) }])
     t.equal(await memory.get('groups', 'g'), undefined, 'tables are apart')
     await memory.commit([{ table: 'states', put: { key: 'g', state: new Uint8Array() } }])
-    t.same(await memory.all('states'), [{ key: 'g', state: new Uint8Array() }])
+    t.strictSame(await memory.all('states'), [{ key: 'g', state: new Uint8Array() }])
   })
 
   t.test(`${name}: shelves are read by falling place`, async (t) => {
@@ -93,12 +90,12 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
     await memory.commit([{ table: 'history', put: other }])
     const places = async (before: number, limit: number) =>
       (await memory.page('history', '@bob', before, limit)).map(({ place }) => place)
-    t.same(await places(Number.MAX_SAFE_INTEGER, 10), [9, 7, 5, 3, 1])
-    t.same(await places(7, 2), [5, 3])
-    t.same(await memory.page('history', '@bob', 2, 1), [said('row 1', 1)])
+    t.strictSame(await places(Number.MAX_SAFE_INTEGER, 10), [9, 7, 5, 3, 1])
+    t.strictSame(await places(7, 2), [5, 3])
+    t.strictSame(await memory.page('history', '@bob', 2, 1), [said('row 1', 1)])
     await memory.commit([{ table: 'history', shelf: '@bob', removeBelow: 5 }])
-    t.same(await places(Number.MAX_SAFE_INTEGER, 10), [9, 7, 5])
-    t.same(await memory.page('history', '@carol', 100, 10), [other])
+    t.strictSame(await places(Number.MAX_SAFE_INTEGER, 10), [9, 7, 5])
+    t.strictSame(await memory.page('history', '@carol', 100, 10), [other])
   })
 
   t.test(`${name}: all changes or none`, async (t) => {
@@ -111,7 +108,7 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
       { table: 'history', put: broken },
     ] as const
     await t.rejects(memory.commit(changes))
-    t.same(await memory.all('history'), [said('kept', 1)])
+    t.strictSame(await memory.all('history'), [said('kept', 1)])
     await memory.commit([
       { table: 'history', put: said('twice', 1) },
       { table: 'history', remove: 'twice' },
@@ -120,9 +117,9 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
       { table: 'history', shelf: '@bob', removeBelow: 3 },
       { table: 'history', put: said('back', 2) },
     ])
-    t.same(await memory.get('history', 'twice'), said('twice', 4, 'last'))
+    t.strictSame(await memory.get('history', 'twice'), said('twice', 4, 'last'))
     const rows = await memory.page('history', '@bob', 100, 10)
-    t.same(
+    t.strictSame(
       rows.map(({ key }) => key),
       ['twice', 'back'],
     )
@@ -142,7 +139,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     const numbers = [-max, -50_000, -0.5, -0, 0, 0.5, 1, 1.5, max - 1, max, 2 ** 60, 1e300]
     const all = [...numbers, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.NaN]
     for (const number of all) {
-      t.same(await keysBelow(number), [], `nothing is below ${number}`)
+      t.strictSame(await keysBelow(number), [], `nothing is below ${number}`)
       await removeBelow(number)
     }
     const places = [0, 1, 2, max - 1]
@@ -150,10 +147,10 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     for (const number of all) {
       await memory.commit(put)
       const below = places.filter((place) => place < number).map(String)
-      t.same(await keysBelow(number), below.toReversed(), `below ${number}`)
+      t.strictSame(await keysBelow(number), below.toReversed(), `below ${number}`)
       await removeBelow(number)
       const left = places.map(String).filter((key) => !below.includes(key))
-      t.same(await keysBelow(max), left.toReversed(), `without those below ${number}`)
+      t.strictSame(await keysBelow(max), left.toReversed(), `without those below ${number}`)
     }
   })
 
@@ -185,7 +182,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
         put,
       }))
       await t.rejects(memory.commit(changes as Change[]), RangeError, `${place}`)
-      t.same(await memory.all('history'), [], 'and changes nothing')
+      t.strictSame(await memory.all('history'), [], 'and changes nothing')
     }
     await memory.commit([{ table: 'history', put: said('minus zero', -0) }])
     t.equal((await memory.page('history', '@bob', 1, 1)).length, 1)
@@ -201,16 +198,16 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
       put({ key: 'c', shelf: 's' }),
     ])
     t.equal((await memory.all('seen')).length, 3)
-    t.same(await memory.get('seen', 'b'), { key: 'b', place: 5 })
-    t.same(await memory.page('seen', 's', 1, 9), [{ key: 'c', shelf: 's' }], 'it stands at 0')
+    t.strictSame(await memory.get('seen', 'b'), { key: 'b', place: 5 })
+    t.strictSame(await memory.page('seen', 's', 1, 9), [{ key: 'c', shelf: 's' }], 'it stands at 0')
     await memory.commit([{ table: 'seen', shelf: 's', removeBelow: 1 }])
     t.equal((await memory.all('seen')).length, 2)
     const same = ['d', 'e', 'f', 'g', 'h'].map((key) => put({ key, shelf: 's', place: 7 }))
     await memory.commit([...same, put({ key: 'i', shelf: 's', place: 3 })])
-    t.same(await memory.page('seen', 's', 8, 3), await memory.page('seen', 's', 8, 3))
+    t.strictSame(await memory.page('seen', 's', 8, 3), await memory.page('seen', 's', 8, 3))
     const found: string[] = []
     for await (const { key } of rowsOf(memory, 'seen', 's', 2)) found.push(key)
-    t.same([found.slice(0, 5).sort(), found.slice(5)], [['d', 'e', 'f', 'g', 'h'], ['i']])
+    t.strictSame([found.slice(0, 5).sort(), found.slice(5)], [['d', 'e', 'f', 'g', 'h'], ['i']])
     await memory.commit([put({ key: 'd', place: 7 })])
     t.equal((await memory.page('seen', 's', 8, 9)).length, 5, 'it has left the shelf')
   })
@@ -226,10 +223,10 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     await memory.commit([put(1), put(5), removeBelow(6), put(2), removeBelow(-1), put(9)])
     const places = async () =>
       (await memory.page('history', '@bob', max, 9)).map(({ place }) => place)
-    t.same(await places(), [9, 2])
+    t.strictSame(await places(), [9, 2])
     const asked = [memory.commit([put(3), removeBelow(3)]), memory.commit([removeBelow(4), put(1)])]
     await Promise.all(asked)
-    t.same(await places(), [9, 1])
+    t.strictSame(await places(), [9, 1])
   })
 
   t.test(`${name}: any text, id, and length`, async (t) => {
@@ -248,8 +245,8 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     for (const key of odd) {
       const row = { ...said(key, 1, key.repeat(3)), shelf: key, conversation: key }
       await memory.commit([{ table: 'history', put: row }])
-      t.same(await memory.get('history', key), row, `'${key.slice(0, 30)}'`)
-      t.same(await memory.page('history', key, 2, 9), [row])
+      t.strictSame(await memory.get('history', key), row, `'${key.slice(0, 30)}'`)
+      t.strictSame(await memory.page('history', key, 2, 9), [row])
     }
     t.equal((await memory.all('history')).length, odd.length)
     const bytes = Uint8Array.from({ length: 3_000_000 }, (_, i) => i % 251)
@@ -260,9 +257,12 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
       { table: 'states', put: { key: 'buffer', state: buffer } },
     ])
     t.ok(equalBytes((await memory.get('states', 'long'))?.state ?? buffer, bytes))
-    t.same(await memory.get('states', 'part'), { key: 'part', state: Uint8Array.of(5, 6, 7, 8) })
+    t.strictSame(await memory.get('states', 'part'), {
+      key: 'part',
+      state: Uint8Array.of(5, 6, 7, 8),
+    })
     const found = await memory.get('states', 'buffer')
-    t.same([...(found?.state ?? [])], [1, 2, 3])
+    t.strictSame([...(found?.state ?? [])], [1, 2, 3])
     const undefinedField = { ...said('u', 1), note: undefined } as unknown as HistoryRow
     await memory.commit([{ table: 'history', put: undefinedField }])
     t.equal((await memory.get('history', 'u'))?.note, undefined)
@@ -299,10 +299,10 @@ t.test('a home keeps messages through a restart, from others, and from other nam
   for (const word of ['secret', 'bob', '@bob', 'history']) t.notMatch(bytes, word, word)
 
   const again = openWith()
-  t.same(await (await again.messages('alice', device)).get('history', 'secret key'), {
+  t.strictSame(await (await again.messages('alice', device)).get('history', 'secret key'), {
     ...said('secret key', 1, 'a secret text'),
   })
-  t.same(await (await again.messages('amy', device)).all('history'), [])
+  t.strictSame(await (await again.messages('amy', device)).all('history'), [])
   again.close()
   const stranger = openWith('donkey')
   await t.rejects(stranger.messages('alice', device), { code: 'passphrase' })
@@ -329,7 +329,7 @@ t.test('a home whose disk is full says that nothing was saved, and goes on later
     { table: 'history', put: said('long', 2, 'long '.repeat(50_000)) },
   ]
   await t.rejects(memory.commit(changes), NothingSavedError)
-  t.same(await memory.all('history'), [said('kept', 1)])
+  t.strictSame(await memory.all('history'), [said('kept', 1)])
   database.pragma(`max_page_count = ${pages}`)
   await memory.commit(changes)
   t.equal((await memory.all('history')).length, 1)
@@ -368,7 +368,7 @@ t.test('a conversation in two homes goes on after both were closed', async (t) =
   await place.clock.until(async () => (await bob.texts('@alice')).length === 1, 'one')
   await end()
   await begin()
-  t.same(await bob.texts('@alice'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one'])
   await bob.messenger.send('alice', 'two')
   await alice.messenger.send('bob', 'three')
   await place.clock.until(async () => {
@@ -376,7 +376,7 @@ t.test('a conversation in two homes goes on after both were closed', async (t) =
     return messages.filter(({ state }) => state === 'delivered').length === 2
   }, 'delivered')
   await place.clock.until(async () => (await alice.texts('@bob')).includes('two'), 'two')
-  t.same([...alice.warnings(), ...bob.warnings()], [])
+  t.strictSame([...alice.warnings(), ...bob.warnings()], [])
   await end()
 })
 
@@ -390,6 +390,6 @@ t.test('a device key of a home opens what is sealed for it', async (t) => {
   const inner = Uint8Array.of(1, 2, 3)
   const sealing = { federationId, name: 'alice', deviceKeys: [signer.publicKey], inner }
   const envelope = await seal({ ...sealing, random: systemRandom })
-  t.same(await open(envelope, sealing, opener ? [opener] : []), inner)
+  t.strictSame(await open(envelope, sealing, opener ? [opener] : []), inner)
   t.equal(await home.keys.opener(device), undefined)
 })

@@ -9,9 +9,6 @@ import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { Device, federationId, one, register, type World, world } from './people.js'
 import { noFaults } from './post-office.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 async function last(device: Device, conversation: string) {
   const all = await device.messenger.history(conversation)
   return all.filter(({ kind }) => kind === 'text').at(-1)
@@ -40,7 +37,7 @@ t.test(
       if (isNoticed) await clock.pass(3_600_000)
       await alice.messenger.send('bob', 'Are you back?')
       await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'delivered')
-      t.same(await restored.texts('@alice'), ['Are you back?'])
+      t.strictSame(await restored.texts('@alice'), ['Are you back?'])
       await restored.messenger.send('alice', 'I am.')
       await clock.until(async () => (await stateOf(restored, '@alice')) === 'delivered', 'answer')
       t.equal((await alice.texts('@bob')).at(-1), 'I am.')
@@ -62,7 +59,7 @@ t.test('a first text that expired with its Welcome arrives when it is tried agai
   const message = await last(alice, '@bob')
   await alice.messenger.retry(message?.key ?? '')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'second try')
-  t.same(await bob.texts('@alice'), ['Hello'])
+  t.strictSame(await bob.texts('@alice'), ['Hello'])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -115,7 +112,7 @@ t.test('what was written before a restart leaves before what was written after i
   await alice.messenger.send('bob', 'four')
   const drafts = await alice.memory.all('drafts')
   const places = drafts.map(({ place }) => place ?? 0)
-  t.same(
+  t.strictSame(
     [...places].sort((a, b) => a - b),
     places,
   )
@@ -168,7 +165,7 @@ t.test('another envelope under the id of a letter does not take its place', asyn
   await alice.open()
   await alice.messenger.send('bob', 'Hello')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
-  t.same(await bob.texts('@alice'), ['Hello'])
+  t.strictSame(await bob.texts('@alice'), ['Hello'])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -245,7 +242,7 @@ t.test('a group that is said to go on where we are not can still be written in',
   await clock.until(isTold, 'told')
   await alice.messenger.sendGroup(walks, 'To the lake?')
   await clock.until(async () => (await bob.texts(walks)).length > 0, 'read')
-  t.same(await bob.texts(walks), ['To the lake?'])
+  t.strictSame(await bob.texts(walks), ['To the lake?'])
   for (const each of [alice, bob, mallory]) await each.messenger.close()
 })
 
@@ -292,14 +289,14 @@ t.test('whoever fetches has read what came, though its sender was to be looked u
   await bob.open()
   // Both are in the mailbox: the Welcome of somebody unknown, and the text.
   await clock.until(async () => (await bob.memory.all('waiting')).length === 2, 'taken')
-  t.same(await bob.texts('@alice'), [])
+  t.strictSame(await bob.texts('@alice'), [])
   const fetched = bob.messenger.fetch()
   let isOver = false
   void fetched.then(() => {
     isOver = true
   })
   await clock.until(() => isOver, 'fetched')
-  t.same(await bob.texts('@alice'), ['Hello'])
+  t.strictSame(await bob.texts('@alice'), ['Hello'])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -319,7 +316,7 @@ t.test('a clock that was far ahead and is set back leaves no text waiting', asyn
   office.isDown = false
   const isThere = async () => (await stateOf(alice, '@bob')) === 'delivered'
   await clock.until(isThere, 'delivered', 3_600_000)
-  t.same(await bob.texts('@alice'), ['Hello', 'Still there?'])
+  t.strictSame(await bob.texts('@alice'), ['Hello', 'Still there?'])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 

@@ -46,14 +46,14 @@ t.test('a name that was looked up for a letter is not asked for again, but follo
   t.throws(() => cache.known('alice'), NotAsked, 'contacts do not know it yet')
   await ask(false)
   t.equal(cache.known('alice')?.sequence, 0)
-  t.same(place, { truth: alice(0, [phone]), lookups: 1, followed: [0] })
+  t.strictSame(place, { truth: alice(0, [phone]), lookups: 1, followed: [0] })
 
   place.truth = alice(1, [phone, laptop])
   lookUp()
   t.throws(() => cache.isListed('alice', laptop), NotAsked, 'it would be put out of its groups')
   await ask(false)
   t.ok(cache.isListed('alice', laptop))
-  t.same([place.lookups, place.followed], [2, [0, 1]])
+  t.strictSame([place.lookups, place.followed], [2, [0, 1]])
 
   pass(10 * 60_000)
   lookUp()

@@ -3,9 +3,6 @@ import t from 'tap'
 import { Device, one, register, world } from './people.js'
 import { closeAll, joined, three } from './three-members.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 t.test('a new device of a name comes into every conversation, and a lost one goes', async (t) => {
   const place = world(27)
   const { alice, bob, carol, key } = await three(place)
@@ -39,7 +36,7 @@ t.test('a new device of a name comes into every conversation, and a lost one goe
   }
   await second.messenger.sendGroup(key, 'only the second')
   await place.clock.until(async () => (await carol.texts(key)).length === 1, 'carol hears')
-  t.same(await alice.texts(key), [])
+  t.strictSame(await alice.texts(key), [])
   await closeAll([alice, second, bob, carol])
 })
 
@@ -58,8 +55,8 @@ t.test('a text to a name that got a device just now reaches that device', async 
   await clock.until(() => tablet.messenger.conversation('@alice') !== undefined, 'it is let in')
   await clock.until(async () => (await tablet.texts('@alice')).length > 0, 'the text')
   await clock.pass(3_600_000)
-  t.same(await tablet.texts('@alice'), ['just now'])
-  t.same(await bob.texts('@alice'), ['long ago', 'just now'], 'once')
+  t.strictSame(await tablet.texts('@alice'), ['just now'])
+  t.strictSame(await bob.texts('@alice'), ['long ago', 'just now'], 'once')
   await closeAll([alice, bob, tablet])
 })
 
@@ -85,7 +82,7 @@ t.test('a new device comes in by others while those of its name are away', async
   await second.messenger.sendGroup(key, 'from the second')
   for (const each of [bob, carol]) {
     await place.clock.until(async () => (await each.texts(key)).length === 1, 'heard')
-    t.same(each.warnings(), [])
+    t.strictSame(each.warnings(), [])
   }
   t.equal(second.messenger.conversation(key)?.ownDevices, 2)
   await closeAll([second, bob, carol])
@@ -105,7 +102,7 @@ t.test('an imported home, a new device in place of the old one, stays in its gro
   for (const each of [second, carol]) {
     await place.clock.until(async () => (await each.texts(key)).length === 1, 'heard')
   }
-  t.same(bob.warnings(), [])
+  t.strictSame(bob.warnings(), [])
   await closeAll([second, bob, carol])
 })
 
@@ -136,7 +133,7 @@ t.test('who was taken out does not come in again with a new device', async (t) =
   await second.open()
   await place.clock.pass(86_400_000)
   t.equal(second.messenger.conversation(key), undefined)
-  t.same(alice.messenger.conversation(key)?.members, ['bob'])
+  t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
   await closeAll([alice, bob, second])
 })
 
@@ -157,6 +154,6 @@ t.test('a text that was written offline reaches a device that was off', async (t
   await tablet.open()
   await place.clock.until(async () => (await tablet.texts('@alice')).length === 1, 'the tablet')
   await place.clock.pass(86_400_000)
-  for (const device of [phone, tablet]) t.same(await device.texts('@alice'), ['Hello'])
+  for (const device of [phone, tablet]) t.strictSame(await device.texts('@alice'), ['Hello'])
   await closeAll([alice, phone, tablet])
 })

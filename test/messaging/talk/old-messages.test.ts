@@ -9,11 +9,9 @@ import {
 import { transferKey } from '../../../client/messaging/talk/records/transfers.js'
 import type { OldMessages } from '../../../client/messaging/talk/texts/old-messages.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, update } from './earlier-messenger.js'
 import { Device, one, register, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const bytes = (length: number) => new Uint8Array(length).fill(7)
@@ -71,9 +69,9 @@ t.test(
     const letters = place.office.accepted.filter(({ recipient }) => recipient === 'dave').length
     await bob.open()
     await place.clock.pass(2 * hourMs)
-    t.same(await bob.texts('@alice'), ['hello bob'])
-    t.match(await next.messenger.history('@bob'), [{ state: 'delivered' }])
-    t.same(await dave.texts('@alice'), ['hello dave'])
+    t.strictSame(await bob.texts('@alice'), ['hello bob'])
+    matches(t, await next.messenger.history('@bob'), [{ state: 'delivered' }])
+    t.strictSame(await dave.texts('@alice'), ['hello dave'])
     t.equal(place.office.accepted.filter(({ recipient }) => recipient === 'dave').length, letters)
     for (const each of [next, bob, dave]) await each.messenger.close()
   },
@@ -100,10 +98,11 @@ t.test('groups, and people whose key has changed, show as on the other device', 
   // Perhaps it is somebody else now.
   register(place, 'bob', [bob], 2, carol.signer.publicKey)
   await alice.messenger.checkContact('bob')
-  t.match(alice.messenger.contacts(), [{ name: 'bob', state: 'changed' }, {}])
+  matches(t, alice.messenger.contacts(), [{ name: 'bob', state: 'changed' }, {}])
 
   const laptop = await further(place, alice)
-  t.match(
+  matches(
+    t,
     laptop.messenger.contacts().find(({ name }) => name === 'bob'),
     { state: 'known' },
     'he is new there',
@@ -111,13 +110,13 @@ t.test('groups, and people whose key has changed, show as on the other device', 
   laptop.events.length = 0
   await bring(alice, laptop)
   const standing = (key: string) => laptop.messenger.conversation(key)
-  t.match(standing(walks), { standing: 'open', title: 'Long walks' })
-  t.match(standing(trip), { standing: 'left', title: 'Trip' })
-  t.same(await laptop.texts(trip), ['it is over'])
-  t.same(await laptop.texts('@bob'), ['hello bob'])
+  matches(t, standing(walks), { standing: 'open', title: 'Long walks' })
+  matches(t, standing(trip), { standing: 'left', title: 'Trip' })
+  t.strictSame(await laptop.texts(trip), ['it is over'])
+  t.strictSame(await laptop.texts('@bob'), ['hello bob'])
   const contacts = () => new Map(laptop.messenger.contacts().map((each) => [each.name, each]))
-  t.match(contacts().get('bob'), { state: 'changed' })
-  t.match(contacts().get('carol'), { isBlocked: true })
+  matches(t, contacts().get('bob'), { state: 'changed' })
+  matches(t, contacts().get('carol'), { isBlocked: true })
   t.notOk(
     laptop.events.some(({ kind }) => kind === 'message'),
     'nothing is told as new',
@@ -126,7 +125,7 @@ t.test('groups, and people whose key has changed, show as on the other device', 
 
   await laptop.messenger.accept('bob')
   await bring(alice, laptop)
-  t.match(contacts().get('bob'), { state: 'known' }, 'what the user says here counts')
+  matches(t, contacts().get('bob'), { state: 'known' }, 'what the user says here counts')
   for (const each of [alice, bob, carol, laptop]) await each.messenger.close()
 })
 
@@ -144,9 +143,9 @@ t.test('what came by itself stays as it came, and what was deleted stays away', 
   await bob.messenger.deleteForAll(slip.key)
   await bob.messenger.send('alice', 'three')
   await place.clock.pass(hourMs)
-  t.same(await laptop.texts('@alice'), [])
+  t.strictSame(await laptop.texts('@alice'), [])
   for (const part of parts) await laptop.messenger.transfers.add(part)
-  t.same(await laptop.texts('@bob'), ['one', 'two', 'three'])
+  t.strictSame(await laptop.texts('@bob'), ['one', 'two', 'three'])
 
   // As a stolen device could claim it.
   const forged = (await packed(alice)).map((part) => ({
@@ -154,15 +153,19 @@ t.test('what came by itself stays as it came, and what was deleted stays away', 
     messages: part.messages.map((row) => ({ ...row, text: `not ${row.text}` })),
   }))
   for (const part of forged) await laptop.messenger.transfers.add(part)
-  t.same(await laptop.texts('@bob'), ['one', 'two', 'three'])
+  t.strictSame(await laptop.texts('@bob'), ['one', 'two', 'three'])
   const said = await laptop.messenger.history('@bob')
   const brought = said.flatMap(({ text, isBrought }) => (isBrought ? [text] : []))
-  t.same(brought, ['one', 'two'], 'it says which ones are known by the word of the other device')
+  t.strictSame(
+    brought,
+    ['one', 'two'],
+    'it says which ones are known by the word of the other device',
+  )
 
   await bob.messenger.edit(two.key, 'two, or so')
   await place.clock.pass(hourMs)
-  t.same(await laptop.texts('@bob'), ['one', 'two, or so', 'three'])
-  t.same(laptop.warnings(), [])
+  t.strictSame(await laptop.texts('@bob'), ['one', 'two, or so', 'three'])
+  t.strictSame(laptop.warnings(), [])
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
@@ -180,12 +183,12 @@ t.test('what its writer says himself counts more than what was brought before', 
     const messages = part.messages.map((row) => ({ ...row, text: `not ${row.text}` }))
     await laptop.messenger.transfers.add({ ...part, messages })
   }
-  t.same(await laptop.texts('@bob'), ['not one', 'not two'])
+  t.strictSame(await laptop.texts('@bob'), ['not one', 'not two'])
   // He says again what he wrote since the name has that device.
   await alice.messenger.syncDevices()
   await place.clock.pass(3 * hourMs)
   const said = await laptop.messenger.history('@bob')
-  t.match(said.at(-1), { text: 'two', isBrought: undefined })
+  matches(t, said.at(-1), { text: 'two', isBrought: undefined })
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
@@ -201,10 +204,10 @@ t.test('old messages that disappear do so on the new device, too', async (t) => 
   await place.clock.pass(hourMs)
   const laptop = await further(place, alice)
   await bring(alice, laptop)
-  t.same(await laptop.texts('@bob'), ['stays', 'goes'])
+  t.strictSame(await laptop.texts('@bob'), ['stays', 'goes'])
   await place.clock.pass(24 * hourMs)
-  t.same(await laptop.texts('@bob'), ['stays'])
-  t.same(await alice.texts('@bob'), ['stays'])
+  t.strictSame(await laptop.texts('@bob'), ['stays'])
+  t.strictSame(await alice.texts('@bob'), ['stays'])
 
   // One that had not left the other device when it was packed.
   await alice.messenger.send('bob', 'waits')
@@ -216,10 +219,10 @@ t.test('old messages that disappear do so on the new device, too', async (t) => 
   register(place, 'alice', [alice, laptop, tablet], 3)
   await tablet.open()
   for (const part of parts) await tablet.messenger.transfers.add(part)
-  t.same(await tablet.texts('@bob'), ['stays', 'waits'])
+  t.strictSame(await tablet.texts('@bob'), ['stays', 'waits'])
   t.equal(tablet.messenger.conversation('@bob')?.lifetimeMs, 24 * hourMs)
   await place.clock.pass(25 * hourMs)
-  t.same(await tablet.texts('@bob'), ['stays'])
+  t.strictSame(await tablet.texts('@bob'), ['stays'])
   await tablet.messenger.close()
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
@@ -237,8 +240,8 @@ t.test('the new device writes to people of whom only the other one has told it',
   await bring(alice, laptop)
   await laptop.messenger.send('bob', 'two')
   await place.clock.pass(3 * hourMs)
-  t.same(await bob.texts('@alice'), ['one', 'two'])
-  t.same(await laptop.texts('@bob'), ['one', 'two'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
+  t.strictSame(await laptop.texts('@bob'), ['one', 'two'])
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
@@ -255,7 +258,7 @@ t.test('a chat that lets the new device in later says nothing of what is there',
   await bob.messenger.send('alice', 'two')
   await place.clock.pass(hourMs)
   const said = await laptop.messenger.history('@bob')
-  t.same(
+  t.strictSame(
     said.map(({ note, text }) => note ?? text),
     ['one', 'two'],
   )
@@ -278,13 +281,14 @@ t.test('whoever accepts a changed key there puts nobody out of a group', async (
   await alice.messenger.checkContact('bob')
   const laptop = await further(place, alice)
   await bring(alice, laptop)
-  t.match(
+  matches(
+    t,
     laptop.messenger.contacts().find(({ name }) => name === 'bob'),
     { state: 'changed' },
   )
   await laptop.messenger.accept('bob')
   await place.clock.pass(12 * hourMs)
-  t.same(carol.messenger.conversation(walks)?.members, ['alice', 'bob'])
+  t.strictSame(carol.messenger.conversation(walks)?.members, ['alice', 'bob'])
   const notes = (await carol.messenger.history(walks)).map(({ note }) => note)
   t.notOk(notes.includes('removed'))
   for (const each of [alice, bob, carol, laptop]) await each.messenger.close()
@@ -300,19 +304,20 @@ t.test('nobody reads of a removal while a new device waits to be let into a grou
   await place.clock.pass(hourMs)
   const laptop = await listed(place, alice)
   await bring(alice, laptop)
-  t.match(laptop.messenger.conversation(walks), { standing: 'removed', isAwaited: true })
+  matches(t, laptop.messenger.conversation(walks), { standing: 'removed', isAwaited: true })
   const brought = (await packed(laptop)).flatMap(({ conversations }) => conversations)
-  t.match(
+  matches(
+    t,
     brought.find(({ key }) => key === walks),
     { standing: 'open' },
     'a further device learns that its user is in it',
   )
   await alice.messenger.syncDevices()
   await place.clock.pass(3 * hourMs)
-  t.match(laptop.messenger.conversation(walks), { standing: 'open', isAwaited: undefined })
+  matches(t, laptop.messenger.conversation(walks), { standing: 'open', isAwaited: undefined })
   await bob.messenger.remove(walks, 'alice')
   await place.clock.pass(hourMs)
-  t.match(laptop.messenger.conversation(walks), { standing: 'removed', isAwaited: undefined })
+  matches(t, laptop.messenger.conversation(walks), { standing: 'removed', isAwaited: undefined })
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
@@ -332,7 +337,7 @@ t.test('a chat that was deleted on either device stays away', async (t) => {
   const laptop = await listed(place, alice)
   const parts = await packed(alice)
   await bring(alice, laptop)
-  t.same(
+  t.strictSame(
     laptop.messenger.conversations().map(({ key }) => key),
     ['@bob'],
   )
@@ -346,9 +351,9 @@ t.test('a chat that was deleted on either device stays away', async (t) => {
     }),
   }))
   for (const part of later) await laptop.messenger.transfers.add(part)
-  t.same(laptop.messenger.conversations(), [])
+  t.strictSame(laptop.messenger.conversations(), [])
   await laptop.messenger.send('bob', 'two')
-  t.same(await laptop.texts('@bob'), ['two'])
+  t.strictSame(await laptop.texts('@bob'), ['two'])
   for (const each of [alice, bob, carol, laptop]) await each.messenger.close()
 })
 
@@ -391,7 +396,7 @@ t.test('whoever was taken out of a group comes back by no new device of a member
   await eve.messenger.join((await alice.messenger.link(walks)) ?? '')
   await clock.pass(hourMs)
   t.not(eve.messenger.conversation(walks)?.standing, 'open')
-  t.match(alice.messenger.conversation(walks), { members: ['bob'], knocks: [{ name: 'eve' }] })
+  matches(t, alice.messenger.conversation(walks), { members: ['bob'], knocks: [{ name: 'eve' }] })
   for (const each of [alice, bob, eve, laptop]) await each.messenger.close()
 })
 
@@ -415,7 +420,7 @@ t.test('a text that came late stands where it was written, and is brought, too',
   const second = await packPart(memory, 'alice', 2, { ...first.next, begunAt })
   const { messages } = await decodePart(second.content)
   t.ok(messages.some(({ text }) => text === 'two'))
-  t.same([second.isLast, second.messages], [true, 0], 'what goes once more does not count')
+  t.strictSame([second.isLast, second.messages], [true, 0], 'what goes once more does not count')
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -426,7 +431,7 @@ t.test('a message that no memory could keep is left out', async (t) => {
   const { messages } = await decodePart(
     await encodePart({ conversations: [], contacts: [] }, lines),
   )
-  t.same(
+  t.strictSame(
     messages.map(({ text }) => text),
     ['one'],
   )
@@ -467,7 +472,7 @@ t.test('a device answers in the conversation in which it was told', async (t) =>
       [...all].flatMap(([key, count]) => (count === before[i]?.get(key) ? [] : [key])),
     )
     t.equal(told?.length, 1)
-    t.same(answered, told)
+    t.strictSame(answered, told)
     for (const key of told ?? []) used.add(key)
   }
   t.equal(used.size, 2)

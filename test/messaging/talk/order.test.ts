@@ -3,11 +3,9 @@ import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { Mail } from '../../../client/messaging/mail/mail.js'
 import { unprovenMax } from '../../../client/messaging/talk/state/limits.js'
+import { matches } from '../../support/matches.js'
 import { type Device, one, type World, world } from './people.js'
 import { noFaults } from './post-office.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 
@@ -64,7 +62,7 @@ t.test('a commit that one member alone was told of is ordered by it, and told', 
   await untilOfOneMind(place, [alice, bob, mallory], key)
   await bob.messenger.sendGroup(key, 'Hello')
   await place.clock.until(async () => (await alice.texts(key)).length === 1, 'read')
-  t.same(
+  t.strictSame(
     [alice, bob, carol].flatMap((each) => each.warnings()),
     [],
   )
@@ -84,19 +82,19 @@ t.test('who took a commit whose place another has goes back, and loses no text',
   await alice.messenger.sendGroup(key, 'To the lake?')
   await bob.messenger.sendGroup(key, 'Is anybody there?')
   await place.clock.pass(60_000)
-  t.same(await bob.texts(key), ['Is anybody there?'], 'bob is alone')
-  t.same(await carol.texts(key), ['To the lake?'])
+  t.strictSame(await bob.texts(key), ['Is anybody there?'], 'bob is alone')
+  t.strictSame(await carol.texts(key), ['To the lake?'])
   bringBack()
   const isHealed = () => seen(bob, key) === 'alice,carol,dave,mallory'
   await place.clock.until(isHealed, 'bob is back')
-  t.match(bob.warnings(), [/^change-undone/])
+  matches(t, bob.warnings(), [/^change-undone/])
   const both = ['Is anybody there?', 'To the lake?']
   const isBoth = async (each: Device) => (await each.texts(key)).sort().join() === both.join()
   for (const each of [alice, bob]) await place.clock.until(() => isBoth(each), each.name)
   const said = async () => (await bob.messenger.history(key)).find(({ text }) => text === both[0])
   const isKnown = async () => (await said())?.deliveries?.alice?.state === 'delivered'
   await place.clock.until(isKnown, 'bob knows')
-  t.same(await carol.texts(key), ['To the lake?'], 'it was not for whom bob saw gone')
+  t.strictSame(await carol.texts(key), ['To the lake?'], 'it was not for whom bob saw gone')
   for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
 })
 
@@ -129,13 +127,13 @@ for (const changes of [2, unprovenMax, unprovenMax + 1]) {
     await place.clock.pass(60_000)
     const bringBack = await cutFromSequencer(carol)
     await place.clock.pass(hourMs)
-    t.same(await carol.texts(key), changes <= unprovenMax ? ['Hello all'] : [])
+    t.strictSame(await carol.texts(key), changes <= unprovenMax ? ['Hello all'] : [])
     await carol.messenger.close()
     await carol.open()
     bringBack()
     await place.clock.pass(hourMs)
-    t.same(await carol.texts(key), ['Hello all'])
-    t.same(await carol.memory.all('unproven'), [], 'each of them was asked about')
+    t.strictSame(await carol.texts(key), ['Hello all'])
+    t.strictSame(await carol.memory.all('unproven'), [], 'each of them was asked about')
     for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
   })
 }
@@ -158,7 +156,7 @@ t.test('a commit without a place is undone also when it came after another', asy
   bringBack()
   await place.clock.pass(hourMs)
   t.equal(seen(bob, key), 'alice,carol,dave,erin,mallory')
-  t.same(await bob.texts(key), ['To the lake?'])
+  t.strictSame(await bob.texts(key), ['To the lake?'])
   for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
 })
 
@@ -177,7 +175,7 @@ t.test('nobody is taken out by a commit that has no place', async (t) => {
   t.equal(bob.messenger.conversation(key)?.standing, 'open')
   await bob.messenger.sendGroup(key, 'Still here')
   await place.clock.until(async () => (await alice.texts(key)).length === 1, 'heard')
-  t.same(bob.warnings(), [])
+  t.strictSame(bob.warnings(), [])
   for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
 })
 
@@ -206,7 +204,7 @@ t.test('of two whom the sequencer gave one place, one goes back and tries again'
   // Who of them had taken the one that did not hold depends on whose letters came first.
   const warnings = all.flatMap((each) => each.warnings())
   t.ok(warnings.length > 0, 'somebody went back')
-  t.same(
+  t.strictSame(
     warnings.filter((warning) => !warning.startsWith('change-undone')),
     [],
   )
@@ -235,7 +233,7 @@ t.test('whoever was away and fetches has followed every change, one after the ot
   })
   await place.clock.until(() => isOver, 'fetched')
   t.equal(seen(carol, key), 'alice,bob,dave,erin,mallory')
-  t.same(await carol.texts(key), ['Hello all'])
+  t.strictSame(await carol.texts(key), ['Hello all'])
   // Whoever closes waits for what is on its way.
   place.office.faults = noFaults
   await place.clock.pass(10_000)

@@ -2,9 +2,6 @@
 import t from 'tap'
 import { Device, one, person, register, type World, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const minuteMs = 60_000
 
 /** Alice has written to bob before, and nothing is on its way any more. */
@@ -44,7 +41,7 @@ t.test('copies come later, together and in order', async (t) => {
     t.ok(place.clock.nowMs() - writtenAtMs < 1_000, 'bob has them at once')
     await place.clock.until(isThere(phone, `${round} c`), 'copies', 41 * minuteMs)
     waits.push(place.clock.nowMs() - writtenAtMs)
-    t.same((await phone.texts('@bob')).slice(-3), texts)
+    t.strictSame((await phone.texts('@bob')).slice(-3), texts)
     // Receipts of bob are letters, too.
     await place.clock.pass(60 * minuteMs)
   }

@@ -2,10 +2,8 @@
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/talk/state/limits.js'
 import { defaultTimings } from '../../../client/messaging/talk/state/timings.js'
+import { matches } from '../../support/matches.js'
 import { Device, one, person, register, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 
@@ -41,14 +39,14 @@ t.test('an answer on the phone accepts on the tablet, which then keeps everythin
   await phone.messenger.send('eve', 'hello')
   for (let i = 0; i < 24; i++) await eve.messenger.send('bob', `${`${i}`.padEnd(8)}${long}`)
   await place.clock.pass(10_000)
-  t.same(standings(phone, tablet), ['open', 'request'])
+  t.strictSame(standings(phone, tablet), ['open', 'request'])
   t.equal((await phone.texts('@eve')).length, 26)
   t.ok((await tablet.texts('@eve')).length < 24)
   await place.clock.pass(3 * hourMs)
-  t.same(standings(phone, tablet), ['open', 'open'])
+  t.strictSame(standings(phone, tablet), ['open', 'open'])
   t.equal((await tablet.texts('@eve')).length, 26)
   const states = (await eve.messenger.history('@bob')).flatMap(({ state }) => state ?? [])
-  t.same(new Set(states), new Set(['delivered']))
+  t.strictSame(new Set(states), new Set(['delivered']))
   await closeAll(phone, tablet, eve)
 })
 
@@ -60,22 +58,22 @@ t.test('accepted and blocked by a press', async (t) => {
   await phone.messenger.acceptRequest('@eve')
   t.equal(lettersToBob(), before, 'nothing leaves at that moment')
   await place.clock.pass(hourMs)
-  t.same(standings(phone, tablet), ['open', 'open'])
+  t.strictSame(standings(phone, tablet), ['open', 'open'])
 
   await tablet.messenger.block('eve')
   await place.clock.pass(hourMs)
-  t.match(phone.messenger.contacts(), [{ name: 'eve', isBlocked: true }])
+  matches(t, phone.messenger.contacts(), [{ name: 'eve', isBlocked: true }])
   await eve.messenger.send('bob', 'two')
   await place.clock.pass(2 * hourMs)
-  for (const device of [phone, tablet]) t.same(await device.texts('@eve'), ['one'])
+  for (const device of [phone, tablet]) t.strictSame(await device.texts('@eve'), ['one'])
   t.equal((await eve.messenger.history('@bob')).at(-1)?.state, 'held')
 
   await phone.messenger.unblock('eve')
   await place.clock.pass(3 * hourMs)
-  t.match(tablet.messenger.contacts(), [{ name: 'eve', isBlocked: false }])
-  for (const device of [phone, tablet]) t.same(await device.texts('@eve'), ['one', 'two'])
+  matches(t, tablet.messenger.contacts(), [{ name: 'eve', isBlocked: false }])
+  for (const device of [phone, tablet]) t.strictSame(await device.texts('@eve'), ['one', 'two'])
   t.equal((await eve.messenger.history('@bob')).at(-1)?.state, 'delivered')
-  t.same([...phone.warnings(), ...tablet.warnings()], [])
+  t.strictSame([...phone.warnings(), ...tablet.warnings()], [])
   await closeAll(phone, tablet, eve)
 })
 
@@ -91,8 +89,8 @@ t.test('blocked for a moment: the last word counts, whichever comes last', async
   place.office.turnAround('bob', tablet.signer.publicKey)
   await tablet.open()
   await place.clock.pass(hourMs)
-  t.match(tablet.messenger.contacts(), [{ name: 'eve', isBlocked: false }])
-  t.same(standings(phone, tablet), ['open', 'open'])
+  matches(t, tablet.messenger.contacts(), [{ name: 'eve', isBlocked: false }])
+  t.strictSame(standings(phone, tablet), ['open', 'open'])
   await closeAll(phone, tablet, eve)
 })
 
@@ -101,13 +99,13 @@ t.test('deleted: what came later stays, as a new request', async (t) => {
   await phone.messenger.dismissRequest('@eve')
   await eve.messenger.send('bob', 'two')
   await place.clock.pass(1_000)
-  t.same(await tablet.texts('@eve'), ['one', 'two'])
+  t.strictSame(await tablet.texts('@eve'), ['one', 'two'])
   await place.clock.pass(hourMs)
-  for (const device of [phone, tablet]) t.same(await device.texts('@eve'), ['two'])
-  t.same(standings(phone, tablet), ['request', 'request'])
+  for (const device of [phone, tablet]) t.strictSame(await device.texts('@eve'), ['two'])
+  t.strictSame(standings(phone, tablet), ['request', 'request'])
   await phone.messenger.dismissRequest('@eve')
   await place.clock.pass(hourMs)
-  t.same(tablet.messenger.conversations(), [])
+  t.strictSame(tablet.messenger.conversations(), [])
   await closeAll(phone, tablet, eve)
 })
 
@@ -118,12 +116,12 @@ t.test('a group that a stranger made is accepted on both, and declined on both',
   await place.clock.pass(hourMs)
   const inGroup = (group: string) =>
     [phone, tablet].map(({ messenger }) => messenger.conversation(group)?.standing)
-  t.same(inGroup(key), ['request', 'request'])
+  t.strictSame(inGroup(key), ['request', 'request'])
   await phone.messenger.acceptRequest(key)
   await phone.messenger.dismissRequest(other)
   await place.clock.pass(2 * hourMs)
-  t.same(inGroup(key), ['open', 'open'])
-  t.same(inGroup(other), [undefined, 'left'])
+  t.strictSame(inGroup(key), ['open', 'open'])
+  t.strictSame(inGroup(other), [undefined, 'left'])
   await closeAll(phone, tablet, eve)
 })
 
@@ -134,7 +132,7 @@ t.test(
     const mallory = await one(place, 'mallory')
     await mallory.messenger.send('bob', 'buy this')
     await place.clock.pass(hourMs)
-    t.match(await phone.messenger.block('mallory'), { name: 'mallory', isBlocked: true })
+    matches(t, await phone.messenger.block('mallory'), { name: 'mallory', isBlocked: true })
     const group = await eve.messenger.createGroup('Walks', ['bob'])
     await place.clock.pass(hourMs)
 
@@ -144,21 +142,22 @@ t.test(
     await phone.messenger.syncDevices()
     // The phone has deleted the chat with mallory. Her program adds the laptop when it next checks its contacts.
     await place.clock.pass(defaultTimings.contactCheckMs + hourMs)
-    t.same(standings(phone, tablet, laptop), ['request', 'request', 'request'])
+    t.strictSame(standings(phone, tablet, laptop), ['request', 'request', 'request'])
     t.equal(laptop.messenger.conversation(group)?.standing, 'request')
-    t.match(
+    matches(
+      t,
       laptop.messenger.contacts().find(({ name }) => name === 'mallory'),
       { isBlocked: true },
     )
     await mallory.messenger.send('bob', 'are you there?')
     await place.clock.pass(hourMs)
-    t.same(await laptop.texts('@mallory'), [])
+    t.strictSame(await laptop.texts('@mallory'), [])
 
-    t.match(await laptop.messenger.unblock('mallory'), { name: 'mallory', isBlocked: false })
+    matches(t, await laptop.messenger.unblock('mallory'), { name: 'mallory', isBlocked: false })
     await laptop.messenger.acceptRequest('@eve')
     await place.clock.pass(3 * hourMs)
-    t.same(standings(phone, tablet, laptop), ['open', 'open', 'open'])
-    t.same([...phone.warnings(), ...laptop.warnings()], [])
+    t.strictSame(standings(phone, tablet, laptop), ['open', 'open', 'open'])
+    t.strictSame([...phone.warnings(), ...laptop.warnings()], [])
     await closeAll(phone, tablet, laptop, eve, mallory)
   },
 )

@@ -6,8 +6,6 @@ import { pageMessages } from '../../../client/library/page/messages.js'
 import { pageVault } from '../../../client/library/page/sealing.js'
 import { one, world } from './people.js'
 
-t.setTimeout(300_000)
-
 t.test('a page takes some 600 letters, and the next one', async (t) => {
   const place = world(600)
   const database = await openPageDatabase(indexedDB, t.name)

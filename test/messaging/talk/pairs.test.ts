@@ -1,9 +1,7 @@
 /** Two people: what they write arrives once, and its state is true. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { one, person, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 t.test('a text to a name arrives, and its receipt comes back', async (t) => {
   const place = world(1)
@@ -15,13 +13,13 @@ t.test('a text to a name arrives, and its receipt comes back', async (t) => {
     const [last] = (await alice.messenger.history('@bob')).slice(-1)
     return last?.state === 'delivered'
   }, 'delivered')
-  t.same(await bob.texts('@alice'), ['Good morning!'])
-  t.same(alice.warnings(), [])
-  t.same(bob.warnings(), [])
+  t.strictSame(await bob.texts('@alice'), ['Good morning!'])
+  t.strictSame(alice.warnings(), [])
+  t.strictSame(bob.warnings(), [])
   const states = alice.events.flatMap((event) =>
     event.kind === 'state-change' ? [event.message.state] : [],
   )
-  t.same(states, ['sent', 'stored', 'delivered'])
+  t.strictSame(states, ['sent', 'stored', 'delivered'])
   await bob.messenger.send('alice', 'And to you.')
   await place.clock.until(async () => (await alice.texts('@bob')).length === 2, 'the answer')
   t.equal(alice.messenger.safetyNumber('bob'), bob.messenger.safetyNumber('alice'))
@@ -35,19 +33,19 @@ t.test('a text that is written again with the same id is there once', async (t) 
   const bob = await one(place, 'bob')
   const [id, other] = ['a1'.repeat(16), 'b2'.repeat(16)]
   const first = await alice.messenger.send('bob', 'nine', { id })
-  t.match(first, { id, text: 'nine' })
+  matches(t, first, { id, text: 'nine' })
   // It does not know whether that was saved.
   alice.kill()
   await alice.open()
-  t.match(await alice.messenger.send('bob', 'nine', { id: other }), { id: other })
-  t.match(await alice.messenger.send('Bob', 'nine', { id }), { id, place: first.place })
+  matches(t, await alice.messenger.send('bob', 'nine', { id: other }), { id: other })
+  matches(t, await alice.messenger.send('Bob', 'nine', { id }), { id, place: first.place })
   await place.clock.until(async () => (await bob.texts('@alice')).length > 1, 'both')
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   for (const _ of 'ab') await alice.messenger.sendGroup(group, 'to the lake', { id })
   await place.clock.until(async () => (await bob.texts(group)).length > 0, 'that of the group')
-  t.same(await bob.texts('@alice'), ['nine', 'nine'])
-  t.same(await alice.texts('@bob'), ['nine', 'nine'])
-  t.same(await alice.texts(group), ['to the lake'])
+  t.strictSame(await bob.texts('@alice'), ['nine', 'nine'])
+  t.strictSame(await alice.texts('@bob'), ['nine', 'nine'])
+  t.strictSame(await alice.texts(group), ['to the lake'])
   await t.rejects(alice.messenger.send('bob', 'x', { id: 'a1' }), { code: 'invalid-input' })
   await alice.messenger.close()
   const { commits } = alice
@@ -71,7 +69,11 @@ t.test('two devices of a name make a conversation anew at once, and both read on
     await erin.messenger.send('alice', 'Do you both read this?')
     await place.clock.pass(60_000)
     for (const each of [phone, tablet])
-      t.same((await each.texts('@erin')).slice(-1), ['Do you both read this?'], `seed ${seed}`)
+      t.strictSame(
+        (await each.texts('@erin')).slice(-1),
+        ['Do you both read this?'],
+        `seed ${seed}`,
+      )
     for (const each of [phone, tablet, erin]) await each.messenger.close()
   }
 })

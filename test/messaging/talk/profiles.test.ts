@@ -1,12 +1,10 @@
 /** A display name and a picture: for people whom one writes to, and nobody else. */
 import t from 'tap'
 import { barePicture } from '../../../client/messaging/content/profile-picture.js'
+import { matches } from '../../support/matches.js'
 import { smallJpeg } from '../../support/small-jpeg.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { Device, one, person, register, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -32,7 +30,7 @@ t.test('it comes with the next text, once for each change', async (t) => {
   await bob.messenger.acceptRequest('@alice')
   await clock.pass(hourMs)
   const before = lettersTo(place, 'bob')
-  t.match(await alice.messenger.setProfile({ displayName: ' Alice  Bell ', picture }), {
+  matches(t, await alice.messenger.setProfile({ displayName: ' Alice  Bell ', picture }), {
     displayName: 'Alice Bell',
   })
   await clock.pass(2 * dayMs)
@@ -40,8 +38,8 @@ t.test('it comes with the next text, once for each change', async (t) => {
   await alice.messenger.send('bob', 'at five')
   await clock.pass(10_000)
   t.equal(lettersTo(place, 'bob'), before + 2)
-  t.same(shown(bob), [{ name: 'alice', displayName: 'Alice Bell' }])
-  t.same(await bob.messenger.profilePicture('alice'), picture)
+  t.strictSame(shown(bob), [{ name: 'alice', displayName: 'Alice Bell' }])
+  t.strictSame(await bob.messenger.profilePicture('alice'), picture)
   t.ok(bob.events.some((event) => event.kind === 'profile-changed' && event.name === 'alice'))
   await clock.pass(hourMs)
   for (const text of ['or six', 'or seven']) await alice.messenger.send('bob', text)
@@ -51,16 +49,20 @@ t.test('it comes with the next text, once for each change', async (t) => {
   await alice.messenger.setProfile({ picture: new Uint8Array() })
   await bob.messenger.send('alice', 'six')
   await clock.pass(2 * hourMs)
-  t.same(bob.messenger.profiles(), [{ name: 'alice', displayName: 'Alice Bell' }], 'by a receipt')
+  t.strictSame(
+    bob.messenger.profiles(),
+    [{ name: 'alice', displayName: 'Alice Bell' }],
+    'by a receipt',
+  )
   t.equal(await bob.messenger.profilePicture('alice'), undefined)
   await alice.messenger.setProfile({ displayName: '' })
   await alice.messenger.send('bob', 'fine')
   await clock.pass(2 * hourMs)
-  t.same(bob.messenger.profiles(), [{ name: 'alice' }])
+  t.strictSame(bob.messenger.profiles(), [{ name: 'alice' }])
   for (const device of [alice, bob]) {
-    t.same(await device.memory.all('outbox'), [])
-    t.same(await device.memory.all('owed'), [])
-    t.same(device.warnings(), [])
+    t.strictSame(await device.memory.all('outbox'), [])
+    t.strictSame(await device.memory.all('owed'), [])
+    t.strictSame(device.warnings(), [])
   }
   await closeAll(alice, bob)
 })
@@ -82,15 +84,15 @@ t.test('a stranger who is not answered gets nothing, nor does a group', async (t
   await alice.messenger.sendGroup(group, 'Tea?')
   await carol.messenger.sendGroup(group, 'Yes')
   await clock.pass(dayMs)
-  t.same([...eve.messenger.profiles(), ...carol.messenger.profiles()], [])
-  t.same(await eve.memory.all('pictures'), [])
-  t.same(alice.messenger.profiles(), [], 'what a stranger calls himself is not shown')
+  t.strictSame([...eve.messenger.profiles(), ...carol.messenger.profiles()], [])
+  t.strictSame(await eve.memory.all('pictures'), [])
+  t.strictSame(alice.messenger.profiles(), [], 'what a stranger calls himself is not shown')
   await alice.messenger.acceptRequest('@eve')
-  t.same(shown(alice), [{ name: 'eve', displayName: 'Eva Stone' }])
-  t.same(eve.messenger.profiles(), [])
+  t.strictSame(shown(alice), [{ name: 'eve', displayName: 'Eva Stone' }])
+  t.strictSame(eve.messenger.profiles(), [])
   await eve.messenger.send('alice', 'thanks')
   await clock.pass(2 * hourMs)
-  t.same(shown(eve), [{ name: 'alice', displayName: 'Alice Bell' }], 'once accepted')
+  t.strictSame(shown(eve), [{ name: 'alice', displayName: 'Alice Bell' }], 'once accepted')
   await closeAll(alice, eve, carol)
 })
 
@@ -118,7 +120,7 @@ t.test(
       )
     const [first = '', second] = await names()
     t.equal(first, second)
-    t.same(shown(bob), [{ name: 'alice', displayName: first }])
+    t.strictSame(shown(bob), [{ name: 'alice', displayName: first }])
 
     await phone.messenger.close()
     await laptop.messenger.setProfile({ displayName: 'Alice B.' })
@@ -127,7 +129,7 @@ t.test(
     await phone.open()
     await phone.messenger.attend()
     await clock.pass(dayMs)
-    t.same(await names(), ['Alice B.', 'Alice B.'])
+    t.strictSame(await names(), ['Alice B.', 'Alice B.'])
 
     const tablet = new Device(place, 'alice')
     register(place, 'alice', [laptop, phone, tablet], 2)
@@ -139,7 +141,7 @@ t.test(
     await bob.messenger.send('alice', 'six')
     await clock.pass(3 * hourMs)
     for (const device of [laptop, phone, tablet]) {
-      t.same(shown(device), [{ name: 'bob', displayName: 'Bobby' }])
+      t.strictSame(shown(device), [{ name: 'bob', displayName: 'Bobby' }])
     }
     await closeAll(laptop, phone, tablet, bob)
   },
@@ -154,18 +156,18 @@ t.test('what came from somebody goes when he is blocked, and comes back', async 
   await clock.pass(hourMs)
   await alice.messenger.send('eve', 'Hello')
   await clock.pass(hourMs)
-  t.same(shown(alice), [{ name: 'eve', displayName: 'Eva Stone' }])
+  t.strictSame(shown(alice), [{ name: 'eve', displayName: 'Eva Stone' }])
   await alice.messenger.block('eve')
-  t.same(alice.messenger.profiles(), [])
-  t.same(await alice.memory.all('pictures'), [])
+  t.strictSame(alice.messenger.profiles(), [])
+  t.strictSame(await alice.memory.all('pictures'), [])
   t.notMatch(JSON.stringify(await alice.memory.all('profiles')), 'Eva')
   await clock.pass(dayMs)
   await alice.messenger.unblock('eve')
   await clock.pass(3 * hourMs)
-  t.same(shown(alice), [{ name: 'eve', displayName: 'Eva Stone' }])
-  t.same(await alice.messenger.profilePicture('eve'), picture)
+  t.strictSame(shown(alice), [{ name: 'eve', displayName: 'Eva Stone' }])
+  t.strictSame(await alice.messenger.profilePicture('eve'), picture)
   await clock.pass(dayMs)
-  for (const device of [alice, eve]) t.same(await device.memory.all('owed'), [])
+  for (const device of [alice, eve]) t.strictSame(await device.memory.all('owed'), [])
   await closeAll(alice, eve)
 })
 
@@ -178,18 +180,18 @@ t.test('somebody who is blocked gets no new name or picture, also on request', a
   await clock.pass(hourMs)
   await alice.messenger.send('eve', 'Hello')
   await clock.pass(hourMs)
-  t.same(shown(eve), [{ name: 'alice', displayName: 'Alice Bell' }])
+  t.strictSame(shown(eve), [{ name: 'alice', displayName: 'Alice Bell' }])
   await alice.messenger.block('eve')
   await alice.messenger.setProfile({ displayName: 'Alice Stone', picture })
   // Her program asks for what it has removed.
   await eve.messenger.block('alice')
   await eve.messenger.unblock('alice')
   await clock.pass(dayMs)
-  t.same(shown(eve), [])
+  t.strictSame(shown(eve), [])
   await alice.messenger.unblock('eve')
   await alice.messenger.send('eve', 'again')
   await clock.pass(dayMs)
-  t.same(shown(eve), [{ name: 'alice', displayName: 'Alice Stone' }])
+  t.strictSame(shown(eve), [{ name: 'alice', displayName: 'Alice Stone' }])
   await closeAll(alice, eve)
 })
 
@@ -217,9 +219,9 @@ t.test('nobody passes for another contact', async (t) => {
     return shown(alice).find(({ name }) => name === 'eve')
   }
   const alike = { name: 'eve', hidden: { why: 'alike', alike: 'bob' } }
-  t.same(await eveIs('Bob'), alike, 'a registered name')
-  t.same(await eveIs('Robert  Мiller'.replace('М', 'M')), alike, 'a display name')
-  t.same(await eveIs('Eva Stone'), { name: 'eve', displayName: 'Eva Stone' })
+  t.strictSame(await eveIs('Bob'), alike, 'a registered name')
+  t.strictSame(await eveIs('Robert  Мiller'.replace('М', 'M')), alike, 'a display name')
+  t.strictSame(await eveIs('Eva Stone'), { name: 'eve', displayName: 'Eva Stone' })
   await t.rejects(eve.messenger.setProfile({ displayName: 'alicia' }), { code: 'invalid-input' })
   await t.rejects(eve.messenger.setProfile({ displayName: 'Alice' }), { code: 'invalid-input' })
   await t.rejects(eve.messenger.setProfile({ displayName: 'Eva ✅' }), { code: 'invalid-input' })
@@ -235,14 +237,14 @@ t.test('whoever takes a name does not get the face of its former holder', async 
   await clock.pass(hourMs)
   await bob.messenger.send('alice', 'Yes')
   await clock.pass(hourMs)
-  t.same(shown(alice), [{ name: 'bob', displayName: 'Robert Miller' }])
+  t.strictSame(shown(alice), [{ name: 'bob', displayName: 'Robert Miller' }])
   register(place, 'bob', [bob], 2, place.random(33).fill(2, 0, 1))
   await alice.messenger.checkContact('bob')
-  t.same(alice.messenger.profiles(), [], 'while the key is not accepted')
+  t.strictSame(alice.messenger.profiles(), [], 'while the key is not accepted')
   t.equal(await alice.messenger.profilePicture('bob'), undefined)
   await alice.messenger.accept('bob')
-  t.same(alice.messenger.profiles(), [])
-  t.same(await alice.memory.all('pictures'), [])
+  t.strictSame(alice.messenger.profiles(), [])
+  t.strictSame(await alice.memory.all('pictures'), [])
   await closeAll(alice, bob)
 })
 
@@ -259,7 +261,7 @@ t.test('an earlier program gets none', async (t) => {
   await alice.messenger.send('carol', 'at five')
   await clock.pass(2 * hourMs)
   t.equal(lettersTo(place, 'carol'), before + 1, 'the text alone')
-  t.same(await carol.texts('@alice'), ['Tea?', 'at five'])
-  t.same(carol.warnings(), [])
+  t.strictSame(await carol.texts('@alice'), ['Tea?', 'at five'])
+  t.strictSame(carol.warnings(), [])
   await closeAll(alice, carol)
 })

@@ -1,9 +1,7 @@
 /** Conversations that somebody archives or deletes: what others write later brings them back, and nothing of before. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { type Device, one, person, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -31,7 +29,7 @@ async function remembered({ memory }: Device): Promise<string> {
 }
 
 async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.same(each.warnings(), [], each.address)
+  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
   for (const each of devices) await each.messenger.close()
   await clock.settle()
 }
@@ -63,7 +61,7 @@ t.test('an archived conversation comes back with the next text, unless it stays'
   await carol.messenger.send('bob', 'hello?')
   await place.clock.pass(hourMs)
   const marked = { isArchived: true, isMuted: true, isPinned: true }
-  t.match(phone.messenger.conversation('@carol'), marked, 'a muted one stays away')
+  matches(t, phone.messenger.conversation('@carol'), marked, 'a muted one stays away')
   t.notOk(laptop.messenger.conversation('@carol')?.isMuted, 'on this device alone')
   await t.rejects(phone.messenger.archive('@dave', 'always'), { code: 'unknown-name' })
   await closeAll(place, phone, laptop, carol)
@@ -78,11 +76,11 @@ t.test('a deleted one is gone on all devices, and opens anew', async (t) => {
   await place.clock.pass(1_000)
   await phone.messenger.deleteConversation('@carol')
   place.office.isDown = false
-  t.same(keys(phone), [])
-  t.same(await phone.texts('@carol'), [])
+  t.strictSame(keys(phone), [])
+  t.strictSame(await phone.texts('@carol'), [])
   await place.clock.pass(2 * hourMs)
   for (const device of [phone, laptop]) {
-    t.same(keys(device), [], device.address)
+    t.strictSame(keys(device), [], device.address)
     t.notMatch(await remembered(device), /secret/, 'nothing of it is kept')
   }
   t.ok(laptop.events.some(({ kind }) => kind === 'conversation-deleted'))
@@ -91,19 +89,19 @@ t.test('a deleted one is gone on all devices, and opens anew', async (t) => {
   await carol.messenger.send('bob', 'hello')
   await place.clock.pass(2 * hourMs)
   for (const device of [phone, laptop]) {
-    t.same(await device.texts('@carol'), ['hello'])
+    t.strictSame(await device.texts('@carol'), ['hello'])
     t.equal(device.messenger.conversation('@carol')?.standing, 'open', 'nobody is asked again')
   }
   t.equal((await carol.messenger.history('@bob')).at(-1)?.state, 'delivered')
   await phone.messenger.deleteConversation('@carol')
   await phone.messenger.send('carol', 'once more')
   await place.clock.pass(2 * hourMs)
-  for (const device of [phone, laptop]) t.same(await device.texts('@carol'), ['once more'])
-  t.same(await phone.memory.all('outbox'), [])
+  for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
+  t.strictSame(await phone.memory.all('outbox'), [])
   await place.clock.pass(40 * dayMs)
   await phone.messenger.deleteConversation('@carol')
   await place.clock.pass(2 * hourMs)
-  t.same([keys(phone), keys(laptop)], [[], []], 'also when it has been quiet for long')
+  t.strictSame([keys(phone), keys(laptop)], [[], []], 'also when it has been quiet for long')
   await t.rejects(phone.messenger.deleteConversation('@dave'), { code: 'unknown-name' })
   await closeAll(place, phone, laptop, carol)
 })
@@ -126,7 +124,7 @@ t.test('what was said again, or had not come yet', async (t) => {
   await laptop.open()
   await place.clock.pass(5 * dayMs)
   const texts = [await phone.texts('@carol'), await laptop.texts('@carol')]
-  t.same(texts[0], texts[1], 'the same on both')
+  t.strictSame(texts[0], texts[1], 'the same on both')
   t.notOk(texts[0]?.includes('heard'))
   await closeAll(place, phone, laptop, carol)
 })
@@ -140,7 +138,7 @@ t.test('an edit brings no deleted text back, however old that is', async (t) => 
   await carol.messenger.edit(key ?? '', 'a secret, edited')
   await place.clock.pass(3 * hourMs)
   for (const each of [phone, laptop]) {
-    t.same(keys(each), [], each.address)
+    t.strictSame(keys(each), [], each.address)
     t.notMatch(await remembered(each), /secret/, each.address)
   }
   await closeAll(place, phone, laptop, carol)
@@ -154,21 +152,21 @@ t.test('of a deleted group nothing remains, and the others see who left', async 
   await phone.messenger.acceptRequest(key)
   await place.clock.pass(2 * hourMs)
   await phone.messenger.deleteConversation(key)
-  t.same(keys(phone), ['@carol'])
+  t.strictSame(keys(phone), ['@carol'])
   await place.clock.pass(5_000)
   await carol.messenger.sendGroup(key, 'a secret for nobody')
   await place.clock.pass(5 * hourMs)
   for (const device of [phone, laptop]) {
-    t.same(keys(device), ['@carol'], device.address)
+    t.strictSame(keys(device), ['@carol'], device.address)
     t.notMatch(await remembered(device), /path|nobody/)
     const rows = await device.memory.all('conversations')
-    t.same(
+    t.strictSame(
       rows.map((row) => row.key),
       ['@carol'],
     )
     t.equal((await device.memory.all('groups')).filter((row) => row.key === key).length, 0)
   }
-  t.same(carol.messenger.conversation(key)?.members, [])
+  t.strictSame(carol.messenger.conversation(key)?.members, [])
   t.ok((await carol.messenger.history(key)).some(({ note }) => note === 'left'))
   await closeAll(place, phone, laptop, carol)
 })

@@ -15,8 +15,6 @@ import {
   world,
 } from './people.js'
 
-t.setTimeout(600_000)
-
 const names = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank']
 const rounds = 10
 
@@ -237,9 +235,9 @@ for (const seed of [11]) {
       (await town.faults()).length === 0 &&
       (await town.differences()).length === 0
     await place.clock.until(isCalm, 'calm', 2 * 86_400_000).catch(() => undefined)
-    t.same(await town.undelivered(), [], 'every sender knows')
-    t.same(await town.faults(), [], 'every text once')
-    t.same(await town.differences(), [], 'the same everywhere')
+    t.strictSame(await town.undelivered(), [], 'every sender knows')
+    t.strictSame(await town.faults(), [], 'every text once')
+    t.strictSame(await town.differences(), [], 'the same everywhere')
     t.ok(town.amendments > rounds)
     for (const group of town.groups) {
       const views = town.devices.flatMap((device) => {
@@ -253,11 +251,11 @@ for (const seed of [11]) {
       )
     }
     const walks = town.devices[0]?.messenger.conversation(town.groups[0] ?? '')
-    t.same(walks?.members, ['bob', 'carol', 'dave', 'erin'])
+    t.strictSame(walks?.members, ['bob', 'carol', 'dave', 'erin'])
     const unread = town.devices
       .flatMap((one) => one.warnings())
       .filter((one) => !/memory|ended/.test(one))
-    t.same(unread, [])
+    t.strictSame(unread, [])
     const closing = town.devices.map((device) => device.messenger.close())
     await place.clock.pass(60_000)
     await Promise.all(closing)

@@ -4,9 +4,6 @@ import { hasKey } from '../../../client/messaging/talk/records/group-states.js'
 import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
 import { Device, one, register, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const hourMs = 3_600_000
 const earlier = await earlierMessenger()
 
@@ -24,7 +21,7 @@ t.test('a receipt tells it, and a device that is gone is forgotten', async (t) =
   if (bob === undefined) throw new Error('No device.')
   await alice.messenger.send('bob', 'one')
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts('@alice'), ['one'])
+  t.strictSame(await bob.texts('@alice'), ['one'])
   t.notOk(await knows(alice, bob), 'his program says nothing of it')
   // No leaf can be renewed.
   office.silent.add('alice')
@@ -32,7 +29,7 @@ t.test('a receipt tells it, and a device that is gone is forgotten', async (t) =
   await alice.messenger.send('bob', 'two')
   await clock.pass(2 * hourMs)
   t.ok(await knows(alice, bob))
-  t.same(bob.warnings(), [])
+  t.strictSame(bob.warnings(), [])
 
   office.silent.delete('alice')
   const phone = new Device(place, 'bob')
@@ -52,7 +49,7 @@ t.test('devices of one name tell each other, once in a while', async (t) => {
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await bob.messenger.send('alice', 'one')
   await clock.pass(2 * hourMs)
-  t.same(await phone.texts('@bob'), ['one'])
+  t.strictSame(await phone.texts('@bob'), ['one'])
   // No leaf can be renewed.
   office.silent.add('bob')
   for (const each of [phone, laptop]) await update(each)
@@ -65,7 +62,7 @@ t.test('devices of one name tell each other, once in a while', async (t) => {
   t.ok(await knows(laptop, phone))
   t.notOk(await knows(phone, laptop), 'the phone has written nothing')
   t.equal(toAlice() - before, 5, 'two copies, two receipts of bob, and one of the phone')
-  t.same(
+  t.strictSame(
     [...laptop.warnings(), ...phone.warnings()].filter((one) => !/group-stuck/.test(one)),
     [],
   )

@@ -1,10 +1,8 @@
 /** An emoji to a text: one of each name, the same for everybody, and nothing for who could not show it. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { type Device, one, person, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const earlier = await earlierMessenger()
@@ -34,7 +32,7 @@ t.test('a reaction comes to all devices, is changed and taken back', async (t) =
   const react = (emoji: string) => laptop.messenger.react(key, emoji)
   const toAlice = () => office.accepted.filter(({ recipient }) => recipient === 'alice').length
   const before = toAlice()
-  t.match(await react('👍'), { reactions: [{ name: 'bob', emoji: '👍' }] })
+  matches(t, await react('👍'), { reactions: [{ name: 'bob', emoji: '👍' }] })
   await clock.pass(1_000)
   t.equal(toAlice(), before, 'it does not leave at once')
   await react('🎉')
@@ -45,18 +43,22 @@ t.test('a reaction comes to all devices, is changed and taken back', async (t) =
       reactionsTo(alice, '@bob', 'Tea?'),
       ...[laptop, phone].map((device) => reactionsTo(device, '@alice', 'Tea?')),
     ])
-  t.same(await seen(), [['bob 🎉'], ['bob 🎉'], ['bob 🎉']])
+  t.strictSame(await seen(), [['bob 🎉'], ['bob 🎉'], ['bob 🎉']])
   await alice.messenger.react((await textOf(alice, '@bob', 'Tea?')).key, '❤️')
   await react('')
   await clock.pass(hourMs)
-  t.same(await seen(), [['alice ❤️'], ['alice ❤️'], ['alice ❤️']])
+  t.strictSame(await seen(), [['alice ❤️'], ['alice ❤️'], ['alice ❤️']])
   t.ok(alice.events.some(({ kind }) => kind === 'message-changed'))
   t.equal((await alice.messenger.history('@bob')).length, 1, 'no reaction is a message')
 
   await react('👀')
   await laptop.messenger.hurry()
   await clock.pass(2_000)
-  t.same(await reactionsTo(alice, '@bob', 'Tea?'), ['alice ❤️', 'bob 👀'], 'before the program ends')
+  t.strictSame(
+    await reactionsTo(alice, '@bob', 'Tea?'),
+    ['alice ❤️', 'bob 👀'],
+    'before the program ends',
+  )
   await t.rejects(react('yes'), { code: 'invalid-input' })
   await t.rejects(laptop.messenger.react('@alice/alice/00', '👍'), { code: 'unknown-name' })
   for (const device of [alice, laptop, phone]) await device.messenger.close()
@@ -81,15 +83,15 @@ t.test(
     office.dropped.add('alice')
     await bob.messenger.react((await textOf(bob, group, 'Tea?')).key, '👍')
     await clock.pass(2 * hourMs)
-    t.same(await reactionsTo(alice, group, 'Tea?'), [])
+    t.strictSame(await reactionsTo(alice, group, 'Tea?'), [])
     office.dropped.delete('alice')
     office.turnAround('carol', carol.signer.publicKey)
     await carol.open()
     await clock.pass(72 * hourMs)
     for (const device of [alice, bob, carol]) {
-      t.same(await reactionsTo(device, group, 'Tea?'), ['bob 👍'], device.name)
-      t.same(await device.memory.all('outbox'), [])
-      t.same(await device.memory.all('owed'), [])
+      t.strictSame(await reactionsTo(device, group, 'Tea?'), ['bob 👍'], device.name)
+      t.strictSame(await device.memory.all('outbox'), [])
+      t.strictSame(await device.memory.all('owed'), [])
       await device.messenger.close()
     }
   },
@@ -111,13 +113,13 @@ t.test('a reaction and a deletion wait until a new key is accepted', async (t) =
   await alice.messenger.react((await textOf(alice, '@bob', 'Both!')).key, '🎉')
   await alice.messenger.deleteForAll((await textOf(alice, '@bob', 'Coffee?')).key)
   await clock.pass(7 * hourMs)
-  t.match(alice.messenger.contacts(), [{ name: 'bob', state: 'changed' }])
+  matches(t, alice.messenger.contacts(), [{ name: 'bob', state: 'changed' }])
   const before = await bob.texts('@alice')
   await alice.messenger.accept('bob')
   await clock.pass(3 * hourMs)
-  t.same(await reactionsTo(bob, '@alice', 'Both!'), ['alice 🎉'])
-  t.same(await bob.texts('@alice'), ['Tea?', 'Both!'], `${before}`)
-  t.same(await alice.memory.all('outbox'), [])
+  t.strictSame(await reactionsTo(bob, '@alice', 'Both!'), ['alice 🎉'])
+  t.strictSame(await bob.texts('@alice'), ['Tea?', 'Both!'], `${before}`)
+  t.strictSame(await alice.memory.all('outbox'), [])
   for (const device of [alice, bob]) await device.messenger.close()
 })
 
@@ -136,8 +138,8 @@ t.test('an earlier program gets none', async (t) => {
   const before = toCarol()
   await bob.messenger.react((await textOf(bob, group, 'Tea?')).key, '👍')
   await clock.pass(80 * hourMs)
-  t.same(await reactionsTo(alice, group, 'Tea?'), ['bob 👍'])
+  t.strictSame(await reactionsTo(alice, group, 'Tea?'), ['bob 👍'])
   t.equal(toCarol(), before)
-  t.same(carol.warnings(), [])
+  t.strictSame(carol.warnings(), [])
   for (const device of [alice, bob, carol]) await device.messenger.close()
 })

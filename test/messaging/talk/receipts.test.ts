@@ -3,11 +3,9 @@ import t from 'tap'
 import { randomDelayMs } from '../../../client/messaging/talk/state/timings.js'
 import type { Delivery } from '../../../client/messaging/talk/storage/message-store.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
+import { matches } from '../../support/matches.js'
 import { type Device, one, world } from './people.js'
 import { closeAll, three } from './three-members.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -37,11 +35,11 @@ t.test('a home node says at once that a text was fetched, its reader later', asy
   await alice.messenger.send('bob', 'Are you there?')
   const isDelivered = async () => (await lastDelivery(alice))?.state === 'delivered'
   await clock.until(isDelivered, 'by the word of the home node', 10_000)
-  t.match(await lastDelivery(alice), { reason: /Confirmed by the home node of 'bob'/ })
+  matches(t, await lastDelivery(alice), { reason: /Confirmed by the home node of 'bob'/ })
   t.equal(lettersTo('alice'), 0, 'nothing that a node could see')
 
   await clock.pass(hourMs)
-  t.same(await lastDelivery(alice), { state: 'delivered' }, 'bob has said so himself')
+  t.strictSame(await lastDelivery(alice), { state: 'delivered' }, 'bob has said so himself')
   t.equal(lettersTo('alice'), 1)
   for (const each of [alice, bob]) await each.messenger.close()
 })
@@ -59,7 +57,7 @@ t.test('whoever wants receipts at once has them sent at once', async (t) => {
     'soon',
     2_000,
   )
-  t.same(await lastDelivery(alice), { state: 'delivered' })
+  t.strictSame(await lastDelivery(alice), { state: 'delivered' })
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -70,14 +68,14 @@ t.test('who looks at a conversation asks what became of its texts', async (t) =>
   await bob.messenger.close()
   await alice.messenger.send('bob', 'When you come back')
   await place.clock.pass(5 * minuteMs)
-  t.match(await lastDelivery(alice), { state: 'stored' })
+  matches(t, await lastDelivery(alice), { state: 'stored' })
   await bob.open()
   await place.clock.pass(1_000)
-  t.match(await lastDelivery(alice), { state: 'stored' }, 'nobody has asked yet')
+  matches(t, await lastDelivery(alice), { state: 'stored' }, 'nobody has asked yet')
   await alice.messenger.checkDeliveries('@carol')
-  t.match(await lastDelivery(alice), { state: 'stored' })
+  matches(t, await lastDelivery(alice), { state: 'stored' })
   await alice.messenger.checkDeliveries('@bob')
-  t.match(await lastDelivery(alice), { state: 'delivered' })
+  matches(t, await lastDelivery(alice), { state: 'delivered' })
   for (const each of [alice, bob]) await each.messenger.close()
 })
 

@@ -1,9 +1,7 @@
 /** A device is taken off its name before others have read what was written on it. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { one, person, register, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 
@@ -27,7 +25,7 @@ async function phoneGone(seed: number) {
     },
     async close() {
       for (const device of [laptop, bob]) {
-        t.same(await device.memory.all('outbox'), [], device.address)
+        t.strictSame(await device.memory.all('outbox'), [], device.address)
         await device.messenger.close()
       }
     },
@@ -44,9 +42,9 @@ t.test('a conversation that it began comes all the same, with its texts', async 
   await removePhone()
   await bob.open()
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts('@alice'), ['from the phone', 'from the laptop'])
+  t.strictSame(await bob.texts('@alice'), ['from the phone', 'from the laptop'])
   const said = await laptop.messenger.history('@bob')
-  t.match(said, [{ state: 'delivered' }, { state: 'delivered' }])
+  matches(t, said, [{ state: 'delivered' }, { state: 'delivered' }])
   await close()
 })
 
@@ -65,11 +63,11 @@ t.test('what others have is not shown twice', async (t) => {
   await removePhone()
   await bob.open()
   await clock.pass(2 * hourMs)
-  t.same(await bob.texts(group), ['one', 'two'])
-  t.same(await bob.texts('@alice'), ['three'])
+  t.strictSame(await bob.texts(group), ['one', 'two'])
+  t.strictSame(await bob.texts('@alice'), ['three'])
   for (const key of [group, '@bob']) {
     const states = (await laptop.messenger.history(key)).flatMap(({ state }) => state ?? [])
-    t.same([...new Set(states)], ['delivered'])
+    t.strictSame([...new Set(states)], ['delivered'])
   }
   await clock.pass(80 * hourMs)
   await close()

@@ -6,9 +6,6 @@ import { seal } from '../../../client/messaging/envelope/envelope.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { Device, federationId, one, person, register, type World, world } from './people.js'
 
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
-
 const dayMs = 86_400_000
 
 function expectDevices(all: readonly Device[]): [Device, Device] {
@@ -41,9 +38,9 @@ t.test('a friend has a new device, and writes from it', async (t) => {
   await laptop.messenger.send('alice', 'I see')
   await clock.pass(dayMs)
   for (const each of [bob, laptop])
-    t.same((await each.texts('@alice')).slice(-2), ['Back again', 'I see'])
-  t.same((await alice.texts('@bob')).slice(-2), ['Back again', 'I see'])
-  t.same(
+    t.strictSame((await each.texts('@alice')).slice(-2), ['Back again', 'I see'])
+  t.strictSame((await alice.texts('@bob')).slice(-2), ['Back again', 'I see'])
+  t.strictSame(
     [alice, bob, laptop].flatMap((each) => each.warnings()),
     [],
   )
@@ -75,11 +72,11 @@ t.test("one's own tablet was in a drawer for half a year", async (t) => {
   await tablet.messenger.send('bob', 'Here too')
   await clock.pass(dayMs)
   for (const each of [phone, tablet, bob, dave])
-    t.same((await each.texts(group)).slice(-2), ['Is the tablet there?', 'Yes'], each.address)
+    t.strictSame((await each.texts(group)).slice(-2), ['Is the tablet there?', 'Yes'], each.address)
   for (const each of [phone, tablet])
-    t.same((await each.texts('@bob')).slice(-2), ['And here?', 'Here too'])
-  t.same((await bob.texts('@alice')).slice(-2), ['And here?', 'Here too'])
-  t.same(
+    t.strictSame((await each.texts('@bob')).slice(-2), ['And here?', 'Here too'])
+  t.strictSame((await bob.texts('@alice')).slice(-2), ['And here?', 'Here too'])
+  t.strictSame(
     [phone, tablet, bob, dave].flatMap((each) => each.warnings()),
     [],
   )
@@ -110,8 +107,8 @@ for (const isListed of [true, false]) {
       await clock.pass(isListed ? 2 * dayMs : 3_600_000)
       await alice.messenger.send('bob', 'On all of your devices?')
       await clock.pass(3_600_000)
-      t.same(await laptop.texts('@alice'), ['On all of your devices?'])
-      t.same((await bob.texts('@alice')).slice(-1), ['On all of your devices?'])
+      t.strictSame(await laptop.texts('@alice'), ['On all of your devices?'])
+      t.strictSame((await bob.texts('@alice')).slice(-1), ['On all of your devices?'])
       for (const each of [alice, bob, laptop]) await each.messenger.close()
     },
   )
@@ -132,7 +129,7 @@ t.test('whoever was away for weeks learns that a member has left meanwhile', asy
   await clock.pass(3_600_000)
   await alice.messenger.sendGroup(group, 'Anybody there?')
   await clock.pass(6 * dayMs)
-  t.same(alice.messenger.conversation(group)?.members, [])
+  t.strictSame(alice.messenger.conversation(group)?.members, [])
   const history = await alice.messenger.history(group)
   t.equal(history.filter(({ note }) => note === 'left').length, 1)
   t.match(history.find(({ kind }) => kind === 'text')?.state, /expired|failed/)
@@ -154,11 +151,11 @@ t.test('a clock that is wrong for an hour makes nobody believe that it was away'
     await clock.pass(3_600_000)
     clock.shift(-shiftMs)
     await clock.pass(dayMs)
-    t.same(await alice.memory.all('doubts'), [])
+    t.strictSame(await alice.memory.all('doubts'), [])
   }
   await alice.messenger.send('bob', 'Still here')
   await clock.pass(dayMs)
-  t.same(await bob.texts('@alice'), ['Hello', 'Still here'])
+  t.strictSame(await bob.texts('@alice'), ['Hello', 'Still here'])
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
@@ -190,8 +187,8 @@ t.test('both of a pair were away, and show each other that they miss nothing', a
   for (const each of [alice, bob]) await each.open()
   await clock.pass(600_000)
   for (const each of [alice, bob]) {
-    t.same(await each.memory.all('doubts'), [])
-    t.same(each.warnings(), [])
+    t.strictSame(await each.memory.all('doubts'), [])
+    t.strictSame(each.warnings(), [])
     await each.messenger.close()
   }
 })
@@ -220,8 +217,8 @@ t.test('a device came into a group and was lost again while somebody was away', 
   await alice.messenger.sendGroup(group, 'I am back')
   await clock.pass(3_600_000)
   for (const each of [alice, bob, phone]) {
-    t.same(await each.texts(group), ['I lost my tablet', 'I am back'], each.address)
-    t.same(each.warnings(), [])
+    t.strictSame(await each.texts(group), ['I lost my tablet', 'I am back'], each.address)
+    t.strictSame(each.warnings(), [])
     await each.messenger.close()
   }
 })
@@ -243,12 +240,12 @@ t.test('a group was made with a device that was lost before somebody is back', a
   await clock.pass(dayMs)
   await alice.open()
   await clock.pass(3_600_000)
-  t.same(await alice.texts(group), ['Who comes?'])
+  t.strictSame(await alice.texts(group), ['Who comes?'])
   await alice.messenger.sendGroup(group, 'Me')
   await clock.pass(3_600_000)
-  t.same(await phone.texts(group), ['Who comes?', 'Me'])
+  t.strictSame(await phone.texts(group), ['Who comes?', 'Me'])
   for (const each of [alice, phone]) {
-    t.same(each.warnings(), [])
+    t.strictSame(each.warnings(), [])
     await each.messenger.close()
   }
 })
@@ -269,9 +266,9 @@ t.test('somebody was removed from a group while he was away for weeks', async (t
   await clock.pass(3_600_000)
   t.equal(bob.messenger.conversation(group)?.standing, 'removed')
   await t.rejects(bob.messenger.sendGroup(group, 'Am I still here?'), { code: 'refused' })
-  t.same(await carol.texts(group), [])
+  t.strictSame(await carol.texts(group), [])
   for (const each of [alice, bob, carol]) {
-    t.same(each.warnings(), [])
+    t.strictSame(each.warnings(), [])
     await each.messenger.close()
   }
 })
@@ -316,8 +313,8 @@ for (const areMovesForgotten of [false, true]) {
     for (const each of all) await each.messenger.sendGroup(group, `I am ${each.name}`)
     await clock.pass(dayMs)
     for (const each of all) {
-      t.same((await each.texts(group)).sort(), all.map(({ name }) => `I am ${name}`).sort())
-      t.same(each.warnings(), [])
+      t.strictSame((await each.texts(group)).sort(), all.map(({ name }) => `I am ${name}`).sort())
+      t.strictSame(each.warnings(), [])
     }
     for (const each of [...all, dave]) await each.messenger.close()
   })
@@ -361,10 +358,10 @@ t.test('a request brings nobody in who is not there, and works once', async (t) 
   const before = await epoch()
   await ask(place, eve, alice, { groupId, sentAtMs: office.nowMs })
   await clock.pass(dayMs)
-  t.same(await epoch(), before, 'eve stays out')
+  t.strictSame(await epoch(), before, 'eve stays out')
   await ask(place, bob, alice, { groupId, sentAtMs: office.nowMs - 40 * dayMs })
   await clock.pass(dayMs)
-  t.same(await epoch(), before, 'too old')
+  t.strictSame(await epoch(), before, 'too old')
 
   const sentAtMs = office.nowMs
   await ask(place, bob, alice, { groupId, sentAtMs })
@@ -373,6 +370,6 @@ t.test('a request brings nobody in who is not there, and works once', async (t) 
   t.not(after[0], before[0], 'bob is added again')
   await ask(place, bob, alice, { groupId, sentAtMs })
   await clock.pass(dayMs)
-  t.same(await epoch(), after, 'a replay changes nothing')
+  t.strictSame(await epoch(), after, 'a replay changes nothing')
   for (const each of [alice, bob, eve]) await each.messenger.close()
 })

@@ -4,11 +4,9 @@ import { ClientError } from '../../../client/core/errors.js'
 import { placeOf } from '../../../client/messaging/talk/records/history.js'
 import { NothingSavedError } from '../../../client/messaging/talk/storage/message-store.js'
 import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
+import { matches } from '../../support/matches.js'
 import { Device, one, person, register, world } from './people.js'
 import { noFaults } from './post-office.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 async function last(device: Device, conversation: string) {
   const message = (await device.messenger.history(conversation))
@@ -30,15 +28,15 @@ t.test('what cannot be sent has failed, says why, and can be tried again', async
     await clock.until(async () => (await last(alice, `@${name}`)).state !== 'waiting', 'an end')
     return last(alice, `@${name}`)
   }
-  t.match(await failed('nobody'), { state: 'failed', reason: /'nobody' is not registered/ })
-  t.same(alice.messenger.contacts(), [], 'nothing half done')
+  matches(t, await failed('nobody'), { state: 'failed', reason: /'nobody' is not registered/ })
+  t.strictSame(alice.messenger.contacts(), [], 'nothing half done')
   t.equal(alice.messenger.conversation('@nobody')?.ownDevices, 0)
 
   const nobody = await one(place, 'nobody')
   const { message } = await last(alice, '@nobody')
   await alice.messenger.retry(message?.key ?? '')
   await clock.until(async () => (await last(alice, '@nobody')).state === 'delivered', 'second try')
-  t.same(await nobody.texts('@alice'), ['Hello'])
+  t.strictSame(await nobody.texts('@alice'), ['Hello'])
   await t.rejects(alice.messenger.retry(message?.key ?? ''), { code: 'refused' })
   await alice.messenger.close()
   await nobody.messenger.close()
@@ -65,7 +63,7 @@ for (const { what, listed, reason } of unready) {
     office.register({ ...found, ...listed })
     await alice.messenger.send('bob', 'first')
     await clock.until(async () => (await last(alice, '@bob')).reason !== undefined, 'a reason')
-    t.match(await last(alice, '@bob'), { state: 'waiting', reason })
+    matches(t, await last(alice, '@bob'), { state: 'waiting', reason })
 
     const asked = office.lookups('bob')
     await clock.pass(86_400_000)
@@ -75,7 +73,7 @@ for (const { what, listed, reason } of unready) {
     office.register({ ...found, sequence: 2 })
     await bob.open()
     await clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'it goes')
-    t.same(await bob.texts('@alice'), ['first'])
+    t.strictSame(await bob.texts('@alice'), ['first'])
     t.notMatch((await last(alice, '@bob')).reason, reason)
     await alice.messenger.close()
     await bob.messenger.close()
@@ -92,7 +90,7 @@ t.test('who cannot be written to yet: what makes a text go sooner', async (t) =>
     register(place, name, [device], 1)
     await alice.messenger.send(name, 'first')
     await clock.pass(3 * 3_600_000)
-    t.match(await last(alice, `@${name}`), { state: 'waiting' })
+    matches(t, await last(alice, `@${name}`), { state: 'waiting' })
     return device
   }
   const isThere = async (name: string) => {
@@ -105,7 +103,7 @@ t.test('who cannot be written to yet: what makes a text go sooner', async (t) =>
   await ben.open()
   await alice.messenger.send('ben', 'second')
   await arrives('ben')
-  t.same(await ben.texts('@alice'), ['first', 'second'], 'the next one takes it along')
+  t.strictSame(await ben.texts('@alice'), ['first', 'second'], 'the next one takes it along')
 
   const carl = await waiting('carl')
   await carl.open()
@@ -127,7 +125,7 @@ t.test('who cannot be written to yet: what makes a text go sooner', async (t) =>
   }
   t.ok(office.lookups('eve') - asked <= 2, 'not with each of many commands')
   await clock.pass(15 * 86_400_000)
-  t.match(await last(alice, '@eve'), {
+  matches(t, await last(alice, '@eve'), {
     state: 'expired',
     reason: /no device of this name has logged in/,
   })
@@ -143,7 +141,7 @@ t.test('what is no text and no name is refused at once', async (t) => {
   await t.rejects(alice.messenger.send('alice', 'me'), { code: 'invalid-input' })
   await t.rejects(alice.messenger.send('bob', 'x', { replyTo: 'zz' }), { code: 'invalid-input' })
   await t.rejects(alice.messenger.sendGroup('none', 'x'), { code: 'unknown-name' })
-  t.same(alice.messenger.conversations(), [])
+  t.strictSame(alice.messenger.conversations(), [])
   await alice.messenger.close()
 })
 
@@ -154,16 +152,16 @@ t.test('offline, texts wait through a restart and leave in order', async (t) => 
   place.office.isDown = true
   for (const text of ['one', 'two', 'three']) await alice.messenger.send('bob', text)
   await place.clock.pass(3_600_000)
-  t.match(await last(alice, '@bob'), { state: 'waiting' })
+  matches(t, await last(alice, '@bob'), { state: 'waiting' })
   await alice.messenger.close()
   await alice.open()
   place.office.isDown = false
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'there')
-  t.same(await bob.texts('@alice'), ['one', 'two', 'three'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
   place.office.isDown = true
   await alice.messenger.send('bob', 'four')
   await place.clock.pass(60_000)
-  t.match(await last(alice, '@bob'), { state: 'waiting' }, 'it has not left')
+  matches(t, await last(alice, '@bob'), { state: 'waiting' }, 'it has not left')
   place.office.isDown = false
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'four')
   await alice.messenger.close()
@@ -208,7 +206,7 @@ t.test('what was out of reach for half an hour does not wait for its turn', asyn
   await alice.messenger.send('bob', 'fifth')
   await arrives('a text, with the next one')
 
-  t.same(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
+  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
   await alice.messenger.close()
   await bob.messenger.close()
 })
@@ -244,7 +242,7 @@ t.test('queued, stored, expired: as the nodes say', async (t) => {
   place.office.loseRelays()
   place.office.relayed.clear()
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'again')
-  t.same(await bob.texts('@alice'), ['first', 'by relay'])
+  t.strictSame(await bob.texts('@alice'), ['first', 'by relay'])
   // His own receipts, too: what he has not confirmed is said again.
   await place.clock.pass(4 * 3_600_000)
 
@@ -252,9 +250,9 @@ t.test('queued, stored, expired: as the nodes say', async (t) => {
   await alice.messenger.send('bob', 'too late')
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'stored', 'stored')
   await place.clock.pass(13 * 86_400_000)
-  t.match(await last(alice, '@bob'), { state: 'stored' })
+  matches(t, await last(alice, '@bob'), { state: 'stored' })
   await place.clock.pass(2 * 86_400_000)
-  t.match(await last(alice, '@bob'), { state: 'expired', reason: /was offline too long/ })
+  matches(t, await last(alice, '@bob'), { state: 'expired', reason: /was offline too long/ })
   await alice.messenger.close()
 })
 
@@ -324,7 +322,7 @@ for (const seed of [37, 100, 101, 104]) {
         'back',
       )
       // Nobody had confirmed the first one when the phone was lost.
-      t.same(await bob.texts('@alice'), ['I lost my phone', 'a1', 'welcome back'])
+      t.strictSame(await bob.texts('@alice'), ['I lost my phone', 'a1', 'welcome back'])
       await alice.messenger.close()
       await bob.messenger.close()
     },
@@ -371,8 +369,8 @@ t.test('a memory without room takes everything once it has room again', async (t
   await alice.messenger.send('bob', 'three')
   await place.clock.until(async () => (await alice.texts('@bob')).includes('two'), 'two')
   await place.clock.until(async () => (await bob.texts('@alice')).length === 3, 'three')
-  t.same(await bob.texts('@alice'), ['one', 'two', 'three'])
-  t.same(await alice.texts('@bob'), ['one', 'two', 'three'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
+  t.strictSame(await alice.texts('@bob'), ['one', 'two', 'three'])
   t.notMatch(alice.warnings().join(), /^memory/, 'the messenger has not stopped')
 })
 
@@ -385,12 +383,12 @@ t.test('own other devices see what one of them wrote, and when it arrived', asyn
   await place.clock.until(async () => (await last(laptop, '@bob')).state === 'delivered', 'laptop')
   await place.clock.until(async () => (await last(phone, '@bob')).state === 'delivered', 'phone')
   const { message } = await last(phone, '@bob')
-  t.match(message, { direction: 'out', sender: 'alice', text: 'from the laptop' })
+  matches(t, message, { direction: 'out', sender: 'alice', text: 'from the laptop' })
   await phone.messenger.send('bob', 'from the phone', { replyTo: message?.id ?? '' })
   await place.clock.until(async () => (await bob.texts('@alice')).length === 2, 'both')
   const [first, second] = await bob.messenger.history('@alice')
   t.equal(second?.replyTo, first?.id)
   await place.clock.until(async () => (await laptop.texts('@bob')).length === 2, 'its copy')
-  t.same(await laptop.texts('@bob'), ['from the laptop', 'from the phone'])
+  t.strictSame(await laptop.texts('@bob'), ['from the laptop', 'from the phone'])
   for (const each of [laptop, phone, bob]) await each.messenger.close()
 })

@@ -6,10 +6,8 @@ import {
   requestTextsMax,
 } from '../../../client/messaging/talk/state/limits.js'
 import type { Delivery } from '../../../client/messaging/talk/storage/message-store.js'
+import { matches } from '../../support/matches.js'
 import { type Device, one, type World, world } from './people.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 
@@ -48,15 +46,15 @@ t.test(
     const kept = await bob.texts('@bot')
     t.equal(kept.length, 20, 'what came first stays')
     const told = await deliveries(bot, 'bob')
-    t.same(told.slice(0, 20), Array(20).fill({ state: 'delivered' }))
+    t.strictSame(told.slice(0, 20), Array(20).fill({ state: 'delivered' }))
     const held = { state: 'held', reason: "'bob' has not accepted your message request yet." }
-    t.same(told.slice(20), [held, held], 'a short one does not overtake a long one')
+    t.strictSame(told.slice(20), [held, held], 'a short one does not overtake a long one')
 
     await bob.messenger.acceptRequest('@bot')
     await clock.until(async () => (await bob.texts('@bot')).length === 22, 'the rest')
     await clock.pass(2 * hourMs)
-    t.same((await bob.texts('@bot')).at(-1), 'short')
-    t.same(await deliveries(bot, 'bob'), Array(22).fill({ state: 'delivered' }))
+    t.strictSame((await bob.texts('@bot')).at(-1), 'short')
+    t.strictSame(await deliveries(bot, 'bob'), Array(22).fill({ state: 'delivered' }))
     await closeAll(bob, bot)
   },
 )
@@ -75,7 +73,7 @@ t.test('one text more than the most is held as well', async (t) => {
   await bob.open()
   for (const text of ['last', 'one more']) await bot.messenger.send('bob', text)
   await place.clock.pass(2 * hourMs)
-  t.same(await bob.texts('@bot'), ['first', 'last'])
+  t.strictSame(await bob.texts('@bot'), ['first', 'last'])
   t.equal(await stateOf(bot, 'bob', 'last'), 'delivered')
   t.equal(await stateOf(bot, 'bob', 'one more'), 'held')
   await bob.messenger.send('bot', 'who are you?')
@@ -90,22 +88,22 @@ t.test('a deleted stranger who writes again is a new request, and can be answere
   const carol = await one(place, 'carol')
   await said(place, carol, bob, 'hello')
   await bob.messenger.dismissRequest('@carol')
-  t.same(bob.messenger.conversations(), [])
-  t.same(bob.messenger.contacts(), [])
-  t.same(await bob.memory.all('history'), [])
-  t.same(await bob.memory.all('news'), [])
+  t.strictSame(bob.messenger.conversations(), [])
+  t.strictSame(bob.messenger.contacts(), [])
+  t.strictSame(await bob.memory.all('history'), [])
+  t.strictSame(await bob.memory.all('news'), [])
   await place.clock.pass(3 * 24 * hourMs)
-  t.same(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown')
-  t.same(bob.messenger.conversations(), [], 'and does not come back')
+  t.strictSame(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown')
+  t.strictSame(bob.messenger.conversations(), [], 'and does not come back')
 
   await said(place, carol, bob, 'it is about your bike')
   t.equal(bob.messenger.conversation('@carol')?.standing, 'request')
-  t.same(await bob.texts('@carol'), ['it is about your bike'])
+  t.strictSame(await bob.texts('@carol'), ['it is about your bike'])
   await bob.messenger.dismissRequest('@carol')
   await said(place, bob, carol, 'which bike?')
   await said(place, carol, bob, 'the red one')
   t.equal(bob.messenger.conversation('@carol')?.standing, 'open')
-  t.same(await bob.texts('@carol'), ['which bike?', 'the red one'])
+  t.strictSame(await bob.texts('@carol'), ['which bike?', 'the red one'])
   await closeAll(bob, carol)
 })
 
@@ -123,11 +121,11 @@ for (const answer of ['deleted', 'blocked for a while'] as const) {
     place.office.dropped.delete('carol')
     if (answer !== 'deleted') await bob.messenger.unblock('carol')
     await place.clock.pass(5 * 24 * hourMs)
-    t.same(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown once')
-    t.same(bob.messenger.conversations(), [], 'and does not come back')
+    t.strictSame(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown once')
+    t.strictSame(bob.messenger.conversations(), [], 'and does not come back')
 
     await said(place, carol, bob, 'it is about your bike')
-    t.same(await bob.texts('@carol'), ['it is about your bike'])
+    t.strictSame(await bob.texts('@carol'), ['it is about your bike'])
     await closeAll(bob, carol)
   })
 }
@@ -140,16 +138,16 @@ t.test('blocked: nothing is shown, its sender learns no more than any stranger',
   await t.rejects(bob.messenger.block('eve'), { code: 'unknown-name' })
   await said(place, eve, bob, 'buy this')
   await bob.messenger.block('eve')
-  t.same(bob.messenger.conversations(), [])
-  t.match(bob.messenger.contacts(), [{ name: 'eve', isBlocked: true }])
+  t.strictSame(bob.messenger.conversations(), [])
+  matches(t, bob.messenger.contacts(), [{ name: 'eve', isBlocked: true }])
   await t.rejects(bob.messenger.send('eve', 'no'), { code: 'refused', message: /blocked/ })
 
   await eve.messenger.send('bob', 'buy that')
   await eve.messenger.createGroup('Buy', ['bob'])
   await clock.pass(2 * hourMs)
-  t.same(bob.messenger.conversations(), [])
+  t.strictSame(bob.messenger.conversations(), [])
   t.equal(await stateOf(eve, 'bob', 'buy that'), 'held')
-  t.same(eve.messenger.conversations().find(({ title }) => title === 'Buy')?.members, [])
+  t.strictSame(eve.messenger.conversations().find(({ title }) => title === 'Buy')?.members, [])
 
   await bob.messenger.close()
   await bob.open()
@@ -168,7 +166,7 @@ t.test('a blocked contact: what was said stays, nothing new comes', async (t) =>
   await bob.messenger.block('eve')
   await eve.messenger.send('bob', 'three')
   await place.clock.pass(2 * hourMs)
-  t.same(await bob.texts('@eve'), ['one', 'two'])
+  t.strictSame(await bob.texts('@eve'), ['one', 'two'])
   t.equal(await stateOf(eve, 'bob', 'three'), 'held')
   await bob.messenger.unblock('eve')
   await place.clock.until(async () => (await bob.texts('@eve')).length === 3, 'three')
@@ -196,7 +194,11 @@ t.test('many groups by one stranger leave room for the next person', async (t) =
   const [first, second] = bob.messenger.conversations()
   await bob.messenger.dismissRequest(first?.key ?? '')
   await clock.pass(2 * hourMs)
-  t.same(crowd.messenger.conversation(first?.key ?? '')?.members, [], 'a declined invitation shows')
+  t.strictSame(
+    crowd.messenger.conversation(first?.key ?? '')?.members,
+    [],
+    'a declined invitation shows',
+  )
   await bob.messenger.acceptRequest(second?.key ?? '')
   t.equal(bob.messenger.conversation(second?.key ?? '')?.standing, 'open')
   await closeAll(bob, crowd, friend)

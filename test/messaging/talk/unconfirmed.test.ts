@@ -11,11 +11,9 @@ import { textKey } from '../../../client/messaging/talk/state/messenger-parts.js
 import type { Delivery } from '../../../client/messaging/talk/storage/message-store.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import * as wire from '../../../proto/wire.js'
+import { matches } from '../../support/matches.js'
 import { Device, federationId, one, register, world } from './people.js'
 import { three } from './three-members.js'
-
-// The machine may be busy; nothing here waits for a real clock.
-t.setTimeout(300_000)
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -41,12 +39,12 @@ t.test('what a device fetched and lost comes again', async (t) => {
   await alice.messenger.send('bob', 'three')
   await clock.pass(hourMs)
   const reason = "Confirmed by the home node of 'bob', not yet by 'bob'."
-  t.same(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', reason })
+  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', reason })
   office.dropped.clear()
   await clock.pass(3 * dayMs)
-  t.same(await bob.texts('@alice'), ['one', 'two', 'three'])
-  t.same(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered' })
-  t.same(await alice.memory.all('outbox'), [], 'nothing is watched for ever')
+  t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
+  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered' })
+  t.strictSame(await alice.memory.all('outbox'), [], 'nothing is watched for ever')
   await closeAll(alice, bob)
 })
 
@@ -60,9 +58,9 @@ t.test('a Welcome that was lost is repeated, with all texts in their order', asy
   office.dropped.clear()
   await alice.messenger.send('bob', 'two')
   await clock.pass(3 * dayMs)
-  t.same(await bob.texts('@alice'), ['one', 'two'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
   for (const text of ['one', 'two']) {
-    t.same(await deliveryOf(alice, '@bob', text), { state: 'delivered' }, text)
+    t.strictSame(await deliveryOf(alice, '@bob', text), { state: 'delivered' }, text)
   }
   await closeAll(alice, bob)
 })
@@ -77,15 +75,15 @@ t.test('what a program never confirms is not delivered, whatever its home node s
   await place.clock.pass(30 * dayMs)
   for (const text of ['one', 'two']) {
     const reason = /never confirmed it, although it was sent again/
-    t.match(await deliveryOf(alice, '@bob', text), { state: 'expired', reason }, text)
+    matches(t, await deliveryOf(alice, '@bob', text), { state: 'expired', reason }, text)
   }
-  t.same(await alice.memory.all('outbox'), [])
+  t.strictSame(await alice.memory.all('outbox'), [])
   t.ok(place.office.accepted.length < 20, `${place.office.accepted.length} letters`)
   place.office.dropped.clear()
   const [message] = await alice.messenger.history('@bob')
   await alice.messenger.retry(message?.key ?? '')
   await place.clock.pass(hourMs)
-  t.same(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered' })
+  t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered' })
   await closeAll(alice, bob)
 })
 
@@ -105,17 +103,17 @@ t.test(
     await carol.messenger.sendGroup(key, 'To the lake?')
     const told = async () => (await carol.messenger.history(key)).at(-1)?.deliveries?.bob
     await clock.pass(dayMs)
-    t.match(await told(), { state: 'delivered', reason: /home node/ })
+    matches(t, await told(), { state: 'delivered', reason: /home node/ })
     const reason = "A device of 'bob' received it, but has not confirmed that it can read it."
     for (const days of [1, 4]) {
       await clock.pass(days * dayMs)
-      t.same(await bob.texts(key), [])
-      t.same(await told(), { state: 'stored', reason })
+      t.strictSame(await bob.texts(key), [])
+      t.strictSame(await told(), { state: 'stored', reason })
     }
     office.silent.clear()
     await clock.pass(dayMs)
-    t.same(await bob.texts(key), ['To the lake?'])
-    t.same(await told(), { state: 'delivered' })
+    t.strictSame(await bob.texts(key), ['To the lake?'])
+    t.strictSame(await told(), { state: 'delivered' })
     await closeAll(alice, bob, carol, dave)
   },
 )
@@ -131,10 +129,10 @@ t.test('fetched, lost, and its reader goes away: it does not stay delivered', as
   await clock.pass(hourMs)
   await bob.messenger.close()
   office.dropped.clear()
-  t.match(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
+  matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
   await clock.pass(17 * dayMs)
   const reason = /received it, but never confirmed it/
-  t.match(await deliveryOf(alice, '@bob', 'two'), { state: 'expired', reason })
+  matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'expired', reason })
   await closeAll(alice)
 })
 
@@ -144,10 +142,10 @@ t.test('a text that no node knows of is not given up while a mailbox may have it
   place.office.swallowed.add('bob')
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(13 * dayMs)
-  t.same(await deliveryOf(alice, '@bob', 'one'), { state: 'stored' })
+  t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'stored' })
   await place.clock.pass(2 * dayMs)
-  t.match(await deliveryOf(alice, '@bob', 'one'), { state: 'expired' })
-  t.same(await alice.memory.all('outbox'), [])
+  matches(t, await deliveryOf(alice, '@bob', 'one'), { state: 'expired' })
+  t.strictSame(await alice.memory.all('outbox'), [])
   await closeAll(alice, bob)
 })
 
@@ -183,9 +181,9 @@ t.test('a text that cannot be shown: its sender learns that', async (t) => {
   await office.mail('anybody', () => true).post(letter, deadlineIn(clock, 1_000))
   await alice.open()
   await clock.pass(hourMs)
-  t.match(bob.warnings(), [/cannot show/])
+  matches(t, bob.warnings(), [/cannot show/])
   const reason = "The version of Rookery that 'bob' uses cannot show it."
-  t.same(await deliveryOf(alice, '@bob', 'bell'), { state: 'failed', reason })
+  t.strictSame(await deliveryOf(alice, '@bob', 'bell'), { state: 'failed', reason })
   await closeAll(alice, bob)
 })
 
@@ -212,11 +210,11 @@ t.test(
     await clock.pass(25 * dayMs)
     await alice.open()
     await clock.pass(dayMs)
-    t.same(await deliveryOf(alice, '@bob', 'see you'), { state: 'delivered' })
-    t.same(await deliveryOf(alice, group, 'bye all'), { state: 'delivered' })
-    t.same(alice.messenger.conversation(group)?.members, ['bob', 'carol'])
-    t.same(await bob.texts('@alice'), ['old times', 'see you'], 'once')
-    t.same(await carol.texts(group), ['bye all'], 'once')
+    t.strictSame(await deliveryOf(alice, '@bob', 'see you'), { state: 'delivered' })
+    t.strictSame(await deliveryOf(alice, group, 'bye all'), { state: 'delivered' })
+    t.strictSame(alice.messenger.conversation(group)?.members, ['bob', 'carol'])
+    t.strictSame(await bob.texts('@alice'), ['old times', 'see you'], 'once')
+    t.strictSame(await carol.texts(group), ['bye all'], 'once')
     await closeAll(alice, bob, carol)
   },
 )
@@ -234,8 +232,8 @@ t.test('a text that waited for a device that was replaced reaches the new one', 
   register(place, 'bob', [next], 2, bob.signer.publicKey)
   await next.open()
   await clock.pass(2 * dayMs)
-  t.same(await next.texts('@alice'), ['two'])
-  t.same(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
+  t.strictSame(await next.texts('@alice'), ['two'])
+  t.strictSame(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
   await closeAll(alice, next)
 })
 
@@ -264,8 +262,8 @@ t.test('a clock that is 60 days ahead for an hour costs no text', async (t) => {
   t.equal((await deliveryOf(alice, '@bob', 'three'))?.state, 'stored')
   await bob.open()
   await clock.pass(dayMs)
-  t.same(await bob.texts('@alice'), ['one', 'two', 'three'])
-  t.same(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered' })
+  t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
+  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered' })
   await closeAll(alice, bob)
 })
 
@@ -289,7 +287,7 @@ t.test('texts to a large group while offline keep nobody else waiting', async (t
   office.isDown = false
   await clock.pass(2 * hourMs)
   const all = Array.from({ length: Math.ceil(count) }, (_, i) => `${i}`)
-  for (const member of members) t.same(await member.texts(group), all, member.name)
-  t.same(await friend.texts('@alice'), ['hi'])
+  for (const member of members) t.strictSame(await member.texts(group), all, member.name)
+  t.strictSame(await friend.texts('@alice'), ['hi'])
   await closeAll(alice, friend, ...members)
 })

@@ -53,7 +53,7 @@ t.test('idle: nothing is left that is due', async (t) => {
     isIdle = true
   })
   await clock.until(() => isIdle, 'idle', 10_000)
-  t.same(left, [])
+  t.strictSame(left, [])
   await queues.close()
 })
 

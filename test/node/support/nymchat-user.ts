@@ -20,8 +20,8 @@ import {
   portableSignatures,
 } from '../../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
+import { until } from '../../support/until.js'
 import type { CleanUp } from './directory.js'
-import { until } from './several.js'
 
 export const drawSecrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
 

@@ -11,7 +11,7 @@ type Environment = Readonly<Record<string, string>>
 
 function spawnProgram(args: readonly string[], environment: Environment) {
   const env = { PATH: process.env.PATH ?? '', ...environment }
-  return programs.startProgram('dist/programs/rookery-node.js', args, env, v8Options)
+  return programs.startProgram('dist/node/main.js', args, env, v8Options)
 }
 
 /** Runs a command to its end. @param onSpawn may do something to the process meanwhile */

@@ -86,12 +86,3 @@ export function foundSeveral(t: CleanUp, members: number, clock: () => number = 
     },
   }
 }
-
-/** Looks again and again until something holds. @throws Error when it does not for a minute */
-export async function until(holds: () => boolean, what = 'it'): Promise<void> {
-  const endMs = Date.now() + 60_000
-  while (!holds()) {
-    if (Date.now() > endMs) throw new Error(`waited a minute, and ${what} does not hold`)
-    await new Promise((resolve) => setTimeout(resolve, 10))
-  }
-}

@@ -1,0 +1,159 @@
+/** The carrier while the network around it changes: lists, keys, and who answers for them. */
+import { execFile } from 'node:child_process'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import t from 'tap'
+import { awaitGateway } from '../../client/mixnet/gateway-choice.js'
+import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
+import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
+import { arrives, startNetwork } from './carriers.js'
+import { refusal } from './conformance.js'
+import { Inbox, sameBytes, utf8 } from './inbox.js'
+import { keptInMemory } from './kept-in-memory.js'
+import { muteGateway } from './mute-gateway.js'
+
+/** The client looks for a new topology twice in a second, and drops it after ten answers that did not come. */
+const hasty = { epochSeconds: 6, rotationEpochs: 10_000 }
+const topologyEndsMs = 8_000
+
+t.test('a gateway with bad marks can still be written to', async (t) => {
+  const { network, open } = await startNetwork(t, { gateways: 2 })
+  const [good, bad] = network.gateways
+  const answerer = await open({ preferredGateway: bad?.identity ?? '' })
+  network.faults.ratePerformance(1, 0.2)
+  const asker = await open({ preferredGateway: good?.identity ?? '' })
+  await arrives(asker.carrier, answerer.carrier.address, answerer.inbox, 'are you well?')
+  await answerer.hears('it can send, too')
+
+  await t.test('but no new identity is made there', async (t) => {
+    for (let i = 0; i < 4; i++) {
+      const { carrier } = await open()
+      t.ok(carrier.address.endsWith(good?.identity ?? ''))
+    }
+  })
+})
+
+t.test('a new identity tries each gateway once before it tries one again', async (t) => {
+  const { network } = await startNetwork(t, { gateways: 3 })
+  const keys = network.gateways.map(({ identity }) => identity).sort()
+  const directory = new NetworkDirectory({ apiUrls: [network.apiUrl], fetch })
+  const tried: string[] = []
+  for (const attempt of keys.keys()) {
+    const wish = { tried, tls: false }
+    tried.push((await awaitGateway(directory, wish, attempt, () => {})).identity)
+  }
+  t.strictSame([...tried].sort(), keys)
+  const again = await awaitGateway(directory, { tried, tls: false }, keys.length, () => {})
+  t.ok(keys.includes(again.identity))
+})
+
+t.test('without any nym-api messages go on, and a new carrier waits for one', async (t) => {
+  const { network, open } = await startNetwork(t, hasty)
+  const { hears, inbox } = await open()
+  await network.faults.stopApi()
+  await pause(topologyEndsMs)
+  await hears('by what was known last')
+  t.strictSame(inbox.states, ['connected'])
+  const waiting = new Inbox()
+  const patient = open({}, waiting)
+  await waiting.reason(/nym-api does not answer \(http/)
+  await network.faults.startApi()
+  await (await patient).hears('when it was back')
+})
+
+t.test('of several nym-apis the first that answers is asked', async (t) => {
+  const { network, open } = await startNetwork(t)
+  const apiUrl = ['http://127.0.0.1:9/api', `${network.apiUrl}/elsewhere`, network.apiUrl]
+  await (await open({ apiUrl })).hears('through the third')
+  const none = open({ apiUrl: apiUrl.slice(0, 2), connectTimeoutMs: 10_000 })
+  t.match((await refusal(none, 'disconnected')).message, /127\.0\.0\.1:9.*; .*elsewhere.*404/)
+})
+
+t.test('a gateway that is missing from the list is waited for', async (t) => {
+  const { network, open } = await startNetwork(t, { gateways: 2, ...hasty })
+  const identityStore = keptInMemory()
+  const preferredGateway = network.gateways[0]?.identity ?? ''
+  const before = await open({ preferredGateway, identityStore })
+  const asker = await open({ preferredGateway: network.gateways[1]?.identity ?? '' })
+  network.faults.hideGateway(0, true)
+  await pause(topologyEndsMs)
+  await before.hears('who is there stays there')
+  await arrives(asker.carrier, before.carrier.address, before.inbox, 'and is still found')
+  await before.carrier.close()
+
+  const waiting = new Inbox()
+  const patient = open({ identityStore }, waiting)
+  await waiting.reason(/not in the network's list at the moment/)
+  network.faults.hideGateway(0, false)
+  const after = await patient
+  t.equal(after.carrier.address, before.carrier.address)
+  await after.hears('back')
+})
+
+t.test('a client that may move leaves a gateway that stays away', async (t) => {
+  const { network, open } = await startNetwork(t, { gateways: 2 })
+  const [first, second] = network.gateways
+  const preferredGateway = first?.identity ?? ''
+  const mover = await open({ preferredGateway, mayMove: true, outageMsMax: 500 })
+  await network.stopGateway(0)
+  await mover.inbox.state('reconnecting')
+  await mover.inbox.state('connected', mover.inbox.states.indexOf('reconnecting'))
+  t.ok(mover.carrier.address.endsWith(second?.identity ?? ''))
+  await mover.hears('from there')
+})
+
+t.test('a client that may move asks a silent gateway once', async (t) => {
+  const { network, open } = await startNetwork(t, { gateways: 2 })
+  const identityStore = keptInMemory()
+  const preferredGateway = network.gateways[0]?.identity ?? ''
+  const before = await open({ preferredGateway, identityStore })
+  await before.carrier.close()
+  const mute = await muteGateway(network, 0)
+  t.teardown(() => mute.end())
+  const after = await open({ identityStore, mayMove: true, connectTimeoutMs: 120_000 })
+  t.equal(after.carrier.address.split('@')[1], network.gateways[1]?.identity)
+  t.equal(mute.connections, 1)
+})
+
+t.test('questions and answers go on while the mixes change their keys', async (t) => {
+  const { open } = await startNetwork(t, { epochSeconds: 4, rotationEpochs: 2 })
+  const answerer = await open()
+  answerer.inbox.answerWith(({ bytes, senderTag }) => {
+    if (senderTag !== undefined) answerer.carrier.reply(senderTag, bytes).catch(() => {})
+  })
+  const asker = await open()
+  const ends = new Set<number | undefined>()
+  // Three rotations, so that also keys of before the last one are gone.
+  for (let question = 0; ends.size < 4; question++) {
+    const bytes = utf8(`question ${question}`)
+    const isAnswered = () => asker.inbox.frames.some((frame) => sameBytes(frame.bytes, bytes))
+    for (let round = 0; !isAnswered() && round < 10; round++) {
+      await asker.carrier.send(answerer.carrier.address, bytes, 2)
+      for (let i = 0; !isAnswered() && i < 100; i++) await pause(20)
+    }
+    if (!isAnswered()) t.fail(`question ${question} has no answer`)
+    ends.add(answerer.carrier.replyBlocksEndMs)
+  }
+  t.notOk(ends.has(undefined), 'it knows how long reply blocks live')
+})
+
+t.test('wss is used where a gateway has it, and alone where nothing else will do', async (t) => {
+  const tls = { certificate, key: certificateKey, hostname: 'localhost' }
+  const { network, open } = await startNetwork(t, { tls })
+  await (await open()).hears('without, since nobody here trusts the certificate')
+  const strict = open({ forceTls: true, connectTimeoutMs: 3_000 })
+  await refusal(strict, 'disconnected')
+
+  const folder = await mkdtemp(join(tmpdir(), 'certificate-'))
+  t.teardown(() => rm(folder, { recursive: true }))
+  const trusted = join(folder, 'trusted.pem')
+  await writeFile(trusted, certificate)
+  const program = fileURLToPath(new URL('./tls-process.js', import.meta.url))
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: trusted }
+  const said = await promisify(execFile)(process.execPath, [program, network.apiUrl], { env })
+  t.match(said.stdout, /came back by wss/)
+})

@@ -1,0 +1,186 @@
+/**
+ * A node and two people on a network where everything happens that the real one does to them in a day: midnight, new
+ * mix keys, a gateway that restarts, moves and forgets its clients, and no nym-api for longer than a client keeps its
+ * topology. They write to each other and look each other up all the time, and nothing may be lost or come twice.
+ */
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import t, { type Test } from 'tap'
+import type { Message } from '../../client/messaging/talk/events.js'
+import type { Messenger } from '../../client/messaging/talk/messenger.js'
+import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { startNode } from '../../node/compose.js'
+import { createLoggers } from '../../node/loggers.js'
+import { initialise } from '../../node/membership/new-data-directory.js'
+import { defaultSettings } from '../../node/settings.js'
+import { startLocalnet } from '../../tools/localnet/index.js'
+import {
+  claimName,
+  openConversing,
+  openPerson,
+  type Person,
+  type Surroundings,
+} from '../../tools/people/person.js'
+import { temporaryFolder } from '../client/local-federation.js'
+import { until } from '../support/until.js'
+
+/** Epochs of seconds instead of an hour: the clients look for a new topology every half second. */
+const epochs = { epochSeconds: 6, rotationEpochs: 10_000 }
+/** Ten answers of nym-api that do not come, and the client forgets the topology: 55 minutes with real epochs. */
+const topologyEndsMs = 8_000
+const writingMs = 1_000
+
+interface Talker {
+  readonly person: Person
+  readonly messenger: Messenger
+  /** Texts that came, in their order. */
+  readonly heard: Message[]
+}
+
+async function startNodeAt(t: Test, folder: string, apiUrl: string, gateway: string) {
+  const dataDirectory = join(folder, 'node')
+  initialise({ dataDirectory, admissionBits: 4, quarantineMs: 0 })
+  const node = await startNode({
+    dataDirectory,
+    settings: defaultSettings,
+    loggers: createLoggers('silent', process.stderr),
+    clock: Date.now,
+    openCarrier: (events, identityStore) =>
+      openNymWasmCarrier(
+        {
+          apiUrl,
+          identityStore,
+          preferredGateway: gateway,
+          coverTraffic: false,
+          averageHopDelayMs: 0,
+        },
+        events,
+      ),
+  })
+  t.teardown(() => node.close())
+  return node
+}
+
+async function openTalker(
+  t: Test,
+  surroundings: Surroundings,
+  {
+    name,
+    folder,
+    gateway,
+    homes,
+  }: {
+    name: string
+    folder: string
+    gateway: number
+    homes: readonly Uint8Array[]
+  },
+): Promise<Talker> {
+  const person = await openPerson({ surroundings, name, folder, gateway })
+  t.teardown(() => person.close())
+  await claimName(person, homes)
+  const heard: Message[] = []
+  const messenger = await openConversing(person, {
+    onEvent: (event) => {
+      const isText = event.kind === 'message' && event.message.kind === 'text'
+      if (isText && event.message.direction === 'in') heard.push(event.message)
+    },
+  })
+  t.teardown(() => messenger.close())
+  // Only then can somebody write who was never written to.
+  while (!messenger.homes.every(({ isSupplied }) => isSupplied)) await pause(20)
+  return { person, messenger, heard }
+}
+
+/** Both write and look up as long as it lasts. @returns how many texts each wrote */
+function keepTalking(t: Test, [ann, bob]: readonly [Talker, Talker]) {
+  let isOver = false
+  const lookups: Promise<void>[] = []
+  const look = async (at: Talker, name: string) => {
+    const found = await at.person.client.lookup(name, { timeoutMs: 240_000 })
+    if (found.status !== 'held') t.fail(`'${name}' was not found`)
+  }
+  const talking = (async () => {
+    let texts = 0
+    for (; !isOver; texts++) {
+      await ann.messenger.send('bob', `from ann ${texts}`)
+      await bob.messenger.send('ann', `from bob ${texts}`)
+      lookups.push(look(ann, 'bob'), look(bob, 'ann'))
+      await pause(writingMs)
+    }
+    await Promise.all(lookups)
+    return texts
+  })()
+  return {
+    end() {
+      isOver = true
+      return talking
+    },
+  }
+}
+
+t.test('a day on the network', async (t) => {
+  const folder = temporaryFolder('rookery-day-')
+  const network = await startLocalnet({ gateways: 3, meanDelayMs: 0, ...epochs })
+  const { apiUrl, faults } = network
+  const gateways = network.gateways.map(({ identity }) => identity)
+  const node = await startNodeAt(t, folder.path, apiUrl, gateways[0] ?? '')
+  const surroundings = { apiUrl, gateways, invite: node.invite, meanDelayMs: 0 }
+  const home = (name: string, gateway: number) =>
+    openTalker(t, surroundings, {
+      name,
+      folder: join(folder.path, name),
+      gateway,
+      homes: [node.nodeKey],
+    })
+  const talkers = [await home('ann', 1), await home('bob', 2)] as const
+  const [ann, bob] = talkers
+  t.teardown(async () => {
+    await network.close()
+    folder.remove()
+  })
+
+  const hours: readonly (readonly [what: string, happen: () => Promise<void> | void])[] = [
+    ['midnight', () => gateways.forEach((_, gateway) => void faults.endBandwidth(gateway))],
+    ['new mix keys', () => faults.rotateKeys()],
+    [
+      'a gateway that restarts',
+      async () => {
+        await network.stopGateway(0)
+        await pause(2_000)
+        await network.startGateway(0)
+      },
+    ],
+    ['a gateway that moves', async () => void (await faults.moveGateway(0))],
+    ['a gateway that lost its clients', () => faults.forgetClients(0)],
+    [
+      'no nym-api for an hour',
+      async () => {
+        await faults.stopApi()
+        await pause(topologyEndsMs)
+        await faults.startApi()
+      },
+    ],
+  ]
+  const talk = keepTalking(t, talkers)
+  for (const [what, happen] of hours) {
+    const before = ann.heard.length
+    await happen()
+    // The next hour begins when something came through this one.
+    await t.resolves(
+      until(() => ann.heard.length >= before + 2),
+      `${what}: texts go on`,
+    )
+  }
+  const texts = await talk.end()
+  for (const [from, { heard, messenger }] of [
+    ['bob', ann],
+    ['ann', bob],
+  ] as const) {
+    // What was pushed to a connection that died is in the mailbox, which is looked into every two minutes.
+    while (heard.length < texts) await messenger.fetch()
+    const expected = Array.from({ length: texts }, (_, i) => `from ${from} ${i}`)
+    const came = heard.map(({ text }) => text)
+    t.strictSame([...came].sort(), expected.sort(), `each of ${from}'s texts came once`)
+  }
+})

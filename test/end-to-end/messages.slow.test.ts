@@ -1,0 +1,80 @@
+/**
+ * 120 messages among six users over four nodes: some users and a node are killed, and 5 % of packets are lost. The
+ * nodes write down all that they hear. Two users are careless: they have one Nym client for everything, as programs
+ * may that use the library. The nodes find their contacts, and those of nobody else. `npm run observe` has more of them.
+ */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import t from 'tap'
+import { observe } from '../../tools/observe/observe.js'
+import { scratchFolder } from '../../tools/soak/scratch.js'
+import { showFault } from '../../tools/soak/verdict.js'
+import { narrator } from '../../tools/start/narrator.js'
+
+/** Lines of a run that failed: what it did last tells most. */
+const toldMax = 30
+const users = 6
+const messages = 120
+const careless = Array.from({ length: 2 }, (_, i) => `user-${i + 1}`)
+
+t.test('every message arrives once, and no node can name a contact of the careful', async (t) => {
+  // Unix sockets have short paths, so this is not the test's own (long) directory.
+  const directory = mkdtempSync(join(scratchFolder(), 'rookery-messages-'))
+  t.teardown(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }))
+  const told: string[] = []
+  const tells = narrator((line) => {
+    told.push(line)
+    t.comment(line)
+  })
+  const { truth, nodes, run } = await observe({
+    directory,
+    users,
+    messages,
+    loss: 0.05,
+    seed: 'messages',
+    meanDelayMs: 0,
+    signal: new AbortController().signal,
+    tell: (line) => tells.tell('', line),
+    careless: careless.length,
+    patienceMs: 300_000,
+  }).catch((error: unknown) => {
+    t.fail(String(error), { told: told.slice(-toldMax) })
+    throw error
+  })
+
+  t.test('every message is exactly once wherever it should be, and its sender knows it', (t) => {
+    const { faults } = run
+    const why = faults.length > 0 ? { told: told.slice(-toldMax), warnings: run.warnings } : {}
+    t.strictSame(faults.map(showFault), [], why)
+    t.ok(run.due > messages, 'some of them in groups')
+    t.ok(run.figures.killedUsers > 0 && run.figures.nodeAwayMs > 0, 'it was no quiet time')
+    t.end()
+  })
+
+  t.test('what each node can conclude', (t) => {
+    const named = nodes.flatMap((node) => [...node.named])
+    t.ok(named.length > 0, 'contacts of the careless are found')
+    const isOfCareless = (pair: string) => pair.split(' ').some((name) => careless.includes(name))
+    const others = named.filter((pair) => !isOfCareless(pair))
+    t.strictSame(others, [], 'and those of nobody else')
+
+    const circles = careless.map((name) => {
+      const contacts = [...truth].filter((pair) => pair.split(' ').includes(name))
+      return new Set(contacts.flatMap((pair) => pair.split(' ')))
+    })
+    const isAskedByCareless = (pair: string) =>
+      circles.some((circle) => pair.split(' ').every((name) => circle.has(name)))
+    for (const { node, requests, nameless } of nodes) {
+      t.ok(requests.recorded > 0, `${node} has heard something`)
+      const [before, after] = requests.counted
+      t.ok(requests.recorded >= before && requests.recorded <= after, `${node} has recorded all`)
+      const strange = [...nameless].filter((pair) => !isAskedByCareless(pair))
+      t.strictSame(
+        strange,
+        [],
+        `${node} sees two names under one tag only where the careless asked`,
+      )
+    }
+    t.end()
+  })
+})

@@ -1,0 +1,110 @@
+/** A recovery that ends in the middle: whatever was written last, the name comes back, and the lost device is out. */
+import t from 'tap'
+import { devicesIn } from '../../client/library/devices/listed-devices.js'
+import { keyOfWords } from '../../client/library/devices/owner-words.js'
+import {
+  finishReplacing,
+  nameOfKey,
+  ownerWords,
+  recoverName,
+} from '../../client/library/devices/recovery.js'
+import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import type { Rookery } from '../../client/library/rookery.js'
+import type { Registration } from '../../proto/names/registration.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { matches } from '../support/matches.js'
+import { openIn } from '../support/own-place.js'
+
+const cluster = await startCluster()
+t.teardown(() => cluster.close())
+
+interface Ending {
+  readonly place: Place
+  /** From now on writes count. */
+  begin(): void
+  /** Resolves when the next thing would be written. */
+  readonly ended: Promise<'ended'>
+}
+
+/** From some write on nothing happens any more, as in a program that was killed. */
+function endingAfter(writes: number, { keys, memory, ...place }: Place): Ending {
+  let left = Number.POSITIVE_INFINITY
+  let end = (_: 'ended') => {}
+  const ended = new Promise<'ended'>((resolve) => {
+    end = resolve
+  })
+  const counted =
+    <Given extends readonly unknown[], Made>(write: (...given: Given) => Made | Promise<Made>) =>
+    async (...given: Given): Promise<Made> => {
+      if (left === 0) {
+        end('ended')
+        return new Promise<never>(() => {})
+      }
+      left -= 1
+      return write(...given)
+    }
+  return {
+    begin() {
+      left = writes
+    },
+    ended,
+    place: {
+      ...place,
+      keys: { ...keys, create: counted(keys.create), keep: counted(keys.keep) },
+      memory: {
+        ...memory,
+        saveCertificate: counted(memory.saveCertificate),
+        saveDraft: counted(memory.saveDraft),
+        dropDraft: counted(memory.dropDraft),
+      },
+      saveSettings: counted(place.saveSettings),
+    },
+  }
+}
+
+t.test('whatever was written last', async (t) => {
+  const desk = forgetfulPlace()
+  const lost = await openIn(desk, cluster)
+  for (let writes = 0; ; writes++) {
+    const name = `kim-${writes}`
+    await lost.client?.register(name)
+    const words = await ownerWords(desk, name)
+    const place = forgetfulPlace()
+    const ending = endingAfter(writes, place)
+    const first = await openIn(ending.place, cluster)
+    ending.begin()
+    const recovering = recoverIn(ending.place, first, name, words)
+    const outcome = await Promise.race([recovering, ending.ended])
+    await first.client?.close()
+
+    const next = await openIn(place, cluster)
+    const { client } = next
+    if (client === undefined) throw new Error('It was opened offline.')
+    const when = `after ${writes} writes`
+    // The next page goes on by itself as soon as the name is here; until then, and elsewhere, somebody types the words again.
+    if (next.name === name) await finishReplacing(place, client, name, {})
+    const registration = await recoverIn(place, next, name, words)
+    matches(t, devicesIn(registration, await place.keys.list()), [{ isHere: true, isOwner: false }])
+    t.equal(registration.devices.length, 1, `the lost device is out ${when}`)
+    t.not(await ownerWords(place, name), words, 'and its key is replaced')
+    t.equal(registration.sequence, 1, 'once')
+    t.equal(await finishReplacing(place, client, name, {}), false, 'nothing is left to do')
+    t.equal(await nameOfKey(place, keyOfWords(words)), name, 'the words need no name here')
+    await client.close()
+    if (outcome !== 'ended') {
+      await lost.client?.close()
+      t.ok(writes > 6, `${writes} writes`)
+      return
+    }
+  }
+})
+
+async function recoverIn(
+  place: Place,
+  { client }: Rookery,
+  name: string,
+  words: string,
+): Promise<Registration> {
+  if (client === undefined) throw new Error('It was opened offline.')
+  return recoverName(place, client, { name, privateKey: keyOfWords(words) }, { timeoutMs: 60_000 })
+}

@@ -1,0 +1,84 @@
+/** After a loss or a theft: one action, and the lost device can neither add another one nor read what is new. */
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import t from 'tap'
+import type { Rookery } from '../../client/library/index.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { matches } from '../support/matches.js'
+
+const cluster = await startCluster({ users: ['alice', 'carol'] })
+t.teardown(() => cluster.close())
+const { alice, carol } = cluster.users
+const passphrase = 'correct horse'
+
+async function heardBy(rookery: Rookery) {
+  for await (const message of rookery.messages()) {
+    await message.done()
+    return message
+  }
+  throw new Error('It was closed.')
+}
+
+/** A further device of a name, added by one that has the owner key, and in the conversation with alice. */
+async function addedBy(owner: Rookery, name: string): Promise<Rookery> {
+  const device = await cluster.open()
+  await owner.devices.add(await device.devices.request(name))
+  await device.devices.joined(name)
+  await device.login()
+  while (!(await device.conversations()).some(({ key }) => key === '@alice')) await setTimeout(100)
+  return device
+}
+
+async function backupOf(rookery: Rookery): Promise<Blob> {
+  const pieces: Uint8Array<ArrayBuffer>[] = []
+  for await (const piece of rookery.backup('battery')) pieces.push(piece)
+  return new Blob(pieces)
+}
+
+t.test('the first device is stolen, and has the owner key', async (t) => {
+  const home = join(t.testdir(), 'desk')
+  const stolen = await cluster.open({ home, passphrase })
+  await stolen.register('kim')
+  await alice.send('kim', 'hello')
+  matches(t, await heardBy(stolen), { text: 'hello' })
+  const backup = await backupOf(stolen)
+  const phone = await addedBy(stolen, 'kim')
+  const spy = await addedBy(stolen, 'kim')
+
+  await t.rejects(phone.devices.lost(), { code: 'not-owner', message: /backup/ })
+  await t.rejects(phone.devices.lost({ backup, passphrase: 'horse' }), { code: 'passphrase' })
+  t.equal((await phone.devices.list()).length, 3, 'nothing was changed')
+  const left = await phone.devices.lost({ backup, passphrase: 'battery' })
+  matches(t, left, [{ isHere: true, isOwner: false }])
+  t.equal(left.length, 1)
+
+  const another = await cluster.open()
+  const code = await another.devices.request('kim')
+  await t.rejects(stolen.devices.add(code), { code: 'not-owner' })
+  await t.rejects(stolen.devices.lost(), { code: 'not-owner', message: /took over the name/ })
+  await carol.send('kim', 'for kim alone')
+  matches(t, await heardBy(phone), { sender: 'carol', text: 'for kim alone' })
+  await stolen.close()
+  const back = await cluster.open({ home, passphrase, name: 'kim' })
+  for (const lost of [back, spy]) {
+    const known = await lost.conversations()
+    t.notOk(
+      known.some(({ key }) => key === '@carol'),
+      'what is new is not there',
+    )
+  }
+  await t.rejects(back.login(), { code: 'not-owner' })
+
+  matches(t, await alice.contacts.check('kim'), { state: 'changed', keyChange: 'devices-dropped' })
+  const notes = (await alice.history('@kim')).filter(({ note }) => note === 'key-changed')
+  matches(t, notes, [{ text: 'devices-dropped' }])
+  await alice.contacts.accept('kim')
+  t.notOk('keyChange' in (await alice.contacts.check('kim')))
+  await alice.send('kim', 'are you all right?')
+  matches(t, await heardBy(phone), { sender: 'alice' })
+
+  // Found again, it can be added like a new one.
+  await phone.devices.add(await back.devices.request('kim'))
+  matches(t, await back.login(), [{ state: 'live' }])
+  for (const one of [phone, spy, another, back]) await one.close()
+})

@@ -1,0 +1,45 @@
+/** A discovery node inside a program. */
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import t from 'tap'
+import { openNode } from '../../node/library.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { temporaryFolder } from '../client/local-federation.js'
+import { matches } from '../support/matches.js'
+
+t.test('it makes its folder, serves, and comes back as it was', async (t) => {
+  const cluster = await startCluster()
+  const folder = temporaryFolder('rookery-node-')
+  t.teardown(async () => {
+    await cluster.close()
+    folder.remove()
+  })
+  const options = { data: join(folder.path, 'node'), mixnet: cluster.mixnet, passphrase: 'horse' }
+  const lines: string[] = []
+  const first = await openNode({
+    ...options,
+    founding: { admissionBits: 1 },
+    onLog: (line) => lines.push(JSON.parse(line).msg),
+  })
+  matches(t, first.status(), { role: 'alone', state: 'serving' })
+  t.ok(lines.includes('serving'))
+  const alice = await cluster.open({ invite: first.invite })
+  matches(t, await alice.register('alice'), { homes: [{ state: 'live' }] })
+  await alice.close()
+  const { invite } = first
+  await first.close()
+  await t.rejects(openNode({ ...options, passphrase: 'cow' }), /passphrase/)
+  const second = await openNode(options)
+  t.equal(second.invite, invite)
+  t.equal(second.status().names, 1)
+  await second[Symbol.asyncDispose]()
+})
+
+t.test('what is wrong is said before a folder is made', async (t) => {
+  const folder = t.testdir()
+  const data = join(folder, 'node')
+  await t.rejects(openNode({ data, mixnet: { kind: 'local' } as never }), { code: 'configuration' })
+  await t.rejects(openNode({ data, listen: ['nowhere'] }), { name: 'MultiaddrError' })
+  await t.rejects(openNode({ data: join(data, 'x'.repeat(200)) }), { message: /shorter path/ })
+  t.strictSame(readdirSync(folder), [])
+})

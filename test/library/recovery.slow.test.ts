@@ -1,0 +1,74 @@
+/** A name on paper: 24 words bring it back when every device is gone. */
+import { join } from 'node:path'
+import t from 'tap'
+import type { Rookery } from '../../client/library/index.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { matches } from '../support/matches.js'
+
+const cluster = await startCluster({ users: ['alice'] })
+t.teardown(() => cluster.close())
+const { alice } = cluster.users
+
+async function heardBy(rookery: Rookery) {
+  for await (const message of rookery.messages()) {
+    await message.done()
+    return message
+  }
+  throw new Error('It was closed.')
+}
+
+t.test('a name comes back from paper, and the old words are over', async (t) => {
+  const lost = await cluster.open()
+  await lost.register('kim')
+  await alice.send('kim', 'hello')
+  await heardBy(lost)
+  const words = await lost.words()
+  t.equal(words.split(' ').length, 24)
+
+  const found = await cluster.open()
+  const slip = words.replace(/^\S+/, 'xylofone')
+  await t.rejects(found.recover(slip, { name: 'kim' }), {
+    code: 'invalid-input',
+    message: /Word 1/,
+  })
+  await t.rejects(found.recover(words), { code: 'no-name' })
+  await t.rejects(found.recover(words, { name: 'alice' }), { code: 'not-owner' })
+  await t.rejects(found.recover(words, { name: 'nobody' }), { code: 'unknown-name' })
+  await t.rejects(found.words(), { code: 'no-name' }, 'nothing was kept')
+
+  const numbered = words.split(' ').map((word, i) => `${i + 1}. ${word.toUpperCase()}`)
+  const back = await found.recover(numbered.join('\n'), { name: 'Kim' })
+  matches(t, back, { name: 'kim', changed: true, homes: [{ state: 'live' }] })
+  t.equal(found.name, 'kim')
+  matches(t, await found.devices.list(), [{ isHere: true }])
+  await t.rejects(lost.devices.add(await (await cluster.open()).devices.request('kim')), {
+    code: 'not-owner',
+  })
+  matches(t, await alice.contacts.check('kim'), { keyChange: 'devices-dropped' })
+  await alice.contacts.accept('kim')
+  await alice.send('kim', 'welcome back')
+  matches(t, await heardBy(found), { text: 'welcome back' })
+
+  t.not(await found.words(), words)
+  const again = await found.recover(words, { name: 'kim' })
+  t.equal(again.fingerprint, back.fingerprint, 'used twice, they change nothing')
+  const thief = await cluster.open()
+  await t.rejects(thief.recover(words, { name: 'kim' }), { code: 'superseded' })
+  for (const one of [lost, found, thief]) await one.close()
+})
+
+t.test('a home that is there needs no name, and a name that was given up comes back', async (t) => {
+  const home = join(t.testdir(), 'desk')
+  const passphrase = 'correct horse'
+  const desk = await cluster.open({ home, passphrase })
+  await desk.register('lou')
+  const words = await desk.words()
+  matches(t, await desk.recover(words), { name: 'lou' })
+  const newer = await desk.words()
+  t.not(newer, words)
+  await desk.client?.retire('lou')
+  await desk.close()
+  const found = await cluster.open()
+  matches(t, await found.recover(newer, { name: 'lou' }), { name: 'lou' })
+  await found.close()
+})

@@ -1,0 +1,279 @@
+/** The package as others install it is whole: for its programs, for programs that import it, and for their types. */
+import { spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { get, type IncomingMessage } from 'node:http'
+import { basename, join } from 'node:path'
+import process from 'node:process'
+import { setTimeout } from 'node:timers/promises'
+import t, { type Test } from 'tap'
+import { containing, matches } from '../support/matches.js'
+import {
+  emptyFolder,
+  gitAddress,
+  install,
+  npm,
+  release,
+  root,
+  run,
+  sumsOf,
+  talked,
+  version,
+  writeTalk,
+} from './install.js'
+import { canFetchNode, envOf, fetchNode, oldestNode, skip } from './other-nodes.js'
+
+const folder = emptyFolder(t)
+const app = join(folder, 'app')
+const released = join(folder, 'release')
+const file = await release(released)
+
+/** Programs and libraries that only tests, measurements or builds use. */
+const needless =
+  /^(test|dist\/test|dist\/client\/web\/page|dist\/node\/http\/page|dist\/tools\/(bench|simulator|soak|fuzz|demo|release|test-runner))\/|\.map$/
+
+const nginx = '/usr/sbin/nginx'
+
+t.test('a release is whole', async (t) => {
+  const sums = readFileSync(join(released, 'SHA256SUMS'), 'utf8')
+  const lines = sums.trimEnd().split('\n')
+  t.ok(lines.length >= 5, sums)
+  for (const line of lines) {
+    const [hash, name = ''] = line.split('  ')
+    const content = readFileSync(join(released, name))
+    t.equal(createHash('sha256').update(content).digest('hex'), hash, name)
+  }
+})
+
+t.test('its chat page is ready for a web host', async (t) => {
+  const name = basename(file).replace('rookery-', 'rookery-web-').replace('.tgz', '')
+  await run('tar', ['-xzf', join(released, `${name}.tar.gz`), '-C', folder])
+  const site = join(folder, name)
+  const read = (path: string) => readFileSync(join(site, path), 'utf8')
+  t.strictSame(JSON.parse(read('configuration.json')), { mixnet: { kind: 'nym' } })
+  t.match(read('LICENSES.txt'), /^preact [\d.]+ \(MIT\)$/m)
+  if (!existsSync(nginx)) return void t.test('served', { skip: `no ${nginx}` })
+  const ask = await serveByNginx(t, site)
+  const policies = [...read('_headers').matchAll(/^\/(\S*)\n {2}content-security-policy: (.+)$/gm)]
+  t.ok(policies.length > 10)
+  for (const [, path = '', policy] of policies) {
+    const { statusCode, headers } = await ask(`/${path}`)
+    matches(t, { statusCode, headers }, { statusCode: 200 }, path)
+    t.equal(headers['content-security-policy'], policy, path)
+    t.equal(headers['x-content-type-options'], 'nosniff', path)
+  }
+})
+
+/** A server of one's own, as docs/web-chat.md sets it up. */
+async function serveByNginx(t: Test, site: string) {
+  const socketPath = join(folder, 'nginx.sock')
+  const configuration = join(folder, 'nginx.conf')
+  const user = process.getuid?.() === 0 ? 'user root;' : ''
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+    .map((one) => `${one}_temp_path ${folder}/${one};`)
+    .join(' ')
+  writeFileSync(
+    configuration,
+    `${user} pid ${folder}/nginx.pid; events {}
+    http {
+      access_log off; ${paths}
+      server { listen unix:${socketPath}; root ${site}; include ${site}/nginx.conf; }
+    }`,
+  )
+  const server = spawn(nginx, ['-e', 'stderr', '-c', configuration, '-g', 'daemon off;'], {
+    stdio: ['ignore', 'inherit', 'inherit'],
+  })
+  t.teardown(() => server.kill())
+  while (!existsSync(socketPath) && server.exitCode === null) await setTimeout(20)
+  return async (path: string): Promise<IncomingMessage> => {
+    const [answer] = await once(get({ socketPath, path }), 'response')
+    return answer.resume()
+  }
+}
+
+t.test('an empty folder takes it, with the crypto that is tested here', async (t) => {
+  await install(file, app, canFetchNode ? await fetchNode(oldestNode) : undefined)
+  const { stdout } = await npm(['ls', '--json', '@noble/curves', '@noble/ciphers'], app)
+  const versions = [...stdout.matchAll(/"@noble\/(\w+)": \{\s*"version": "([\d.]+)"/g)]
+  const found = [...new Set(versions.map(([, name, version]) => `${name} ${version}`))].sort()
+  const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+  const wanted = ['ciphers', 'curves'].map((name) => `${name} ${dependencies[`@noble/${name}`]}`)
+  t.strictSame(found, wanted)
+})
+
+t.test(
+  'production libraries are installed as packages, and development tools are not',
+  async (t) => {
+    const isInstalled = (name: string) => existsSync(join(app, 'node_modules', name))
+    for (const name of ['libp2p', '@chainsafe/libp2p-gossipsub', 'fastify', 'pino']) {
+      t.ok(isInstalled(name), name)
+    }
+    for (const name of ['tap', 'typescript', 'esbuild', '@scarf/scarf'])
+      t.notOk(isInstalled(name), name)
+  },
+)
+
+t.test('it has the systemd and Grafana files that its manual names', async (t) => {
+  const grafana = ['prometheus.yml', 'alerts.yml', 'dashboard.json'].map((one) => `grafana/${one}`)
+  for (const path of ['systemd/rookery-node.service', ...grafana]) {
+    t.ok(existsSync(join(app, 'node_modules/rookery/tools', path)), path)
+  }
+})
+
+t.test('it holds what runs', async (t) => {
+  const place = join(app, 'node_modules/rookery')
+  const paths = readdirSync(place, { recursive: true }).map(String)
+  t.strictSame(
+    paths.filter((path) => needless.test(path)),
+    [],
+  )
+  const scripts = paths.filter((path) => /^dist\/.*\.js$/.test(path))
+  t.ok(scripts.length > 500)
+  for (const path of scripts) {
+    const end = readFileSync(join(place, path), 'utf8').slice(-200)
+    if (end.includes('//# sourceMappingURL')) t.fail(`${path} names a map that is not there`)
+  }
+})
+
+t.test('its programs run there, and say which version they are', async (t) => {
+  for (const program of ['rookery', 'rookery-node', 'rookery-cluster']) {
+    const { stdout } = await run(join(app, 'node_modules/.bin', program), ['--version'], {
+      cwd: app,
+    })
+    matches(t, stdout, containing(version), program)
+  }
+})
+
+t.test('the chat page comes with it', async (t) => {
+  const rookery = join(app, 'node_modules/.bin/rookery')
+  const env = { ...process.env, ROOKERY_HOME: join(folder, 'home') }
+  await run(rookery, ['web', '--export', 'site'], { cwd: app, env })
+  for (const file of ['index.html', 'service-worker.js', 'configuration.json', 'LICENSES.txt']) {
+    t.ok(existsSync(join(app, 'site', file)), file)
+  }
+})
+
+t.test('a program there starts a cluster, and its users talk', async (t) => {
+  // pnpm lets packages find only what they ask for.
+  const strict = join(folder, 'strict')
+  mkdirSync(strict)
+  writeFileSync(join(strict, 'package.json'), '{ "private": true, "type": "module" }')
+  const pnpm = join(root, 'node_modules/pnpm/bin/pnpm.cjs')
+  const options = ['--store-dir', join(folder, 'store')]
+  await run(process.execPath, [pnpm, 'add', file, ...options], { cwd: strict })
+  writeTalk(strict)
+  t.equal((await run(process.execPath, ['talk.js'], { cwd: strict })).stdout, talked)
+})
+
+t.test('every import path that a released manual names still works', async (t) => {
+  const documented = {
+    'core/connect': 'connect',
+    'core/errors': 'ClientError',
+    'messaging/mail/create-mail': 'createMail',
+    'messaging/mail/mailbox': 'openMailbox',
+    'messaging/talk/messenger': 'openMessenger',
+    'mixnet/browser-carrier': 'openBrowserCarrier',
+    'mixnet/memory-carrier': 'createMemoryNetwork',
+    'mixnet/open-carrier': 'openCarrier',
+    'mixnet/separate-browser-carrier': 'openSeparateBrowserCarrier',
+  }
+  const lines = Object.entries(documented).map(
+    ([path, name]) => `import { ${name} } from 'rookery/dist/client/${path}.js'`,
+  )
+  // These have only types, or run only in a worker.
+  for (const path of ['core/events', 'core/ports', 'mixnet/browser-worker']) {
+    lines.push(`statSync(new URL(import.meta.resolve('rookery/dist/client/${path}.js')))`)
+  }
+  const internal = "import('rookery/dist/node/compose.js').catch(({ code }) => console.log(code))"
+  writeFileSync(
+    join(app, 'paths.js'),
+    ["import { statSync } from 'node:fs'", ...lines, internal].join('\n'),
+  )
+  const { stdout } = await run(process.execPath, ['paths.js'], { cwd: app })
+  t.equal(stdout, 'ERR_PACKAGE_PATH_NOT_EXPORTED\n', 'other files are not exported')
+})
+
+t.test('its types hold in strict programs', async (t) => {
+  writeFileSync(
+    join(app, 'program.ts'),
+    `import { type Rookery, openRookery } from 'rookery'
+    import { openRookery as openInPage } from 'rookery/browser'
+    import { openNode } from 'rookery/node'
+    import { startCluster } from 'rookery/testing'
+    export const opened: Promise<Rookery> = openRookery({ memory: true, invite: 'rookery:' })
+    // @ts-expect-error a text has a recipient
+    export const sent = opened.then((rookery) => rookery.send('hello'))
+    export const all = [openInPage, openNode, startCluster]`,
+  )
+  // A program for Node.js has these.
+  for (const types of ['@types/node', 'undici-types']) {
+    const path = join('node_modules', types)
+    cpSync(join(root, path), join(app, path), { recursive: true })
+  }
+  const tsc = join(root, 'node_modules/typescript/bin/tsc')
+  const libraries = 'es2023,dom,dom.iterable,esnext.disposable'
+  const strict = ['--strict', '--noEmit', '--target', 'es2023', '--lib', libraries]
+  for (const [module, resolution] of [
+    ['nodenext', 'nodenext'],
+    ['esnext', 'bundler'],
+  ] as const) {
+    const how = ['--module', module, '--moduleResolution', resolution, '--types', 'node']
+    const args = [tsc, ...strict, ...how, 'program.ts']
+    const { stdout } = await run(process.execPath, args, { cwd: app }).catch(
+      (error: { stdout: string }) => error,
+    )
+    t.equal(stdout, '', resolution)
+  }
+})
+
+/** These test stores, signatures and packets, which differ most between versions of Node.js. */
+const portabilityTests = [
+  'client/store',
+  'node/store',
+  'proto/signatures',
+  'localnet/sphinx-vectors',
+]
+
+/** Checks that users of the installed package can talk, and that the portability tests pass. */
+async function expectWorksOn(t: Test, nodeVersion: string, installedIn: string): Promise<void> {
+  const node = await fetchNode(nodeVersion)
+  t.equal((await run(node, ['--version'])).stdout, `v${nodeVersion}\n`)
+  writeTalk(installedIn)
+  t.equal((await run(node, ['talk.js'], { cwd: installedIn, env: envOf(node) })).stdout, talked)
+  const files = portabilityTests.map((name) => `${name}.test`)
+  const runner = ['dist/tools/test-runner/main.js', '--jobs', '1', ...files]
+  t.match((await run(node, runner, { cwd: root })).stdout, /^\d+ passed, 0 failed$/m)
+}
+
+t.test('Node.js 22.14, the oldest that runs everything itself', { skip }, async (t) => {
+  await expectWorksOn(t, '22.14.0', app)
+  const node = await fetchNode('22.14.0')
+  const args = ['tools/run.mjs', 'start', '--once', '--json', '--mean-delay-ms', '0']
+  const { stdout } = await run(node, args, { cwd: root, env: envOf(node) })
+  matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), { ok: true, caughtUp: true })
+})
+
+t.test('Node.js 24 installs the same files from git', { skip }, async (t) => {
+  const fromGit = join(folder, 'from-git')
+  await install(gitAddress, fromGit, await fetchNode('24.18.1'))
+  await expectWorksOn(t, '24.18.1', fromGit)
+  const { stdout } = await run('git', ['status', '--porcelain'], { cwd: root })
+  t.test('byte for byte', { skip: stdout !== '' && 'there are uncommitted changes' }, async (t) => {
+    t.ok(sumsOf(app).length > 1_000)
+    t.strictSame(sumsOf(fromGit), sumsOf(app))
+  })
+})
+
+t.test('on Node.js 20 the programs run on a newer version', { skip }, async (t) => {
+  const node = await fetchNode(oldestNode)
+  const { stdout, stderr } = await run(
+    join(app, 'node_modules/.bin/rookery'),
+    ['whoami', '--home', join(folder, 'nobody'), '--json'],
+    { cwd: app, env: envOf(node) },
+  ).catch((error: { stdout: string; stderr: string }) => error)
+  matches(t, JSON.parse(stdout), { ok: false, error: { code: 'missing' } }, stderr)
+  writeTalk(app)
+  const refused = run(node, ['talk.js'], { cwd: app, env: envOf(node) })
+  await t.rejects(refused, /need Node\.js 22\.14 or newer; this is 20\.19\.6/)
+})

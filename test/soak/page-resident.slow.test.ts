@@ -1,0 +1,55 @@
+/** A soak's user on the chat page says her texts, takes what comes, and reports both as they were said. */
+import { setTimeout as pause } from 'node:timers/promises'
+import t from 'tap'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { PageResident } from '../../tools/soak/page-resident.js'
+import type { PlannedText } from '../../tools/soak/plan.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { skip } from '../support/chromium.js'
+
+const texts: readonly PlannedText[] = [
+  { to: 'bob', kind: 'pair', text: '0 by user-1: la la' },
+  // The page folds it.
+  { to: 'bob', kind: 'pair', text: '1 by user-1:'.padEnd(3_000, ' la') },
+  { to: 'group-1', kind: 'group', text: '2 by user-1: la' },
+]
+const group = { title: 'group-1', members: ['bob', 'user-1'] }
+const patienceMs = 240_000
+
+t.test('a user on the page', { skip }, async (t) => {
+  const cluster = await startCluster({ users: ['bob'] })
+  t.teardown(() => cluster.close())
+  const { invite, mixnet, users } = cluster
+  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  t.teardown(() => site.close())
+  const user = { name: 'user-1', homes: [0], texts }
+  const resident = await PageResident.open({ user, folder: t.testdir() }, site.url)
+  t.teardown(() => resident.close())
+  const { key } = await users.bob.groups.create(group.title, ['user-1'])
+  await users.bob.groups.send(key, '3 by bob: la')
+  await until(resident, 'She is not in the group', () => resident.isIn(group))
+  resident.startSending()
+  await users.bob.send('user-1', '4 by bob: la')
+  await until(resident, 'Some texts have not arrived', () => {
+    return resident.delivered === texts.length && resident.received === 2
+  })
+  const { sent, received } = await resident.report()
+  const delivered = texts.map(({ text }) => ({ text, state: 'delivered' }))
+  const byText = (a: { text: string }, b: { text: string }) => a.text.localeCompare(b.text)
+  t.strictSame([...sent].sort(byText), delivered.sort(byText))
+  t.strictSame([...received].sort(), ['3 by bob: la', '4 by bob: la'])
+  t.strictSame(resident.warnings, [])
+})
+
+/** @throws Error with all that her page shows */
+async function until(resident: PageResident, what: string, isSo: () => boolean): Promise<void> {
+  const endMs = Date.now() + patienceMs
+  while (!isSo()) {
+    if (Date.now() > endMs) {
+      const shown = JSON.stringify({ ...(await resident.report()), warnings: resident.warnings })
+      throw new Error(`${what} after ${patienceMs / 1_000} s. The page shows: ${shown}`)
+    }
+    await pause(100)
+  }
+}

@@ -1,0 +1,19 @@
+import { setTimeout } from 'node:timers/promises'
+
+/** This limit only turns a hang into a failure that names its place. It is far above what a busy machine needs. */
+const limitMs = 120_000
+
+/**
+ * Polls until the condition holds.
+ * @throws Error if it does not hold within two minutes
+ */
+export async function until(
+  condition: () => boolean | Promise<boolean>,
+  what = String(condition),
+): Promise<void> {
+  const endMs = Date.now() + limitMs
+  while (!(await condition())) {
+    if (Date.now() > endMs) throw new Error(`This did not come true in two minutes: ${what}`)
+    await setTimeout(5)
+  }
+}

@@ -1,0 +1,53 @@
+/** Old chats in a new browser: its user is asked when she adds it, and sees on both sides how far it is. */
+import { chromium } from 'playwright-core'
+import t from 'tap'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { browserOptions, skip } from '../support/chromium.js'
+import { accessibilityFaults } from './accessibility.js'
+import { ChatUser } from './chat-user.js'
+
+t.test('a new browser gets the chats of the other one', { skip }, async (t) => {
+  const { invite, mixnet, users, close } = await startCluster({ users: ['bob'] })
+  t.teardown(close)
+  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  t.teardown(() => site.close())
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+  const desk = await ChatUser.open(browser, site.url)
+  await desk.register('alice')
+  await desk.talkTo('bob')
+  for (const text of ['one', 'two', 'three']) await desk.write(text)
+  await users.bob.send('alice', 'four')
+  await desk.hears('four')
+
+  const phone = await ChatUser.open(browser, site.url)
+  await phone.page.getByText('Already have a name?').click()
+  await phone.fill('Your name', 'alice')
+  await phone.button('Show the code')
+  await phone.see(/^rookery-device:/)
+  const code = (await phone.page.locator('.code').textContent()) ?? ''
+  await desk.button('Settings')
+  await desk.fill('Code from your other device', code)
+  await desk.button('Add')
+  await desk.button('Add without a backup')
+  await desk.see('Transfer your chats?')
+  await desk.see(/^\d messages, about 1 minute\./)
+  t.strictSame(await accessibilityFaults(desk.page), [], 'everybody can use the question')
+  await desk.button('Transfer')
+  await desk.see('Transferring your chats to your other device')
+  t.strictSame(await accessibilityFaults(desk.page), [], 'everybody can use its progress')
+
+  await phone.isHere('alice')
+  await phone.open('bob')
+  await phone.hears('one')
+  await desk.see(/^\d messages transferred\./)
+  t.strictSame(await phone.texts(), ['one', 'two', 'three', 'four'])
+  t.equal(await phone.page.title(), 'Rookery', 'nothing is new')
+  await phone.page.getByPlaceholder('Search').fill('two')
+  await phone.page.getByRole('button', { name: /alice: two/ }).waitFor()
+  await desk.page.getByRole('button', { name: /^Transfer chats to/ }).click()
+  await desk.page.getByRole('dialog').getByRole('button', { name: 'Later' }).click()
+  t.strictSame([...desk.faults, ...phone.faults], [])
+})

@@ -1,0 +1,261 @@
+/** A lock on a home: whatever interrupts it, one home counts afterwards, has everything, and is the only one. */
+import { execFileSync } from 'node:child_process'
+import { join } from 'node:path'
+import { IDBFactory as BrowserDatabases } from 'fake-indexeddb'
+import t, { type Test } from 'tap'
+import 'fake-indexeddb/auto'
+import '../library/page-locks.js'
+import type { Place } from '../../client/library/homes/storage-location.js'
+import {
+  makePageHomeWhole,
+  openPageHome,
+  pageHomeDatabase,
+} from '../../client/library/page/home.js'
+import { tables } from '../../client/library/page/messages.js'
+import { currentHome } from '../../client/web/page/account/current-home.js'
+import { lockHome, type OpenedHome } from '../../client/web/page/account/home-lock.js'
+import { replaceHomeBy } from '../../client/web/page/account/home-restore.js'
+import {
+  isLocked,
+  plainSecret,
+  savePlainSecret,
+  sealedSecret,
+  secretScryptCost,
+  unlockedSecret,
+  wasPlain,
+} from '../../client/web/page/account/home-secret.js'
+import { factsNamed, loadFact, saveFact } from '../../client/web/page/account/page-facts.js'
+import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { removeSuperfluous, storedHomes } from '../../client/web/page/account/superfluous-homes.js'
+import { liveIn } from '../client/lived-in.js'
+import { readPageStorage, writeDatabases } from '../support/page-storage.js'
+import { repositoryFile } from '../support/vectors.js'
+import { emptyStorage, interruptAfter } from './page-end.js'
+
+const federation = '0123456789abcdef'
+const passphrase = 'otter lantern mosaic'
+const seal = (secret: string) => sealedSecret(secret, passphrase, secretScryptCost)
+
+function newBrowser(): void {
+  globalThis.indexedDB = new BrowserDatabases()
+  Object.defineProperty(globalThis, 'localStorage', { value: emptyStorage(), configurable: true })
+}
+
+async function open({ home, secret }: OpenedHome): Promise<Place> {
+  return openPageHome({ name: home, passphrase: secret, scryptCost: secretScryptCost })
+}
+
+/** As the page does it. */
+async function openedHere(id = federation, typed = passphrase): Promise<OpenedHome> {
+  const home = await currentHome(id)
+  const secret = (await isLocked(home))
+    ? await unlockedSecret(home, typed)
+    : await plainSecret(home)
+  return { home, secret }
+}
+
+/** All that a home holds, whoever sealed it. */
+async function contentOf(place: Place): Promise<unknown> {
+  const entries = await place.keys.list()
+  const rows: unknown[] = []
+  for (const { name, publicKey } of entries) {
+    const memory = await place.messages(name, publicKey)
+    for (const table of tables) {
+      const all = await memory.all(table)
+      rows.push(all.toSorted((a, b) => (a.key < b.key ? -1 : 1)))
+      // Found by their shelf and place, too.
+      const shelves = new Set(all.flatMap((row) => row.shelf ?? []))
+      for (const shelf of [...shelves].sort()) {
+        rows.push(await memory.page(table, shelf, Number.MAX_SAFE_INTEGER, 1_000))
+      }
+    }
+  }
+  const keys = await Promise.all(entries.map(({ publicKey }) => place.keys.privateKey(publicKey)))
+  const nymchat = await place.nymchatArchive.accounts()
+  const texts: unknown[] = []
+  for (const account of nymchat) {
+    for await (const text of place.nymchatArchive.texts(account)) texts.push(text)
+  }
+  const { memory } = place
+  const [manifests, nodes] = [await memory.loadManifests(), await memory.loadNodes()]
+  const certificates = [await memory.loadCertificate('alice'), await memory.loadCertificate('bob')]
+  const drafts = [await memory.loadDraft('alice')]
+  const settings = ['invite', 'mixnet', 'shown abc'].map(place.setting)
+  return { entries, keys, rows, nymchat, texts, manifests, nodes, certificates, drafts, settings }
+}
+
+const noted = [
+  ['@bob', undefined, 'half a thought'],
+  ['answer @bob', undefined, '{"id":"00"}'],
+  ['@nobody-knows', undefined, 'never looked up'],
+  ['unsent texts', 1_700_000_000_000, '{"text":"one"}'],
+  ['unsent texts', 1_700_000_000_001, '{"text":"two"}'],
+] as const
+
+/** Somebody has lived in it, has typed something, and made a backup. */
+async function livedIn(): Promise<OpenedHome> {
+  newBrowser()
+  const opened = await openedHere()
+  const place = await open(opened)
+  await liveIn(place)
+  const nymchat = { server: 'a.b@c', name: 'al' }
+  await place.nymchatArchive.putAccount({
+    ...nymchat,
+    privateKey: new Uint8Array(32).fill(7),
+    registeredAtMs: 1,
+    contacts: [],
+  } as never)
+  await place.nymchatArchive.addTexts(nymchat, [{ text: 'hi' } as never, { text: 'ho' } as never])
+  const notes = new SealedNotes(await place.keys.vault())
+  for (const [name, number, text] of noted) notes.write(name, text, number)
+  await place.close()
+  await saveFact(`backup ${opened.home}`, 5)
+  return opened
+}
+
+async function isWhole(t: Test, content: unknown, when: string): Promise<OpenedHome> {
+  const opened = await openedHere()
+  const place = await open(opened)
+  t.strictSame(await contentOf(place), content, `all is there ${when}`)
+  const notes = new SealedNotes(await place.keys.vault())
+  for (const [name, number, text] of noted) t.equal(notes.read(name, number), text)
+  await place.close()
+  t.equal(await loadFact(`backup ${opened.home}`), 5)
+  await removeSuperfluous()
+  const names = (await indexedDB.databases()).map(({ name = '' }) => name)
+  const homes = names.filter((name) => name.startsWith('rookery-home-'))
+  t.strictSame(homes, [pageHomeDatabase(opened.home)], `no other home is left ${when}`)
+  // One more lists the names.
+  t.equal(Object.keys(localStorage).length, noted.length + 1, `nor anything noted ${when}`)
+  return opened
+}
+
+for (const kind of ['closed', 'full'] as const) {
+  const sentence = { closed: 'a page that is closed', full: 'a disk that is full' }[kind]
+  t.test(`${sentence} at any step of it`, async (t) => {
+    let lockedSteps = 0
+    for (let steps = 0; ; steps++) {
+      const former = await livedIn()
+      const place = await open(former)
+      const content = await contentOf(place)
+      await place.close()
+      const interruption = interruptAfter(steps, kind)
+      const locked = await lockHome(federation, former, seal).catch((error: Error) => error)
+      interruption.end()
+      const opened = await isWhole(t, content, `after ${steps} steps`)
+      const isNew = opened.home !== former.home
+      t.equal((await isLocked(opened.home)) ?? false, isNew, 'only the new one is locked')
+      if (isNew) lockedSteps += 1
+      if (locked instanceof Error && kind === 'full') {
+        t.equal(locked.name, 'QuotaExceededError', 'it says why')
+        t.notOk(isNew, 'and has changed nothing')
+      }
+      if (!interruption.hasCome) {
+        t.strictSame(locked, opened)
+        t.ok(steps > 20, `${steps} steps, ${lockedSteps} of them with a lock`)
+        return
+      }
+    }
+  })
+}
+
+/** Another home, as a backup brings it. */
+async function makeOther({ home: name, secret: passphrase }: OpenedHome): Promise<void> {
+  const options = { name, passphrase, scryptCost: secretScryptCost }
+  await makePageHomeWhole(options, async (place) => place.saveSettings({ from: 'backup' }))
+}
+
+const storedSecrets = async () =>
+  (await factsNamed('secret ')).map(({ name }) => name.slice('secret '.length))
+
+t.test('a page that is closed at any step of a restore, and a lock afterwards', async (t) => {
+  for (let steps = 0; ; steps++) {
+    const former = await livedIn()
+    const interruption = interruptAfter(steps, 'closed')
+    const restoring = replaceHomeBy(federation, { make: makeOther, leave: async () => {} })
+    await restoring.catch(() => {})
+    interruption.end()
+    const now = await openedHere()
+    const place = await open(now)
+    const isNew = now.home !== former.home
+    t.equal(place.setting('from'), isNew ? 'backup' : undefined, `after ${steps} steps`)
+    await place.close()
+    await removeSuperfluous()
+    t.strictSame(await storedHomes(), [now.home], 'one home is left')
+    t.strictSame(await storedSecrets(), [now.home], 'and what opens it')
+    const locked = await lockHome(federation, now, seal)
+    t.strictSame(await storedHomes(), [locked.home])
+    t.strictSame(await storedSecrets(), [locked.home])
+    if (!interruption.hasCome) {
+      t.ok(isNew && steps > 8, `${steps} steps`)
+      return
+    }
+  }
+})
+
+t.test('a lock removes what earlier versions have left of a restore', async (t) => {
+  const former = await livedIn()
+  const stray = {
+    home: `chat-${federation}-abc`,
+    secret: await plainSecret(`chat-${federation}-abc`),
+  }
+  await makeOther(stray)
+  const other = {
+    home: 'chat-fedcba9876543210',
+    secret: await plainSecret('chat-fedcba9876543210'),
+  }
+  await makeOther(other)
+  const locked = await lockHome(federation, former, seal)
+  const left = [other.home, locked.home].sort()
+  t.strictSame([...(await storedHomes())].sort(), left, 'that of another federation stays')
+  t.strictSame((await storedSecrets()).sort(), left)
+})
+
+t.test('while another tab has the home, nothing changes', async (t) => {
+  const former = await livedIn()
+  const other = await open(former)
+  const content = await contentOf(other)
+  await t.rejects(lockHome(federation, former, seal), { code: 'locked' })
+  await other.close()
+  t.strictSame(await isWhole(t, content, 'afterwards'), former)
+})
+
+t.test('a lock that is taken away and set again has another secret', async (t) => {
+  const first = await lockHome(federation, await livedIn(), seal)
+  t.equal(await wasPlain(first.home), false)
+  await savePlainSecret(first.home, first.secret)
+  t.strictSame(await openedHere(), first)
+  const second = await lockHome(federation, first, seal)
+  t.not(second.secret, first.secret)
+  t.strictSame(await openedHere(), second)
+  await t.rejects(openedHere(federation, 'another'), { code: 'passphrase' })
+  const names = (await indexedDB.databases()).map(({ name }) => name)
+  t.notOk(names.includes('rookery-page-2'), 'the former secret goes with its database')
+})
+
+t.test('what the page of 2cf1d87 has kept', async (t) => {
+  const folder = t.testdir()
+  const archive = repositoryFile('test/fixtures/data-2cf1d87.tar.gz').pathname
+  const files = ['page-karl.json.gz', 'page-paula.json.gz', 'pass.txt']
+  execFileSync('tar', ['xzf', archive, '-C', folder, ...files])
+  const typed = execFileSync('cat', [join(folder, 'pass.txt')], { encoding: 'utf8' }).trim()
+  for (const name of ['karl', 'paula']) {
+    newBrowser()
+    const { databases, localStorage: items } = readPageStorage(join(folder, `page-${name}.json.gz`))
+    await writeDatabases(databases)
+    for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value)
+    const home = databases.find((one) => one.name.startsWith('rookery-home-chat-'))?.name ?? ''
+    const id = home.slice('rookery-home-chat-'.length)
+    const former = await openedHere(id, typed)
+    t.equal(await wasPlain(former.home), name === 'karl')
+    const before = await open(former)
+    const content = await contentOf(before)
+    await before.close()
+    await lockHome(id, former, seal)
+    const locked = await openedHere(id)
+    t.not(locked.home, former.home)
+    const after = await open(locked)
+    t.strictSame(await contentOf(after), content, `everything of ${name}`)
+    await after.close()
+  }
+})

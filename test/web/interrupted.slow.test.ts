@@ -1,0 +1,93 @@
+/** Pages that end while a name comes back, or lose it while they are closed: nobody is stuck. */
+import { chromium, type Page } from 'playwright-core'
+import t from 'tap'
+import { keyOfWords } from '../../client/library/devices/owner-words.js'
+import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { browserOptions, skip } from '../support/chromium.js'
+import { matches } from '../support/matches.js'
+import { openIn } from '../support/own-place.js'
+import { accessibilityFaults } from './accessibility.js'
+import { ChatUser } from './chat-user.js'
+
+t.test('a name that a browser has the key of, and no device', { skip }, async (t) => {
+  const cluster = await startCluster({ users: ['carol', 'kim'] })
+  t.teardown(() => cluster.close())
+  const { carol, kim } = cluster.users
+  const site = await serveSite(readSite(cluster), { port: 0 })
+  t.teardown(() => site.close())
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+
+  await t.test('the page ends as soon as the words have given it the key', async (t) => {
+    await carol.send('kim', 'hello')
+    const found = await ChatUser.open(browser, site.url)
+    await found.page.getByText('Already have a name?').click()
+    await found.fill('Name on your paper', 'kim')
+    await found.fill('Your 24 words, in order', await kim.words())
+    await endWithOwnerKey(found.page)
+    await found.button('Get the name back')
+    await found.isHere('kim')
+    await found.see(/^Your name has a new key/)
+    matches(t, await carol.contacts.check('kim'), { keyChange: 'devices-dropped' })
+    await found.context.close()
+  })
+
+  await t.test('another device has taken its place', async (t) => {
+    const dora = await ChatUser.open(browser, site.url)
+    await dora.register('dora')
+    await dora.talkTo('carol')
+    await dora.write('hello')
+    await dora.button('Write down the words')
+    await dora.page.locator('.words li').nth(23).waitFor()
+    const words = await dora.page.locator('.words li').allTextContents()
+    await dora.button('I have written them down')
+    await dora.page.goto('about:blank')
+
+    const place = forgetfulPlace()
+    await place.keys.keep({ name: 'dora', purpose: 'owner' }, keyOfWords(words.join(' ')))
+    const { publicKey } = await place.keys.create({ name: 'dora', purpose: 'device' })
+    const other = await openIn(place, cluster)
+    await other.client?.update('dora', { devices: [publicKey] })
+    await other.client?.close()
+
+    await dora.page.goto(site.url)
+    await dora.see(/was removed from dora/)
+    await dora.page.reload()
+    await dora.see(/was removed from dora/)
+    t.strictSame(await accessibilityFaults(dora.page), [], 'everybody can use it')
+    await dora.button('Settings')
+    await dora.page.getByRole('button', { name: 'Remove', exact: true }).waitFor()
+    await dora.button('Close')
+    await dora.button('Add this browser again')
+    await dora.page.getByText(/was removed from dora/).waitFor({ state: 'detached' })
+    await dora.open('carol')
+    await dora.write('here I am')
+    for await (const { sender, text, done } of carol.messages()) {
+      await done()
+      if (sender === 'dora' && text === 'here I am') break
+    }
+    t.strictSame(dora.faults, [], 'the page had no error')
+  })
+})
+
+/** When the owner key of a name is saved, nothing else is, and the page opens anew. */
+function endWithOwnerKey(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    const store = IDBObjectStore.prototype
+    const { add } = store
+    store.add = function (this: IDBObjectStore, value: { purpose?: string }, key?: IDBValidKey) {
+      const request = add.call(this, value, key)
+      if (this.name === 'keys' && value.purpose === 'owner') {
+        this.transaction.addEventListener('complete', () => location.reload())
+        const end = () => {
+          throw new Error('This page has ended')
+        }
+        Object.assign(store, { add: end, put: end, delete: end })
+      }
+      return request
+    }
+  })
+}

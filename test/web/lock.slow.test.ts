@@ -1,0 +1,160 @@
+/** Whoever gets a copy of a browser profile cannot open a home that is locked: what opened it before is not on the disk. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { type BrowserContext, chromium } from 'playwright-core'
+import t from 'tap'
+import { sealedSecret } from '../../client/web/page/account/home-secret.js'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { browserOptions, skip } from '../support/chromium.js'
+import { readDatabases, type StoredDatabase } from '../support/page-storage.js'
+import { ChatUser } from './chat-user.js'
+
+/** Files of a profile that hold any of these. */
+function filesWith(profile: string, ...wanted: readonly Buffer[]): string[] {
+  return readdirSync(profile, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .filter((file) => {
+      const content = readFileSync(file)
+      return wanted.some((one) => content.includes(one))
+    })
+}
+
+/**
+ * Random bytes, which no compression changes: the first time they come they stand there as they are. Only the blocks of a log
+ * may cut them in two.
+ */
+function halvesOf(secret: Buffer): Buffer[] {
+  const half = secret.length >> 1
+  return [secret.subarray(0, half), secret.subarray(half)]
+}
+
+function plainSecrets(databases: readonly StoredDatabase[]): Buffer[] {
+  const rows = databases.flatMap(({ stores }) => stores.flatMap((store) => store.rows))
+  return rows.flatMap(([, row]) => {
+    const { content } = row as { content?: { plain?: Uint8Array } }
+    return content?.plain === undefined ? [] : [Buffer.from(content.plain)]
+  })
+}
+
+t.test('a copy of the profile of a locked home', { skip }, async (t) => {
+  const cluster = await startCluster({ users: ['bob'] })
+  t.teardown(() => cluster.close())
+  const { invite, mixnet, users } = cluster
+  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  t.teardown(() => site.close())
+  const profile = t.testdir()
+  const contexts: BrowserContext[] = []
+  const openBrowser = async () => {
+    const context = await chromium.launchPersistentContext(profile, browserOptions())
+    contexts.push(context)
+    return ChatUser.open(context, `${site.url}#/bob`)
+  }
+  t.teardown(() => Promise.all(contexts.map((one) => one.close())))
+  const secretsOf = async ({ page }: ChatUser) => plainSecrets(await page.evaluate(readDatabases))
+  const said = 'The key is under the mat.'
+  const typed = 'half a thought'
+  const isThere = async (user: ChatUser) => {
+    await user.isHere('alice')
+    await user.hears(said)
+    t.equal(await user.typed(), typed)
+    t.strictSame(user.faults, [], 'the page had no error')
+  }
+  const unlock = async (user: ChatUser, passphrase: string) => {
+    await user.fill('Passphrase', passphrase)
+    await user.button('Unlock')
+    await isThere(user)
+  }
+
+  const first = await openBrowser()
+  await first.register('alice')
+  await first.write(said)
+  await first.isSaved()
+  await first.page.getByRole('textbox', { name: /^Message to/ }).fill(typed)
+  const [secret = Buffer.alloc(0), ...others] = await secretsOf(first)
+  t.equal(secret.length, 32)
+  t.strictSame(others, [])
+
+  await t.test('as earlier versions have locked it, it shows what opens it', async (t) => {
+    const { wasNeverPlain: _, ...sealed } = await sealedSecret(secret.toString('hex'), 'a')
+    await first.page.evaluate(saveAsSecret, sealed as unknown as Record<string, unknown>)
+    t.strictSame(await secretsOf(first), [], 'a later one has taken its place')
+    await first.context.close()
+    t.ok(filesWith(profile, ...halvesOf(secret)).length > 0, 'the log still has it')
+  })
+
+  await t.test('opened once more, it shows nothing', async (t) => {
+    const second = await openBrowser()
+    await unlock(second, 'a')
+    await second.context.close()
+    t.strictSame(filesWith(profile, ...halvesOf(secret)), [])
+  })
+
+  await t.test('nor does it after another lock', async (t) => {
+    const third = await openBrowser()
+    await unlock(third, 'a')
+    await third.button('Settings')
+    await third.page.getByText('Lock', { exact: true }).click()
+    await third.button('Remove the passphrase')
+    const lock = third.page.locator('details', { hasText: 'whenever the page opens' })
+    const choose = async (passphrase: string) => {
+      await lock.getByLabel('Passphrase', { exact: true }).fill(passphrase)
+      await lock.getByLabel('Repeat passphrase').fill(passphrase)
+      await third.button('Set a passphrase')
+    }
+    await choose('a')
+    await third.see('This passphrase is easy to guess.')
+    const [later = Buffer.alloc(0)] = await secretsOf(third)
+    t.equal(later.length, 32)
+    t.not(later.toString('hex'), secret.toString('hex'))
+    const other = await ChatUser.open(third.context, `${site.url}#/bob`)
+    await other.see('Rookery is open in another tab')
+    await choose('otter lantern mosaic')
+    await third.see('The page will ask for it when it opens.')
+    await third.button('Close')
+    await isThere(third)
+    await other.button('Use here')
+    await unlock(other, 'otter lantern mosaic')
+    await third.context.close()
+    for (const one of [secret, later]) t.strictSame(filesWith(profile, ...halvesOf(one)), [])
+    for (const text of [said, typed]) {
+      for (const encoding of ['utf8', 'utf16le'] as const) {
+        t.strictSame(filesWith(profile, Buffer.from(text, encoding)), [], `${text} (${encoding})`)
+      }
+    }
+  })
+
+  const last = await openBrowser()
+  await unlock(last, 'otter lantern mosaic')
+  await users.bob.send('alice', 'I have it.')
+  await last.hears('I have it.')
+  await last.context.close()
+
+  const forgetful = await openBrowser()
+  await forgetful.button('Forgot passphrase?')
+  await forgetful.button('Delete and start again')
+  await forgetful.register('anna')
+  t.equal((await secretsOf(forgetful)).length, 1, 'of the new home only')
+  t.strictSame(forgetful.faults, [], 'the page had no error')
+})
+
+/** Within a page: as an earlier version of it saved the secret of the only home. */
+async function saveAsSecret(content: Record<string, unknown>): Promise<void> {
+  const database = await new Promise<IDBDatabase>((resolve) => {
+    const request = indexedDB.open('rookery-page')
+    request.onsuccess = () => resolve(request.result)
+  })
+  const transaction = database.transaction('facts', 'readwrite')
+  const facts = transaction.objectStore('facts')
+  const names = facts.getAllKeys()
+  names.onsuccess = () => {
+    const name = names.result.find((one) => String(one).startsWith('secret '))
+    facts.put({ name, content })
+  }
+  await new Promise<void>((resolve) => {
+    transaction.oncomplete = () => resolve()
+  })
+  database.close()
+}

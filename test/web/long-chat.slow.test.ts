@@ -1,0 +1,93 @@
+/** Somebody scrolls through a chat of months. */
+import { join } from 'node:path'
+import { chromium, type Page } from 'playwright-core'
+import t from 'tap'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { newestText, writeLongBackup } from '../../tools/bench/long-backup.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { browserOptions, skip } from '../support/chromium.js'
+import { ChatUser } from './chat-user.js'
+
+const texts = 600
+const passphrase = 'long'
+const numbered = (number: number) => `${newestText}, number ${number}`
+
+/** Number of the first text that has a row. */
+async function firstNumber(page: Page): Promise<number> {
+  const text = await page.locator('.message .text').first().textContent()
+  return Number(text?.split(' ').at(-1))
+}
+
+/** Scrolls up until earlier texts come, and @returns by how many pixels that has moved what was in view. */
+async function jumpAtTop(page: Page): Promise<number> {
+  return page.evaluate(async () => {
+    const log = document.querySelector('.log')
+    const [row] = document.getElementsByClassName('message')
+    if (log === null || row === undefined) throw new Error('There is no chat')
+    const drawn = () => new Promise((resolve) => requestAnimationFrame(resolve))
+    log.scrollTo({ top: 200 })
+    const before = row.getBoundingClientRect().top
+    while (document.getElementsByClassName('message')[0] === row) await drawn()
+    return Math.abs(row.getBoundingClientRect().top - before)
+  })
+}
+
+t.test('a long chat', { skip }, async (t) => {
+  const cluster = await startCluster({ users: ['ann', 'jon'] })
+  t.teardown(() => cluster.close())
+  const { invite, mixnet, users } = cluster
+  const backup = join(t.testdir(), 'ann.backup')
+  await writeLongBackup(users.ann, 'jon', backup, { passphrase, texts })
+  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  t.teardown(() => site.close())
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+  const ann = await ChatUser.open(browser, site.url)
+  const { page } = ann
+  await page.getByText('Already have a name?').click()
+  await page.locator('input[type=file]').setInputFiles(backup)
+  await ann.fill('Backup passphrase', passphrase)
+  await ann.button('Restore')
+  await ann.open('jon')
+  await ann.hears(newestText)
+  const rows = () => page.locator('.message').count()
+
+  await t.test('earlier texts come above what is in view, and it stays where it is', async (t) => {
+    while ((await firstNumber(page)) < texts - 1) {
+      t.ok((await jumpAtTop(page)) <= 1, 'by no pixel')
+    }
+    t.ok((await rows()) < 300, 'those far below have no rows meanwhile')
+    t.notOk((await ann.texts()).includes(newestText))
+  })
+
+  await t.test('on the way down each comes back, in its order', async (t) => {
+    const seen = new Set<string>()
+    await page.locator('.log').hover()
+    while (!seen.has(newestText)) {
+      for (const text of await ann.texts()) seen.add(text)
+      await page.mouse.wheel(0, 400)
+    }
+    const all = Array.from({ length: texts - 1 }, (_, i) => numbered(texts - 1 - i))
+    t.strictSame([...seen], [...all, newestText])
+  })
+
+  await t.test('one step leads to the newest from far above', async (t) => {
+    await page.locator('.log').evaluate((log) => log.scrollTo({ top: 0 }))
+    const newest = page.locator('.message .text').getByText(newestText, { exact: true })
+    await newest.waitFor({ state: 'detached' })
+    await ann.button('Newest messages')
+    await ann.hears(newestText)
+    await ann.seesEnd()
+    t.strictSame((await ann.texts()).slice(-2), [numbered(1), newestText])
+  })
+
+  await t.test('what is written far above stands at the end, and is in view', async (t) => {
+    while ((await ann.texts()).includes(newestText)) await jumpAtTop(page)
+    await ann.type('from above')
+    await ann.hears('from above')
+    await ann.seesEnd()
+    t.strictSame((await ann.texts()).slice(-2), [newestText, 'from above'])
+  })
+  t.strictSame(ann.faults, [], 'the page had no error')
+})

@@ -1,0 +1,72 @@
+/** What the page fetches later than the rest: the language of its reader, and what few people need. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { chromium } from 'playwright-core'
+import t, { type Test } from 'tap'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { formatInvite } from '../../proto/invites/invite.js'
+import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
+import { browserOptions, skip } from '../support/chromium.js'
+
+const filled = (byte: number) => new Uint8Array(32).fill(byte)
+const address = mixnetAddressOf([filled(1), filled(2), filled(3)])
+const invite = formatInvite({ federationId: filled(7), addresses: [address] })
+
+/** The page for a mixnet that nobody can use. */
+async function serveAlone(t: Test) {
+  const api = createServer((_request, response) => response.writeHead(503).end())
+  await once(api.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => api.close())
+  const apiUrl = `http://127.0.0.1:${(api.address() as AddressInfo).port}/api`
+  const site = await serveSite(readSite({ invite, mixnet: { kind: 'local', apiUrl } }), { port: 0 })
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+  return { site, browser }
+}
+
+t.test('a German reads German at once, also without the server', { skip }, async (t) => {
+  const { site, browser } = await serveAlone(t)
+  const page = await (await browser.newContext({ locale: 'de-DE' })).newPage()
+  page.setDefaultTimeout(120_000)
+  const faults: string[] = []
+  page.on('pageerror', (error) => faults.push(error.message))
+  const told: string[] = []
+  await page.exposeFunction('tell', (text: string) => told.push(text))
+  await page.addInitScript(() => {
+    const { tell } = globalThis as unknown as { tell: (text: string) => void }
+    const look = () => tell(document.querySelector('#app')?.textContent ?? '')
+    new MutationObserver(look).observe(document, { childList: true, subtree: true })
+  })
+  const begin = page.getByRole('heading', { name: 'Wähle deinen Namen' })
+  await page.goto(site.url)
+  await begin.waitFor()
+  // Then it keeps all files.
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}))
+  await site.close()
+  await page.reload()
+  await begin.waitFor()
+  t.notOk(
+    told.some((text) => /Loading|Choose/.test(text)),
+    'no word of English',
+  )
+  await page.getByText('Hast du schon einen Namen?').click()
+  await page.getByLabel('Name auf deinem Zettel').fill('ann')
+  await page.getByLabel('Deine 24 Wörter in der richtigen Reihenfolge').fill('abandon abilty')
+  await page.getByRole('button', { name: 'Namen zurückholen' }).click()
+  await page.getByText('Meinst du „ability“?').waitFor()
+  t.strictSame(faults, [])
+})
+
+t.test('a page that came without https says what to open', { skip }, async (t) => {
+  const { site, browser } = await serveAlone(t)
+  t.teardown(() => site.close())
+  const page = await browser.newPage()
+  // As for an address of another computer.
+  await page.addInitScript(() => {
+    Object.defineProperty(Navigator.prototype, 'locks', { value: undefined })
+  })
+  await page.goto(site.url)
+  await page.getByText(/^Rookery needs a secure connection\./).waitFor()
+})

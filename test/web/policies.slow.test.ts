@@ -1,0 +1,176 @@
+/** What Chromium makes of the page's headers: the Nym client connects, and nobody else can be reached. */
+import { existsSync, readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { extname, join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import { build } from 'esbuild'
+import { chromium, type Page } from 'playwright-core'
+import t, { type Test } from 'tap'
+import { exportSite } from '../../client/web/export-site.js'
+import { type SiteServer, serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import type { PageApi } from '../carrier/browser-page.js'
+import { startTestNetwork } from '../carrier/test-network.js'
+import { browserOptions, skip } from '../support/chromium.js'
+
+declare const pageApi: PageApi
+
+/** A web site that sends no headers but the type. */
+async function serveFolder(t: Test, folder: string): Promise<string> {
+  const types = new Map([
+    ['.js', 'text/javascript'],
+    ['.css', 'text/css'],
+    ['.svg', 'image/svg+xml'],
+  ])
+  const server = createServer(({ url = '' }, response) => {
+    const [path = ''] = url.split('?')
+    const file = join(folder, path === '/' ? 'index.html' : path)
+    response.setHeader('content-type', types.get(extname(file)) ?? 'text/html')
+    response.end(existsSync(file) ? readFileSync(file) : undefined)
+  })
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  t.teardown(() => {
+    server.closeAllConnections()
+    server.close()
+  })
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+}
+
+/** The browser carrier, as one script that a debugger brings into the page: its policy lets no other one in. */
+async function carrierScript(): Promise<string> {
+  const entryPoints = [fileURLToPath(new URL('../carrier/browser-page.js', import.meta.url))]
+  const { outputFiles } = await build({ entryPoints, bundle: true, write: false })
+  return outputFiles[0]?.text ?? ''
+}
+
+/** Whom pages asked, as the browser's own log of the network has it; websockets and workers, too. */
+function askedIn(log: string): readonly string[] {
+  const lines = readFileSync(log, 'utf8').split('\n')
+  const requests = lines.flatMap((line) => {
+    if (!line.includes('"initiator":"http')) return []
+    const { params } = JSON.parse(line.replace(/,$/, ''))
+    return [new URL(params.url).host]
+  })
+  return [...new Set(requests)].sort()
+}
+
+const reaches = (page: Page, url: string) =>
+  page.evaluate(
+    // Without the policy it would succeed: nobody reads the answer.
+    (there) =>
+      fetch(there, { mode: 'no-cors' }).then(
+        () => true,
+        () => false,
+      ),
+    url,
+  )
+
+t.test('in Chromium', { skip }, async (t) => {
+  const network = await startTestNetwork({ gateways: 1 })
+  t.teardown(() => network.close())
+  const { apiUrl } = network
+  /** The same server, and another origin. */
+  const otherApiUrl = apiUrl.replace('127.0.0.1', 'localhost')
+  const folder = t.testdir()
+  const log = join(folder, 'network.json')
+  const files = readSite({ mixnet: { kind: 'local', apiUrl } })
+  let server: SiteServer = await serveSite(files, { port: 0 })
+  t.teardown(() => server.close())
+  exportSite(files, join(folder, 'site'))
+  const bare = await serveFolder(t, join(folder, 'site'))
+  const camera = ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream']
+  const browser = await chromium.launch(browserOptions(`--log-net-log=${log}`, ...camera))
+  t.teardown(() => browser.close())
+  const script = await carrierScript()
+
+  for (const [how, url] of [
+    ['by headers', server.url],
+    ['by the page itself, where a host sends no headers', bare],
+  ] as const) {
+    await t.test(how, async (t) => {
+      const page = await browser.newPage()
+      page.setDefaultTimeout(60_000)
+      const complaints: string[] = []
+      page.on('console', (message) => {
+        if (/policy/i.test(message.text())) complaints.push(message.text())
+      })
+      await page.goto(url)
+      await page.evaluate(script)
+      const options = { apiUrl, peerAddress: '', messageBytesMax: 1_024 }
+      t.match(
+        await page.evaluate((given) => pageApi.keepOpen(given), options),
+        /\..*@/,
+        'connected',
+      )
+      t.strictSame(complaints, [])
+      t.equal(await reaches(page, `${apiUrl}/v1/epoch/current`), true)
+      t.equal(await reaches(page, `${otherApiUrl}/v1/epoch/current`), false)
+      await page.evaluate(() => {
+        const script = document.createElement('script')
+        script.textContent = 'document.title = "foreign"'
+        document.head.append(script)
+      })
+      t.not(await page.title(), 'foreign', 'no other script runs')
+      await page.close()
+    })
+  }
+
+  await t.test(
+    'the camera is there for QR codes, and the microphone for voice messages',
+    async (t) => {
+      const page = await browser.newPage()
+      await page.goto(server.url)
+      const gets = (wanted: MediaStreamConstraints) =>
+        page.evaluate(
+          (one) =>
+            navigator.mediaDevices.getUserMedia(one).then(
+              () => 'yes',
+              ({ name }) => String(name),
+            ),
+          wanted,
+        )
+      t.equal(await gets({ video: true }), 'yes')
+      t.equal(await gets({ audio: true }), 'yes')
+      await page.close()
+    },
+  )
+
+  await t.test(
+    'a page that was kept takes the headers of a server that has others now',
+    async (t) => {
+      const page = await browser.newPage()
+      page.setDefaultTimeout(60_000)
+      await page.goto(server.url)
+      await page.evaluate(async () => {
+        await navigator.serviceWorker.register('service-worker.js')
+        await navigator.serviceWorker.ready
+      })
+      const { port } = new URL(server.url)
+      await server.close()
+      await page.reload()
+      t.equal(await page.locator('#app').count(), 1, 'it opens without its server')
+      const other = readSite({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
+      server = await serveSite(other, { port: Number(port) })
+      await page.reload()
+      // The page is loaded once more when the new service worker is there.
+      while (!(await reaches(page, `${otherApiUrl}/v1/epoch/current`).catch(() => false))) {
+        await setTimeout(50)
+      }
+      t.equal(await reaches(page, `${apiUrl}/v1/epoch/current`), false)
+      await page.close()
+    },
+  )
+
+  await browser.close()
+  const [gateway] = network.gateways
+  const wanted = [server.url, bare, apiUrl, otherApiUrl, gateway?.url ?? ''].map(
+    (url) => new URL(url).host,
+  )
+  t.strictSame(
+    askedIn(log),
+    wanted.sort(),
+    'their servers, nym-api and the gateway, and nobody else',
+  )
+})

@@ -1,0 +1,197 @@
+/** What somebody writes on the page is never lost, and keeps its order, whatever happens to tab, disk or key. */
+import { chromium } from 'playwright-core'
+import t from 'tap'
+import { serveSite } from '../../client/web/serve-site.js'
+import { readSite } from '../../client/web/site-files.js'
+import { startCluster } from '../../tools/testing/index.js'
+import { browserOptions, skip } from '../support/chromium.js'
+import { ChatUser } from './chat-user.js'
+import { fillDisk, fillDiskNow, freeDisk, holdDisk } from './page-disk.js'
+
+t.test('texts that are sent and not saved yet', { skip }, async (t) => {
+  const cluster = await startCluster({ users: ['bob', 'carol'] })
+  t.teardown(() => cluster.close())
+  const { invite, mixnet, users } = cluster
+  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
+  t.teardown(() => site.close())
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+  const bobHears = async (count: number) => {
+    const texts: string[] = []
+    for await (const message of users.bob.messages()) {
+      texts.push(message.text)
+      await message.done()
+      if (texts.length === count) break
+    }
+    return texts
+  }
+  const alice = await ChatUser.open(browser, site.url)
+  await alice.register('alice')
+
+  await t.test('a tab that is closed while the disk is busy has lost nothing', async (t) => {
+    await alice.talkTo('bob')
+    await holdDisk(alice.page)
+    await alice.type('one', 'two', 'three')
+    t.strictSame(await alice.texts(), ['one', 'two', 'three'], 'they are on the screen')
+    await alice.page.locator('.message').last().hover()
+    await alice.page.getByRole('button', { name: 'Reply', exact: true }).last().click()
+    await alice.page.keyboard.type('and fo')
+    await alice.page.close()
+  })
+
+  const again = await ChatUser.open(alice.context, `${site.url}#/bob`)
+  await t.test('the next tab sends it once, in its order', async (t) => {
+    await again.hears('three')
+    await again.see('Replying to yourself: three')
+    t.equal(await again.typed(), 'and fo')
+    await again.type('ur', 'five')
+    const all = ['one', 'two', 'three', 'and four', 'five']
+    t.strictSame(await bobHears(5), all)
+    t.strictSame(await again.texts(), all)
+    const [, , three, four] = await users.bob.history('@alice')
+    t.equal(four?.replyTo, three?.id)
+  })
+
+  await t.test('in a tunnel another tab takes over, and sends what waits', async (t) => {
+    const gateways = async (fault: 'stop-gateway' | 'start-gateway') => {
+      for (const gateway of [0, 1]) {
+        await fetch(new URL('/faults', mixnet.apiUrl), {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify({ fault, gateway }),
+        })
+      }
+    }
+    await gateways('stop-gateway')
+    await again.page.locator('.reach.offline').waitFor()
+    await again.type('from the tunnel')
+    await again.isSaved()
+    const other = await ChatUser.open(again.context, `${site.url}#/bob`)
+    await other.see('Rookery is open in another tab')
+    await other.button('Use here')
+    await other.hears('from the tunnel')
+    await gateways('start-gateway')
+    t.strictSame(await bobHears(1), ['from the tunnel'])
+    await again.button('Use here')
+    await again.hears('from the tunnel')
+    await other.page.close()
+  })
+
+  await t.test('with a full disk a text says so, and goes once there is room', async (t) => {
+    await fillDisk(again.page)
+    await again.type('a long story', 'its end')
+    await again.see(/Could not save/)
+    await again.button('Edit')
+    await again.hasTyped('a long story')
+    await again.see(/Could not save/)
+    await users.bob.send('alice', 'Are you there?')
+    await freeDisk(again.page)
+    t.strictSame(await bobHears(1), ['its end'])
+    await again.hears('Are you there?')
+    await again.type(', in short')
+    t.strictSame(await bobHears(1), ['a long story, in short'])
+  })
+
+  await t.test(
+    'a page that opens with a full disk has everything, and makes a backup',
+    async (t) => {
+      await again.context.addInitScript(fillDiskNow)
+      await again.page.reload()
+      await again.hears('Are you there?')
+      await again.type('no room')
+      await again.see(/First save a backup/)
+      // A phone shows the open chat alone.
+      await again.page.setViewportSize({ width: 390, height: 844 })
+      await again.page
+        .getByRole('main')
+        .getByText(/First save a backup/)
+        .waitFor()
+      await again.page.getByRole('button', { name: 'Save a backup' }).click()
+      const backup = again.page.getByRole('region', { name: 'Backup' })
+      await backup.getByLabel('Passphrase', { exact: true }).fill('battery staple orbit')
+      await backup.getByLabel('Repeat passphrase').fill('battery staple orbit')
+      const saved = again.page.waitForEvent('download')
+      await backup.getByRole('button', { name: 'Save a backup' }).click()
+      t.match((await saved).suggestedFilename(), /^alice-.*rookery-backup$/)
+      await again.button('Close')
+      await again.page.setViewportSize({ width: 1280, height: 720 })
+      await freeDisk(again.page)
+      t.strictSame(await bobHears(1), ['no room'])
+    },
+  )
+
+  await t.test('whoever answers a stranger has accepted him before the text is saved', async () => {
+    await users.carol.send('alice', 'Do you remember me?')
+    await again.open('carol')
+    await again.page.getByRole('button', { name: 'Accept' }).waitFor()
+    await holdDisk(again.page)
+    await again.type('Of course')
+    await again.page.getByRole('button', { name: 'Accept' }).waitFor({ state: 'detached' })
+    await again.see('Saving …')
+    await freeDisk(again.page)
+    await again.isSaved()
+  })
+
+  await t.test('whoever writes sees the end, however high the window is', async (t) => {
+    const { page } = again
+    for (const part of ['first', 'second', 'third']) {
+      await again.write(`the ${part} part${'\n'.repeat(14)}and its end`)
+    }
+    await again.seesEnd()
+    const { height = 0, width = 0 } = page.viewportSize() ?? {}
+    // As a keyboard does that opens on a phone.
+    await page.setViewportSize({ width, height: height / 2 })
+    await again.seesEnd()
+    await page.getByRole('textbox', { name: /^Message to/ }).fill('one\ntwo\nthree\nfour')
+    await again.seesEnd()
+    // On an iPhone it lies over the page.
+    await page.setViewportSize({ width: 390, height: 844 })
+    const left = 418
+    await page.getByRole('textbox', { name: /^Message to/ }).fill('line\n'.repeat(30))
+    await page.evaluate((left) => {
+      const { visualViewport: seen } = globalThis
+      Object.defineProperty(seen ?? {}, 'height', { value: left, configurable: true })
+      seen?.dispatchEvent(new Event('resize'))
+    }, left)
+    await page.waitForFunction((left) => {
+      const field = document.querySelector('.composer')
+      return field !== null && field.getBoundingClientRect().bottom <= left
+    }, left)
+    const { height: seen = 0 } = (await page.locator('.log').boundingBox()) ?? {}
+    t.ok(seen > left / 4, `${seen} px of the chat are left`)
+    await again.seesEnd()
+    await page.getByRole('textbox', { name: /^Message to/ }).fill('one\ntwo\nthree\nfour')
+    await again.scrollsUpTo(page.getByRole('button', { name: 'Newest messages' }))
+    await page.keyboard.press('Enter')
+    await again.seesEnd()
+    t.match((await again.texts()).at(-1), /four$/)
+  })
+
+  await t.test('what is on the screen stays as it is when earlier messages come', async (t) => {
+    const { page } = again
+    const texts = Array.from({ length: 110 }, (_, i) => `${i}`)
+    await again.type(...texts)
+    await again.isSaved()
+    await page.reload()
+    await again.hears('109')
+    t.notOk((await again.texts()).includes('0'), 'the first ones are not read yet')
+    const last = await page.locator('.message').last().elementHandle()
+    await page.locator('.message .state').last().click()
+    await again.scrollsUpTo(page.locator('.message .text').getByText('0', { exact: true }))
+    t.ok(await last?.evaluate((row) => row.isConnected), 'its row is the same')
+    await page.locator('.deliveries').waitFor()
+  })
+
+  await t.test('an emoji goes where the caret is, and so does what follows', async (t) => {
+    const { page } = again
+    await page.getByRole('textbox', { name: /^Message to/ }).focus()
+    await page.keyboard.type('good morning')
+    for (const _letter of 'morning') await page.keyboard.press('ArrowLeft')
+    await again.button('Emoji')
+    await again.button('🌞')
+    await page.keyboard.type(' sunny ')
+    t.equal(await again.typed(), 'good 🌞 sunny morning')
+  })
+
+  t.strictSame([...alice.faults, ...again.faults], [], 'no page had an error')
+})
