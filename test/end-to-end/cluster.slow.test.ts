@@ -9,6 +9,8 @@ import t from 'tap'
 import { connect } from '../../client/core/connect.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
+import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
+import { askCluster } from '../../tools/cluster/control-client.js'
 import { isWell, type NodeOverview, rowOf } from '../../tools/cluster/node-facts.js'
 import { containing, matches } from '../support/matches.js'
 import { runProgram, startProgram } from '../support/run-program.js'
@@ -35,17 +37,23 @@ async function overview(): Promise<ClusterOverview & { readonly code: number | n
   return { code, ...JSON.parse(stdout) }
 }
 
-/** Asks until it is so; how long that takes decides nothing. */
+/**
+ * Waits for a state of the cluster, and returns what the `status` command then prints. It polls the control socket, because
+ * each run of the command costs a process.
+ */
 async function until(
   what: string,
   isSo: (seen: Awaited<ReturnType<typeof overview>>) => boolean,
 ): Promise<Awaited<ReturnType<typeof overview>>> {
   const deadline = performance.now() + 120_000
   for (;;) {
-    const seen = await overview()
-    if (isSo(seen)) return seen
+    const polled = (await askCluster(clusterPaths(data), { ask: 'status' })) as ClusterOverview
+    if (isSo({ ...polled, code: polled.nodes.every(isWell) ? 0 : 4 })) {
+      const seen = await overview()
+      if (isSo(seen)) return seen
+    }
     if (performance.now() > deadline) {
-      throw new Error(`Not within two minutes: ${what}. ${JSON.stringify(seen, undefined, 1)}`)
+      throw new Error(`Not within two minutes: ${what}. ${JSON.stringify(polled, undefined, 1)}`)
     }
     await pause(200)
   }
