@@ -1,62 +1,53 @@
-/** Programs of version 2cf1d87, as its users have them installed: to run them beside today's. */
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+/** Installs released versions from test/fixtures, so that tests can run them beside the current build. */
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import * as library from '../../client/library/index.js'
 import { npm } from '../package/install.js'
 import { repositoryFile } from '../support/vectors.js'
 
-const version = '2cf1d87'
-
-/** Its package, without documents, types and source maps. */
-const released = fileURLToPath(repositoryFile(`test/fixtures/rookery-${version}.tgz`))
-
-export interface EarlierVersion {
-  /** Of its package: `dist` is in it. */
+export interface Version {
+  /** The folder of its package, which contains `dist`. */
   readonly folder: string
-  /** What `import 'rookery'` gives. It offers less than today's, whose types it has here. */
-  readonly library: typeof import('../../client/library/index.js')
+  /** The result of `import 'rookery'`. It has the current types, although an earlier version may offer less. */
+  readonly library: typeof library
 }
 
-/** Installs it, and keeps it for the next time. */
-export async function earlierVersion(): Promise<EarlierVersion> {
+export const currentVersion: Version = { folder: fileURLToPath(repositoryFile('.')), library }
+
+/** Imports a module of a version. @param path relative to `dist` */
+export function importFrom<Module>(
+  { folder }: Pick<Version, 'folder'>,
+  path: string,
+): Promise<Module> {
+  return import(pathToFileURL(join(folder, 'dist', path)).href)
+}
+
+/** Installs a version with its own dependencies, and caches the installation for later runs. */
+export async function earlierVersion(commit: '2cf1d87' | 'f24a687' = '2cf1d87'): Promise<Version> {
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rookery')
-  const place = join(cache, `test-version-${version}`)
-  const folder = join(place, 'node_modules/rookery')
+  const installation = join(cache, `test-version-${commit}`)
+  const folder = join(installation, 'node_modules/rookery')
   if (!existsSync(folder)) {
     mkdirSync(cache, { recursive: true })
-    // It gets its name when it is whole.
-    const unfinished = mkdtempSync(`${place}-`)
+    // The folder gets its final name only when the installation is complete.
+    const unfinished = mkdtempSync(`${installation}-`)
     writeFileSync(join(unfinished, 'package.json'), '{ "private": true }')
-    await npm(['install', '--no-fund', '--no-audit', '--ignore-scripts', released], unfinished)
-    giveName(unfinished, place)
+    const archive = fileURLToPath(repositoryFile(`test/fixtures/rookery-${commit}.tgz`))
+    await npm(['install', '--no-fund', '--no-audit', '--ignore-scripts', archive], unfinished)
+    moveIntoPlace(unfinished, installation)
   }
-  const library = await import(pathToFileURL(join(folder, 'dist/client/library/index.js')).href)
-  return { folder, library }
+  return { folder, library: await importFrom({ folder }, 'client/library/index.js') }
 }
 
-/** Another test may have been quicker. */
-function giveName(unfinished: string, place: string): void {
+/** Another test may have installed the same version in the meantime. */
+function moveIntoPlace(unfinished: string, installation: string): void {
   try {
-    renameSync(unfinished, place)
+    renameSync(unfinished, installation)
   } catch (error) {
-    if (!existsSync(place)) throw error
+    if (!existsSync(installation)) throw error
     rmSync(unfinished, { recursive: true })
   }
-}
-
-/** An installation of its own, whose programs can be replaced. @param folder is made */
-export function copyOf({ folder: from }: EarlierVersion, folder: string): void {
-  cpSync(from, folder, { recursive: true })
-  symlinkSync(dirname(from), join(folder, 'node_modules'))
 }

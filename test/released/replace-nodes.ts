@@ -1,119 +1,64 @@
-/** Nodes are replaced one by one while programs of both versions write to each other and register names. */
-import { setTimeout as pause } from 'node:timers/promises'
+/** Upgrades the nodes one by one while clients of both versions send messages and register names. */
 import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
-import { dataPaths } from '../../node/keys/data-directory.js'
-import { askOperatorJson } from '../../node/operator/client.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decidedAt } from '../../tools/chaos/decided.js'
 import { Ledger } from '../../tools/chaos/ledger.js'
-import { nodes, type ReplaceableCluster } from './replaceable-cluster.js'
+import { currentVersion } from './earlier-version.js'
+import type { MixedFederation } from './mixed-federation.js'
+import { until } from './until.js'
 
-/** All four are in this process, and should not be what takes the longest. */
-const textEachMs = 2_000
-/** So much is said and decided at least, however fast the nodes are replaced. */
-const leastNames = 9
-const leastTexts = 21
-
-/** Somebody who writes all the while, with a program of one version. */
-export interface Writer {
-  readonly name: string
-  readonly rookery: Rookery
-}
-
+/** @param users four clients, each with a registered name */
 export async function replaceNodes(
   t: Test,
-  cluster: ReplaceableCluster,
-  writers: readonly Writer[],
+  federation: MixedFederation,
+  users: readonly Rookery[],
 ): Promise<void> {
   const ledger = new Ledger()
-  for (const writer of writers) void listen(writer, ledger)
-  const work = keepWorking(writers, ledger)
-  cluster.use('today')
-  try {
-    for (const node of nodes) {
-      await cluster.stop(node)
-      await cluster.start(node)
-      await work.whileNobodyRegisters(() => cluster.untilSame())
-      t.pass(`${node} runs today's program, and all have the same names`)
-      if (node === nodes[0]) await expectDoorToStayOpen(t, cluster.directoryOf(node))
+  const listening = new AbortController()
+  const listeners = users.map((user) => listen(user, ledger, listening.signal))
+  let rounds = 0
+  const nextRound = () => runRound(users, rounds++, ledger)
+
+  await nextRound()
+  for (const node of federation.nodes) {
+    // One round starts while the node shuts down, and another while it is down.
+    const restart = async () => {
+      await node.stop()
+      await Promise.all([nextRound(), node.start(currentVersion)])
     }
-    // A fast machine replaces the nodes before much was said.
-    await work.until(() => ledger.decided >= leastNames && ledger.said >= leastTexts)
-  } finally {
-    // Also after a failure: nobody goes on under the tests that follow.
-    await work.end()
+    await Promise.all([nextRound(), restart()])
+    await federation.untilSynchronised()
   }
-  await cluster.untilSame()
-  while (ledger.underway > 0) await pause(100)
-  const stores = new Map(nodes.map((node) => [node, decidedAt(cluster.directoryOf(node))]))
-  const { passed, faults } = ledger.judge(stores)
-  t.same(faults, [])
-  t.pass(`${passed} checks: ${ledger.decided} names, ${ledger.said} texts`)
+  await until(() => ledger.underway === 0)
+  listening.abort()
+  await Promise.all(listeners)
+
+  const stores = new Map(federation.nodes.map((node) => [node.name, decidedAt(node.directory)]))
+  t.strictSame(ledger.judge(stores).faults, [], 'no name is lost, and each message arrives once')
+  t.strictSame({ names: ledger.decided, messages: ledger.said }, { names: 9, messages: 36 })
 }
 
-/** Members that know no vouchers would leave slots open for ever. */
-async function expectDoorToStayOpen(t: Test, directory: string): Promise<void> {
-  const proposing = askOperatorJson(dataPaths(directory).operatorSocket, 'propose', {
-    change: 'policy',
-    policy: { names: 'invited' },
-  })
-  await t.rejects(proposing, { message: /does not support invitations|version is not known/ })
-}
-
-async function listen({ name, rookery }: Writer, ledger: Ledger): Promise<void> {
-  for await (const { sender, text } of rookery.messages()) {
-    ledger.noteHeard({ from: sender, to: name, text })
+async function listen(user: Rookery, ledger: Ledger, signal: AbortSignal): Promise<void> {
+  for await (const { sender, text } of user.messages({ signal })) {
+    ledger.noteHeard({ from: sender, to: user.name ?? '', text })
   }
 }
 
-/** Each writes to the others in turn, and registers further names. */
-function keepWorking(writers: readonly Writer[], ledger: Ledger) {
-  let isOver = false
-  /** What somebody registers now. */
-  let registering = Promise.resolve()
-  let isPaused = false
-  const write = async ({ name, rookery }: Writer) => {
-    const others = writers.filter((other) => other.name !== name)
-    for (let number = 0; !isOver; number++) {
-      const to = others[number % others.length]?.name ?? ''
-      const said = { from: name, to, text: `${name} ${number}` }
-      await rookery.send(to, said.text, { wait: 'written' })
-      ledger.noteSaid(said)
-      await pause(textEachMs)
-    }
+/** Each user sends one message, and one user registers another name. Recipients and the registering user rotate. */
+async function runRound(users: readonly Rookery[], round: number, ledger: Ledger): Promise<void> {
+  const send = async (user: Rookery) => {
+    const others = users.filter((other) => other !== user)
+    const to = others[round % others.length]?.name ?? ''
+    const text = `${user.name} ${round}`
+    await user.send(to, text, { wait: 'written' })
+    ledger.noteSaid({ from: user.name ?? '', to, text })
   }
-  const register = async () => {
-    for (let number = 0; !isOver; number++) {
-      const { name: who = '', rookery } = writers[number % writers.length] ?? {}
-      registering = (async () => {
-        if (isPaused || rookery === undefined) return
-        const { certificate } = await rookery.register(`${who}-${number}`)
-        const { name, sequence, id } = certificate.registration
-        ledger.noteDecided({ name, sequence, id: Buffer.from(id).toString('hex') })
-      })()
-      await registering
-      await pause(textEachMs)
-    }
+  const register = async (user: Rookery) => {
+    const { certificate } = await user.register(`${user.name}-${round}`)
+    const { name, sequence, id } = certificate.registration
+    ledger.noteDecided({ name, sequence, id: bytesToHex(id) })
   }
-  const working = Promise.all([...writers.map(write), register()])
-  working.catch(() => {})
-  return {
-    async whileNobodyRegisters(look: () => Promise<void>) {
-      isPaused = true
-      await registering
-      // Whoever fails at his work ends the test.
-      await Promise.race([look(), working])
-      isPaused = false
-    },
-    async until(isEnough: () => boolean) {
-      const enough = async () => {
-        while (!isEnough() && !isOver) await pause(100)
-      }
-      await Promise.race([enough(), working])
-    },
-    async end() {
-      isOver = true
-      await working
-    },
-  }
+  const registering = users.filter((_, index) => index === round % users.length)
+  await Promise.all([...users.map(send), ...registering.map(register)])
 }

@@ -1,0 +1,120 @@
+/**
+ * The last release (f24a687, version 0.2.0) runs beside the current build, as it does in every federation while operators
+ * and users upgrade.
+ */
+import { join } from 'node:path'
+import { chromium } from 'playwright-core'
+import t, { type Test } from 'tap'
+import type * as siteServer from '../../client/web/serve-site.js'
+import type * as siteFiles from '../../client/web/site-files.js'
+import { startLocalFederation } from '../client/local-federation.js'
+import { browserOptions, skip as noBrowser } from '../support/chromium.js'
+import { ChatUser } from '../web/chat-user.js'
+import { requireInvitations } from './closed-door.js'
+import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
+import { downgradeHome, downgradeNode, downgradePage } from './go-back.js'
+import { startFederation } from './mixed-federation.js'
+import { replaceNodes } from './replace-nodes.js'
+import { shareHomes } from './shared-home.js'
+import { talkAcross } from './talk-across.js'
+import { until, untilReceived } from './until.js'
+
+t.setTimeout(900_000)
+
+const earlier = await earlierVersion('f24a687')
+
+/** Serves the chat page of a version with that version's server. @returns its URL */
+async function servePage(t: Test, version: Version, configuration: siteFiles.SiteConfiguration) {
+  const { readSite } = await importFrom<typeof siteFiles>(version, 'client/web/site-files.js')
+  const { serveSite } = await importFrom<typeof siteServer>(version, 'client/web/serve-site.js')
+  const site = await serveSite(readSite(configuration), { port: 0 })
+  t.teardown(() => site.close())
+  return site.url
+}
+
+t.test('a federation upgrades from f24a687', async (t) => {
+  // The test opens this home four times, so its passphrase is made cheap to check.
+  const home = {
+    home: join(t.testdir(), 'home'),
+    name: 'ann',
+    passphrase: 'correct horse',
+    scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 },
+  }
+  const federation = await startFederation(t, earlier)
+  const users = await Promise.all([
+    federation.open(earlier, home),
+    federation.open(earlier),
+    federation.open(currentVersion),
+    // Reactions wait as long as receipts do, which is ten minutes by default.
+    federation.open(currentVersion, { memory: true, receiptDelayMs: 1 }),
+  ])
+  const [ann, ben, cleo, dan] = users
+  await Promise.all(
+    Object.entries({ ann, ben, cleo, dan }).map(([name, user]) => user.register(name)),
+  )
+
+  await t.test('nothing is lost while the nodes are replaced one by one', (t) =>
+    replaceNodes(t, federation, users),
+  )
+
+  await t.test('a home is upgraded, downgraded and upgraded again', async (t) => {
+    await ann.close()
+    await downgradeHome(t, federation, earlier, home, 'cleo')
+  })
+
+  await t.test('a node is downgraded and upgraded again', (t) =>
+    downgradeNode(t, federation, earlier),
+  )
+
+  await t.test('a reaction reaches the earlier client', async (t) => {
+    const { key, id } = await ben.send('dan', 'react to this')
+    await untilReceived(dan, '@ben', 'react to this')
+    const received = (await dan.history('@ben')).find((message) => message.id === id)
+    await dan.react(received?.key ?? '', '👍')
+    await until(async () => (await ben.message(key))?.reactions !== undefined)
+    t.strictSame((await ben.message(key))?.reactions, [{ name: 'dan', emoji: '👍' }])
+  })
+})
+
+t.test('chat pages of both versions on a local mixnet', { skip: noBrowser }, async (t) => {
+  const { node, apiUrl, close } = await startLocalFederation(1)
+  t.teardown(close)
+  const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
+  const browser = await chromium.launch(browserOptions())
+  t.teardown(() => browser.close())
+  const start = async (version: Version, name: string) => {
+    const url = await servePage(t, version, configuration)
+    const client = await version.library.openRookery({
+      ...configuration,
+      memory: true,
+      timeoutMs: 240_000,
+    })
+    t.teardown(() => client.close())
+    await client.register(name)
+    return { url, client, page: await ChatUser.open(browser, url) }
+  }
+  const [old, current] = await Promise.all([start(earlier, 'ben'), start(currentVersion, 'dan')])
+  await talkAcross(t, { earlier: old, current })
+
+  await t.test('a page is downgraded and upgraded again', async (t) => {
+    const urls = { earlier: old.url, current: current.url }
+    const petra = await downgradePage(t, browser, urls, current.page, {
+      name: 'petra',
+      chat: 'paul',
+    })
+    const paul = old.page
+    await paul.open('petra')
+    await paul.hears('downgraded')
+    await paul.hears('upgraded')
+    await paul.write('welcome back')
+    await petra.hears('welcome back')
+  })
+})
+
+t.test('a client of f24a687 needs an invitation, and can use one', async (t) => {
+  const { invited, existing } = await requireInvitations(t, earlier)
+  await t.rejects(existing.register('second-name'), { message: /invitation/ })
+  t.equal((await invited.register('eve')).changed, true)
+})
+
+t.test('f24a687 and the current build share a home', (t) => shareHomes(t, earlier))

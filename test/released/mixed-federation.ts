@@ -1,0 +1,109 @@
+/**
+ * A federation of four members that an earlier version has founded, and whose nodes can each run any version. The nodes run
+ * in this process. They reach each other over TCP, and clients reach them through a mixnet in memory.
+ */
+import { join } from 'node:path'
+import process from 'node:process'
+import type { Test } from 'tap'
+import type { Rookery, RookeryOptions } from '../../client/library/index.js'
+import { askStatus, isWell } from '../../tools/cluster/node-facts.js'
+import { temporaryFolder } from '../client/local-federation.js'
+import { run } from '../package/install.js'
+import type { Version } from './earlier-version.js'
+import { startMemoryMixnet } from './memory-mixnet.js'
+import { runNodeCommand } from './node-command.js'
+import { until } from './until.js'
+
+export interface FederationNode {
+  readonly name: string
+  /**
+   * Its data directory. Do not open the databases in it while an earlier version runs there: that version has its own copy
+   * of SQLite, and file locks do not separate two copies in one process.
+   */
+  readonly directory: string
+  /** Resolves with an invite when the node is ready. @throws Error with the node's output, if it does not start */
+  start(version: Version): Promise<string>
+  stop(): Promise<void>
+}
+
+export interface MixedFederation {
+  readonly nodes: readonly [FederationNode, ...FederationNode[]]
+  /** Opens a client, in memory unless `options` has a home. It is closed at the end of the test. */
+  open(version: Version, options?: RookeryOptions): Promise<Rookery>
+  /** Resolves when every node is healthy and all have the same names. */
+  untilSynchronised(): Promise<void>
+}
+
+interface Member {
+  readonly name: string
+  readonly multiaddr: string
+  readonly data: string
+}
+
+/** Calls must not time out on a busy machine while a node is being replaced. */
+const timeoutMs = 240_000
+
+export async function startFederation(t: Test, earlier: Version): Promise<MixedFederation> {
+  const folder = temporaryFolder('rookery-mixed-')
+  t.teardown(folder.remove)
+  const { stdout } = await run(process.execPath, [
+    join(earlier.folder, 'dist/tools/cluster/main.js'),
+    ...['genesis', '--json', '--nodes', '4', '--admission-bits', '1'],
+    ...['--data', join(folder.path, 'fed')],
+  ])
+  const { nodes: members } = JSON.parse(stdout) as { readonly nodes: readonly Member[] }
+  const mixnet = startMemoryMixnet(t)
+  const nodes = (await Promise.all(
+    members.map(async (member) => controlNode(member, (await mixnet.addClient()).url)),
+  )) as [FederationNode, ...FederationNode[]]
+  t.teardown(() => Promise.all(nodes.map((node) => node.stop())))
+  const untilSynchronised = () =>
+    until(async () => {
+      const statuses = await Promise.all(nodes.map(({ directory }) => askStatus(directory)))
+      const roots = new Set(statuses.map((status) => status?.namesRoot))
+      return roots.size === 1 && statuses.every((status) => isWell({ state: 'running', status }))
+    })
+  const [invite = ''] = await Promise.all(nodes.map((node) => node.start(earlier)))
+  await untilSynchronised()
+
+  const open = async ({ library }: Version, options: RookeryOptions = { memory: true }) => {
+    const connection = { invite, mixnet: await mixnet.addClient(), timeoutMs }
+    const rookery = await library.openRookery({ ...connection, ...options })
+    t.teardown(() => rookery.close())
+    return rookery
+  }
+  return { nodes, open, untilSynchronised }
+}
+
+function controlNode(
+  { name, multiaddr, data: directory }: Member,
+  nymClientUrl: string,
+): FederationNode {
+  const args = [
+    ...['start', '--json', '--data', directory, '--listen', multiaddr],
+    ...['--mixnet', 'nym-client', '--nym-client', nymClientUrl],
+  ]
+  let stop = async () => {}
+  async function start(version: Version): Promise<string> {
+    let requestStop = (_signal: string) => {}
+    const stopRequested = new Promise<string>((resolve) => {
+      requestStop = resolve
+    })
+    let invite: string | undefined
+    const onOutput = (line: string) => {
+      invite = JSON.parse(line).invite
+    }
+    let hasEnded = false
+    const ended = runNodeCommand(version, args, { stopRequested, onOutput }).finally(() => {
+      hasEnded = true
+    })
+    stop = async () => {
+      requestStop('SIGTERM')
+      await ended
+    }
+    await until(() => hasEnded || invite !== undefined)
+    if (invite === undefined) throw new Error(`${name} did not start: ${(await ended).stderr}`)
+    return invite
+  }
+  return { name, directory, start, stop: () => stop() }
+}
