@@ -1,6 +1,6 @@
 /**
- * Everything that programs could import from released versions is there: exported names, their members, and the options
- * of functions. test/fixtures/imports-2cf1d87.txt has a line for each, as this reads them from the package's types.
+ * Everything that programs could import from released versions still exists: exported names, their members, and the options
+ * of functions. test/fixtures/imports-f24a687.txt has a line for each, and includes all that earlier versions offered.
  */
 import { readFileSync } from 'node:fs'
 import t from 'tap'
@@ -39,14 +39,14 @@ function offered(): ReadonlySet<string> {
   return found
 }
 
-t.test('imports of 2cf1d87', async (t) => {
-  const list = readFileSync(repositoryFile('test/fixtures/imports-2cf1d87.txt'), 'utf8')
+t.test('imports of f24a687', async (t) => {
+  const list = readFileSync(repositoryFile('test/fixtures/imports-f24a687.txt'), 'utf8')
   const before = list.trim().split('\n')
   const now = offered()
-  t.ok(before.length > 700, `${before.length} names, members and options`)
+  t.equal(before.length, 1_566, 'the list is complete')
   t.strictSame(
     before.filter((one) => !now.has(one)),
     [],
-    'all are there',
+    'none is missing',
   )
 })
