@@ -4,7 +4,6 @@ import t from 'tap'
 import 'fake-indexeddb/auto'
 import { type FactRow, openPageDatabase, read, write } from '../../client/library/page/database.js'
 import { isNoRoom, onRoom } from '../../client/library/page/disk-room.js'
-import { matches } from '../support/matches.js'
 
 const connections: IDBDatabase[] = []
 
@@ -62,7 +61,7 @@ t.test('what was under way when the browser closed it is done afterwards', async
   const writing = put('b')
   const reading = names()
   await writing
-  matches(t, await reading, ['a'])
+  t.strictSame(await reading, ['a', 'b'], 'the read still follows the write')
   t.strictSame(await names(), ['a', 'b'])
   database.close()
   const removing = indexedDB.deleteDatabase('under way')

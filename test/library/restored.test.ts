@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { openRookery, restoreHome } from '../../client/library/index.js'
-import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 
 t.test('what was said can be read', async (t) => {
@@ -23,7 +22,8 @@ t.test('what was said can be read', async (t) => {
   const before = await rookery.unread(said.conversation)
   await rookery.markRead([said])
   t.equal(await rookery.unread(said.conversation), Math.max(0, before - 1))
-  matches(t, await rookery.contacts.list(), [{ state: 'known' }])
+  const contacts = (await rookery.contacts.list()).map(({ name, state }) => `${name} ${state}`)
+  t.strictSame(contacts.sort(), ['bob known', 'carol known'])
   t.strictSame(
     await rookery.groups.list(),
     conversations.filter(({ kind }) => kind === 'group'),

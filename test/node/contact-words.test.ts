@@ -19,7 +19,7 @@ import {
 } from './support/mailboxes.js'
 import { expectKind } from './support/node.js'
 
-const wordOf = (number: number): ContactWord => ({ number, word: randomBytes(16) })
+const wordOf = (number: number): ContactWord => ({ number, word: Uint8Array.from(randomBytes(16)) })
 
 function fitting({ word }: ContactWord, recipient = 'ada', changes = {}) {
   const message = messageTo(recipient, changes)

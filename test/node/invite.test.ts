@@ -6,7 +6,7 @@ import t from 'tap'
 import { run } from '../../node/cli/program.js'
 import { formatInvite, inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
-import { matches } from '../support/matches.js'
+import { containing, matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 
 const key = (byte: number) => new Uint8Array(32).fill(byte)
@@ -72,7 +72,7 @@ t.test('one line for programs, and a QR code where a person reads', async (t) =>
   t.ok(code.length > 0 && code.length < 30, 'it fits on a screen')
   t.equal(decodeQR(photograph(code)), json.short)
   const narrow = await tell(['invite'], 40)
-  matches(t, narrow.notices, json.short)
+  matches(t, narrow.notices, containing(json.short))
   t.notMatch(narrow.notices, /█/)
 })
 

@@ -53,7 +53,7 @@ t.test('its chat page is ready for a web host', async (t) => {
   const read = (path: string) => readFileSync(join(site, path), 'utf8')
   t.strictSame(JSON.parse(read('configuration.json')), { mixnet: { kind: 'nym' } })
   t.match(read('LICENSES.txt'), /^preact [\d.]+ \(MIT\)$/m)
-  if (!existsSync(nginx)) return void t.test('served', { skip: `no ${nginx}` })
+  if (!existsSync(nginx)) return void t.test('served', { skip: `no ${nginx}` }, () => {})
   const ask = await serveByNginx(t, site)
   const policies = [...read('_headers').matchAll(/^\/(\S*)\n {2}content-security-policy: (.+)$/gm)]
   t.ok(policies.length > 10)

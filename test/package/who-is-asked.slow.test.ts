@@ -61,7 +61,7 @@ function withScripts(packages: Packages, allowed: readonly string[]): Packages {
 }
 
 t.test('npm ci asks the registry, and install scripts ask nobody', async (t) => {
-  const skip = (reason: string): void => void t.test('not tested', { skip: reason })
+  const skip = (reason: string): void => void t.test('not tested', { skip: reason }, () => {})
   const root = fileURLToPath(repositoryFile('.'))
   const configured = async (name: string) =>
     (await run('npm', ['config', 'get', name], { cwd: root, env: process.env })).stdout.trim()

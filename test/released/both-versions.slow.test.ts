@@ -9,6 +9,7 @@ import type * as siteServer from '../../client/web/serve-site.js'
 import type * as siteFiles from '../../client/web/site-files.js'
 import { startLocalFederation } from '../client/local-federation.js'
 import { browserOptions, skip as noBrowser } from '../support/chromium.js'
+import { until } from '../support/until.js'
 import { ChatUser } from '../web/chat-user.js'
 import { requireInvitations } from './closed-door.js'
 import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
@@ -17,9 +18,7 @@ import { startFederation } from './mixed-federation.js'
 import { replaceNodes } from './replace-nodes.js'
 import { shareHomes } from './shared-home.js'
 import { talkAcross } from './talk-across.js'
-import { until, untilReceived } from './until.js'
-
-t.setTimeout(900_000)
+import { untilReceived } from './texts.js'
 
 const earlier = await earlierVersion('f24a687')
 

@@ -3,8 +3,6 @@ import t from 'tap'
 import { runProgram } from '../support/run-program.js'
 import { checkHelp, releasedCommands } from './released-commands.js'
 
-t.setTimeout(600_000)
-
 t.test('rookery-cluster has the commands and options of f24a687', async (t) => {
   const commands = releasedCommands('tools/cluster/main.js')
   t.equal(commands.length, 31, 'the list is complete')

@@ -5,8 +5,6 @@ import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
 import { checkHelp, releasedCommands } from './released-commands.js'
 
-t.setTimeout(300_000)
-
 /** yargs prints the help of `rookery` with console.log. */
 async function clientHelp(args: readonly string[]) {
   const { log } = console

@@ -26,7 +26,7 @@ export function importFrom<Module>(
 }
 
 /** Installs a version with its own dependencies, and caches the installation for later runs. */
-export async function earlierVersion(commit: '2cf1d87' | 'f24a687' = '2cf1d87'): Promise<Version> {
+export async function earlierVersion(commit: '2cf1d87' | 'f24a687'): Promise<Version> {
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rookery')
   const installation = join(cache, `test-version-${commit}`)
   const folder = join(installation, 'node_modules/rookery')

@@ -10,7 +10,7 @@ import { fillStorage, storageOf } from '../support/page-storage.js'
 import { ChatUser } from '../web/chat-user.js'
 import { currentVersion, type Version } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
-import { textsIn } from './until.js'
+import { textsIn } from './texts.js'
 
 export async function downgradeNode(
   t: Test,

@@ -8,8 +8,6 @@ import ts from 'typescript-5'
 import { isOurs, packageTypes } from '../support/package-types.js'
 import { repositoryFile } from '../support/vectors.js'
 
-t.setTimeout(300_000)
-
 /** The compiler numbers symbols as it meets them. */
 const nameOf = ({ name }: ts.Symbol): string => name.replace(/^__@(\w+)@\d+$/, '[$1]')
 

@@ -9,10 +9,10 @@ import type { Rookery, RookeryOptions } from '../../client/library/index.js'
 import { askStatus, isWell } from '../../tools/cluster/node-facts.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { run } from '../package/install.js'
+import { until } from '../support/until.js'
 import type { Version } from './earlier-version.js'
 import { startMemoryMixnet } from './memory-mixnet.js'
 import { runNodeCommand } from './node-command.js'
-import { until } from './until.js'
 
 export interface FederationNode {
   readonly name: string

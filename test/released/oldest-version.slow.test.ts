@@ -11,15 +11,14 @@ import { askOperatorJson } from '../../node/operator/client.js'
 import { decidedAt } from '../../tools/chaos/decided.js'
 import { readDatabases } from '../support/page-storage.js'
 import { smallJpeg } from '../support/small-jpeg.js'
+import { until } from '../support/until.js'
 import { requireInvitations } from './closed-door.js'
 import { currentVersion, earlierVersion, importFrom } from './earlier-version.js'
 import { useFakeBrowser } from './fake-browser.js'
 import { sendFromHome } from './go-back.js'
 import { startFederation } from './mixed-federation.js'
 import { shareHomes } from './shared-home.js'
-import { textsIn, until, untilReceived } from './until.js'
-
-t.setTimeout(900_000)
+import { textsIn, untilReceived } from './texts.js'
 
 const oldest = await earlierVersion('2cf1d87')
 

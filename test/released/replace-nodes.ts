@@ -4,9 +4,9 @@ import type { Rookery } from '../../client/library/index.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decidedAt } from '../../tools/chaos/decided.js'
 import { Ledger } from '../../tools/chaos/ledger.js'
+import { until } from '../support/until.js'
 import { currentVersion } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
-import { until } from './until.js'
 
 /** @param users four clients, each with a registered name */
 export async function replaceNodes(

@@ -7,9 +7,10 @@ import { inTerminal, noTerminal } from '../client/in-terminal.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { start } from '../client/rookery.js'
 import { rookeryHere } from '../client/rookery-here.js'
+import { matches } from '../support/matches.js'
 import { currentVersion, type Version } from './earlier-version.js'
 import { startMemoryMixnet } from './memory-mixnet.js'
-import { textsIn, untilReceived } from './until.js'
+import { textsIn, untilReceived } from './texts.js'
 
 const passphrase = 'correct horse battery staple'
 const programOf = ({ folder }: Version) => join(folder, 'tools/bin/rookery.mjs')
@@ -51,25 +52,25 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
     const holding = spawn(holder, ['login', '--stay'])
     await holding.says('Online.')
 
-    t.match(await run('whoami'), { exitCode: 0, stdout: new RegExp(`${name}: held`) })
-    t.match(await run('lookup', 'nobody'), {
+    matches(t, await run('whoami'), { exitCode: 0, stdout: new RegExp(`${name}: held`) })
+    matches(t, await run('lookup', 'nobody'), {
       exitCode: 3,
       stdout: /Nobody holds 'nobody'|'nobody' is not registered/,
     })
-    t.match(await run('send', 'bob', 'hello'), { exitCode: 0, stdout: /^(stored|delivered)\n$/ })
+    matches(t, await run('send', 'bob', 'hello'), { exitCode: 0, stdout: /^(stored|delivered)\n$/ })
     await untilReceived(bob, `@${name}`, 'hello')
     t.strictSame(await textsIn(bob, `@${name}`), ['hello'])
-    t.match(await run('contacts', '--json'), { exitCode: 0, stdout: /"name":"bob"/ })
+    matches(t, await run('contacts', '--json'), { exitCode: 0, stdout: /"name":"bob"/ })
     const request = '{"jsonrpc":"2.0","id":1,"method":"whoami"}\n'
-    t.match(await spawn(guest, ['serve', '--stdio'], request).ended, {
+    matches(t, await spawn(guest, ['serve', '--stdio'], request).ended, {
       exitCode: 0,
       stdout: /"ready"[\s\S]*"status":"held"/,
     })
-    t.match(await run('init', invite), {
+    matches(t, await run('init', invite), {
       exitCode: 1,
       stderr: /rookery init needs the home to itself, and rookery login --stay/,
     })
-    t.match(await run('export', join(folder.path, `backup of ${name}`)), {
+    matches(t, await run('export', join(folder.path, `backup of ${name}`)), {
       exitCode: 0,
       stdout: /owner keys +1/,
     })
@@ -79,7 +80,7 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
         { when: 'typed here  stored', type: '/quit\r' },
       ]
       const chat = await inTerminal(['chat', 'bob', '--home', home], env, steps, programOf(guest))
-      t.match(chat, { exitCode: 0, shown: /\?1049h[\s\S]*\?1049l/ })
+      matches(t, chat, { exitCode: 0, shown: /\?1049h[\s\S]*\?1049l/ })
       await untilReceived(bob, `@${name}`, 'typed here')
       t.strictSame(await textsIn(bob, `@${name}`), ['hello', 'typed here'])
     })
@@ -87,7 +88,7 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
     await watching.says('Online.')
     holding.process.kill('SIGINT')
     t.equal((await holding.ended).exitCode, 0)
-    t.match(await watching.ended, {
+    matches(t, await watching.ended, {
       exitCode: 1,
       stderr:
         /had this home open.* has ended in the middle|process that ran this command has ended/,

@@ -25,9 +25,7 @@ import {
   storedVersions,
   unpack,
 } from './stored-data.js'
-import { textsIn, untilReceived } from './until.js'
-
-t.setTimeout(900_000)
+import { textsIn, untilReceived } from './texts.js'
 
 const waitingText = 'This one waits for you.'
 

@@ -10,9 +10,7 @@ import { decidedAt } from '../../tools/chaos/decided.js'
 import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
 import { type StoredData, storedVersions, unpack } from './stored-data.js'
-import { textsIn } from './until.js'
-
-t.setTimeout(300_000)
+import { textsIn } from './texts.js'
 
 const cheapScrypt = { costLog2: 4, blockSize: 8, parallelism: 1 }
 

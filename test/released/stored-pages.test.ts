@@ -17,9 +17,7 @@ import { parseInvite } from '../../proto/invites/invite.js'
 import { readDatabases, readPageStorage, writeDatabases } from '../support/page-storage.js'
 import { useFakeBrowser } from './fake-browser.js'
 import { longChat, type StoredData, unpack } from './stored-data.js'
-import { textsIn } from './until.js'
-
-t.setTimeout(300_000)
+import { textsIn } from './texts.js'
 
 /** Fills a fake browser with the storage of a user. @returns the name of the home in it */
 async function loadBrowser(t: Test, data: StoredData, name: string): Promise<string> {

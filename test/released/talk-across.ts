@@ -3,7 +3,7 @@ import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import type { ChatUser } from '../web/chat-user.js'
 import { drawnPicture } from '../web/sample-picture.js'
-import { textsIn, untilReceived } from './until.js'
+import { textsIn, untilReceived } from './texts.js'
 
 export interface Participants {
   readonly earlier: { readonly page: ChatUser; readonly client: Rookery }

@@ -11,9 +11,11 @@ export async function until(
   condition: () => boolean | Promise<boolean>,
   what = String(condition),
 ): Promise<void> {
-  const endMs = Date.now() + limitMs
+  const startedMs = Date.now()
   while (!(await condition())) {
-    if (Date.now() > endMs) throw new Error(`This did not come true in two minutes: ${what}`)
-    await setTimeout(5)
+    const waitedMs = Date.now() - startedMs
+    if (waitedMs > limitMs) throw new Error(`This did not come true in two minutes: ${what}`)
+    // A long wait polls less often, and leaves the processor to the work that it waits for.
+    await setTimeout(Math.min(100, 2 + waitedMs / 20))
   }
 }

@@ -6,7 +6,7 @@ import { selectFiles } from '../../tools/test-runner/selection.js'
 import { TestProcess } from '../../tools/test-runner/test-process.js'
 import { matches } from '../support/matches.js'
 
-const never = 600_000
+const output = 'ignore'
 
 /** Returns a function that writes a test file with the given body, and returns its path. */
 function fileWriter(t: Test): (body: string) => string {
@@ -29,7 +29,7 @@ t.test('files that share a process get their own counts, output and teardown', a
       t.teardown(() => writeFileSync(${JSON.stringify(mark)}, ''))
       t.test('late', async (t) => { await new Promise((done) => setTimeout(done, 20)); t.ok(1) })
       t.test('wrong', async (t) => t.equal('found this', 'wanted that'))
-      t.test('absent', { skip: 'no browser' })`),
+      t.test('absent', { skip: 'no browser' }, () => {})`),
   )
   t.strictSame(first.counts, { pass: 1, fail: 1, skip: 1 })
   t.match(first.lines.join('\n'), /not ok[\s\S]*\+found this[\s\S]*SKIP no browser/)
@@ -51,17 +51,17 @@ t.test('a file fails if it ends its process, or if its tests never end', async (
     `t.test('fine', async (t) => t.ok(1)); throw new Error('while loading')`,
   ]
   for (const body of bodies) {
-    const { counts } = await new TestProcess().runLast(write(body))
+    const { counts } = await new TestProcess({ output }).runLast(write(body))
     t.ok(counts.fail > 0, body)
   }
   const hanging = write(`t.test('hangs', () => new Promise(() => {}))`)
-  const result = await new TestProcess({ fileMs: 100, exitMs: never }).runLast(hanging)
+  const result = await new TestProcess({ fileMs: 100, output }).runLast(hanging)
   matches(t, result, { counts: { fail: 1 }, lines: [/did not finish within/] })
 })
 
 t.test('a file fails if it leaves a handle open', async (t) => {
   const leaking = fileWriter(t)(`t.test('leaks', async (t) => t.ok(setInterval(() => {}, 1_000)))`)
-  const result = await new TestProcess({ fileMs: never, exitMs: 100 }).runLast(leaking)
+  const result = await new TestProcess({ output, exitMs: 100 }).runLast(leaking)
   matches(t, result, { counts: { pass: 1, fail: 1 }, lines: [/left a timer or a handle open/] })
 })
 

@@ -8,7 +8,7 @@ import { hideBin } from 'yargs/helpers'
 import { checks, runCheck } from './checks.js'
 import { formatTotals, type Result } from './results.js'
 import { root } from './root.js'
-import { isSlow, selectFiles, tiers } from './selection.js'
+import { isIsolated, runsAlone, selectFiles, tiers } from './selection.js'
 import { TestProcess } from './test-process.js'
 
 const options = await yargs(hideBin(process.argv))
@@ -52,7 +52,9 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   })
 }
 
-await Promise.all(Array.from({ length: options.jobs }, runJobs))
+const together = files.filter((file) => !runsAlone(file))
+await Promise.all(Array.from({ length: options.jobs }, () => runJobs(together)))
+await runJobs(files.filter(runsAlone))
 
 const failures = results.filter(({ counts }) => counts.fail > 0)
 for (const { name } of failures) print(`Failed: ${name}`)
@@ -61,8 +63,8 @@ print(`Finished in ${Math.round((performance.now() - startedMs) / 1_000)} s.`)
 print(formatTotals(results))
 process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
 
-/** Takes jobs from the queues until they are empty. Fast files share a process, and each slow file gets its own. */
-async function runJobs(): Promise<void> {
+/** Takes checks, and then files from the queue, until none is left. */
+async function runJobs(queue: string[]): Promise<void> {
   let shared: TestProcess | undefined
   while (!isInterrupted) {
     const check = pendingChecks.shift()
@@ -70,9 +72,9 @@ async function runJobs(): Promise<void> {
       report(await runCheck(check))
       continue
     }
-    const file = files.shift()
+    const file = queue.shift()
     if (file === undefined) break
-    if (isSlow(file)) {
+    if (isIsolated(file)) {
       report(await new TestProcess().runLast(file))
       continue
     }

@@ -14,8 +14,18 @@ export interface Selection {
 /** These take longest. They start first, so that the run does not end with one of them running alone. */
 const longest = /^(simulation|end-to-end|package|containers|released)\//
 
-export function isSlow(file: string): boolean {
+function isSlow(file: string): boolean {
   return file.endsWith('.slow.test.js')
+}
+
+/** Whether a file gets its own process. A fast file asks for one if it depends on the state of a fresh process. */
+export function isIsolated(file: string): boolean {
+  return isSlow(file) || file.endsWith('.isolated.test.js')
+}
+
+/** Whether a file runs after all others. This one has some thirty Nym clients, which need the whole machine. */
+export function runsAlone(file: string): boolean {
+  return file === 'end-to-end/messages.slow.test.js'
 }
 
 /**

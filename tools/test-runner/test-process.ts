@@ -6,14 +6,16 @@ import process from 'node:process'
 import { type FileReport, notableLines, type Result } from './results.js'
 import { root } from './root.js'
 
-export interface Limits {
+export interface Options {
   /** The only time limit of a test file. It ends a test that hangs, and is far above what any file needs. */
   readonly fileMs: number
   /** A process that is still alive this long after its last file has leaked a timer, a socket or a child. */
   readonly exitMs: number
+  /** Where the process prints anything that is not TAP, such as the stack of a crash. */
+  readonly output: 'inherit' | 'ignore'
 }
 
-const defaultLimits: Limits = { fileMs: 900_000, exitMs: 120_000 }
+const defaultOptions: Options = { fileMs: 900_000, exitMs: 120_000, output: 'inherit' }
 
 /** Time that the process gets to name the test that hangs. */
 const reportMs = 5_000
@@ -23,7 +25,7 @@ export class TestProcess {
   static #started = 0
 
   readonly #child: ChildProcess
-  readonly #limits: Limits
+  readonly #options: Options
   /** Resolves to the reason why the process ended, or to undefined after exit code 0. */
   readonly #ended: Promise<string | undefined>
   readonly #files: string[] = []
@@ -33,8 +35,9 @@ export class TestProcess {
     for (const child of TestProcess.#running) child.kill(signal)
   }
 
-  constructor(limits: Limits = defaultLimits) {
-    this.#limits = limits
+  constructor(options: Partial<Options> = {}) {
+    this.#options = { ...defaultOptions, ...options }
+    const { output } = this.#options
     TestProcess.#started += 1
     // tap names the directories of `t.testdir()` after the arguments, so each process gets its own.
     const id = `${process.pid}-${TestProcess.#started}`
@@ -47,7 +50,7 @@ export class TestProcess {
         // Tests start many processes, which reuse each other's compiled code.
         NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled'),
       },
-      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+      stdio: ['ignore', output, output, 'ipc'],
     })
     this.#child = child
     TestProcess.#running.add(child)
@@ -70,7 +73,7 @@ export class TestProcess {
     const startedMs = performance.now()
     const name = file.replace(/\.js$/, '.ts')
     this.#files.push(name)
-    const { fileMs } = this.#limits
+    const { fileMs } = this.#options
     const cancel = this.#killAfter(fileMs, `the file did not finish within ${fileMs / 1_000} s`)
     this.#child.send(file, () => {})
     const report = await Promise.race([
@@ -100,7 +103,7 @@ export class TestProcess {
   async close(): Promise<Result | undefined> {
     if (!this.isRunning) return undefined
     const startedMs = performance.now()
-    const cancel = this.#killAfter(this.#limits.exitMs, 'a test left a timer or a handle open')
+    const cancel = this.#killAfter(this.#options.exitMs, 'a test left a timer or a handle open')
     if (this.#child.connected) this.#child.disconnect()
     const reason = await this.#ended
     cancel()

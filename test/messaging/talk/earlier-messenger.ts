@@ -1,14 +1,38 @@
 /** The messenger of 2cf1d87, for devices of people who have not updated. */
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { randomUUID } from 'node:crypto'
+import { createReadStream, existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { buffer } from 'node:stream/consumers'
+import { createGunzip } from 'node:zlib'
+import tar from 'tar-stream'
 import type { openMessenger } from '../../../client/messaging/talk/messenger.js'
-import { earlierVersion } from '../../released/earlier-version.js'
+import { repositoryFile } from '../../support/vectors.js'
 import { Device, register, type World } from './people.js'
 
+/** Below node_modules, the earlier code finds the packages that are installed here, so these tests need no registry. */
+const unpacked = repositoryFile('node_modules/.cache/rookery-2cf1d87/')
+
 export async function earlierMessenger(): Promise<typeof openMessenger> {
-  const { folder } = await earlierVersion()
-  const file = join(folder, 'dist/client/messaging/talk/messenger.js')
-  return (await import(pathToFileURL(file).href)).openMessenger
+  const complete = new URL('complete', unpacked)
+  if (!existsSync(complete)) {
+    await unpack()
+    writeFileSync(complete, '')
+  }
+  const file = new URL('package/dist/client/messaging/talk/messenger.js', unpacked)
+  return (await import(file.href)).openMessenger
+}
+
+/** Each file appears whole, because another test process may be unpacking or importing at the same time. */
+async function unpack(): Promise<void> {
+  const archive = createReadStream(repositoryFile('test/fixtures/rookery-2cf1d87.tgz'))
+  const temporary = new URL(randomUUID(), unpacked)
+  for await (const entry of archive.pipe(createGunzip()).pipe(tar.extract())) {
+    const content = await buffer(entry)
+    if (!/^package\/(package\.json|dist\/(client|proto)\/.*\.js)$/.test(entry.header.name)) continue
+    const file = new URL(entry.header.name, unpacked)
+    mkdirSync(new URL('.', file), { recursive: true })
+    writeFileSync(temporary, content)
+    renameSync(temporary, file)
+  }
 }
 
 /** Registers a name whose devices all run it, and opens them. */

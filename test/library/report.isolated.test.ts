@@ -35,7 +35,7 @@ t.test('of a problem there are codes and places, and no words', async (t) => {
   const [sent, ...others] = recentProblems().slice(from)
   const codes = ['refused', 'rate-limited', 'ECONNREFUSED']
   matches(t, sent, { during: 'send', codes, hour, times: 1 })
-  t.match(sent?.places[0], /^test\/library\/report\.test\.[jt]s:\d+:\d+$/)
+  t.match(sent?.places[0], /^test\/library\/report\.isolated\.test\.[jt]s:\d+:\d+$/)
   t.strictSame(
     others.map((one) => one.codes),
     [[], []],
@@ -77,8 +77,9 @@ t.test('a report says how everything stands, and who nobody is', async (t) => {
     names: 1,
     conversations: 0,
     waiting: { files: 0 },
-    problems: [{ during: 'send', codes: ['unknown-name'], hoursAgo: 0 }],
   })
+  // Problems are kept for the whole process, newest first. The others are of the tests above.
+  matches(t, report.problems[0], { during: 'send', codes: ['unknown-name'], times: 1, hoursAgo: 0 })
   for (const line of ['Home node 0: answers, live', '- send: unknown-name (in the last hour)']) {
     t.ok(report.text.includes(line), line)
   }
@@ -102,5 +103,5 @@ t.test('a command shows it, with what went wrong in those before', async (t) => 
   place.network.interrupt()
   const away = await run('report', '--json', '--timeout', '1')
   matches(t, away, { exitCode: 0, stdout: /"connection":"offline"/ })
-  matches(t, JSON.parse(away.stdout), { problems: [{ codes: [/^(timeout|unreachable)$/] }] })
+  matches(t, JSON.parse(away.stdout).problems[0], { codes: [/^(timeout|unreachable)$/] })
 })

@@ -1,10 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Rookery } from '../../client/library/index.js'
-
-/** Polls until the condition holds. If it never does, the timeout of the test reports the failure. */
-export async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await condition())) await sleep(100)
-}
+import { until } from '../support/until.js'
 
 /** Returns the texts of a conversation, oldest first and without system messages. */
 export async function textsIn(rookery: Rookery, conversation: string): Promise<string[]> {
