@@ -83,7 +83,7 @@ t.test('whose reports count, and for how long', (t) => {
   t.equal(table.take(report), 'ignore', 'again')
   clock.advance(60_000)
   t.equal(table.take(reportOf(0, clock(), 70)), 'accept')
-  matches(t, table.ways, [{ from: bytesToHex(report.nodeKey), roundTripMs: 70 }])
+  matches(t, table.ways, Array(4).fill({ from: bytesToHex(report.nodeKey), roundTripMs: 70 }))
   clock.advance(11 * 60_000)
   t.strictSame(table.ways, [], 'whoever is silent says nothing about now')
   t.end()

@@ -272,7 +272,12 @@ export const requests: Record<string, RequestBody> = {
     signature: signed.register,
     voucher,
   },
-  vouch: { kind: 'vouch', code: labelBytes('code', 16), registrationId: alice.id },
+  vouch: {
+    kind: 'vouch',
+    code: labelBytes('code', 16),
+    registrationId: alice.id,
+    replaced: undefined,
+  },
   'vouch for another': {
     kind: 'vouch',
     code: labelBytes('code', 16),

@@ -50,6 +50,8 @@ async function runFile(file: string): Promise<void> {
   await import(pathToFileURL(resolve(root, 'dist/test', file)).href)
   while (!t.idle) await new Promise((done) => t.once('idle', done))
   for (const teardown of teardowns.splice(0).reverse()) await teardown()
+  // The parser holds back the last result, because diagnostics might follow it.
+  t.parser.emitResult()
   const { pass, fail, skip } = t.counts
   const report: FileReport = {
     counts: { pass: pass - before.pass, fail: fail - before.fail, skip: skip - before.skip },
