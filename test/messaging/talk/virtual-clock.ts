@@ -21,6 +21,8 @@ export interface VirtualClock extends Clock {
 
 /** Calls of WebCrypto that have not come back: they end on other threads, at any time. */
 let pendingCrypto = 0
+/** Callbacks that wait until no call is pending. Polling instead would take the processor from those threads. */
+const waitingForCrypto: (() => void)[] = []
 
 function watchCrypto(): void {
   const prototype = Object.getPrototypeOf(globalThis.crypto.subtle)
@@ -35,6 +37,7 @@ function watchCrypto(): void {
         return await method.apply(this, parameters)
       } finally {
         pendingCrypto--
+        if (pendingCrypto === 0) for (const resolve of waitingForCrypto.splice(0)) resolve()
       }
     }
   }
@@ -57,6 +60,7 @@ export function virtualClock(startMs = 1_800_000_000_000): VirtualClock {
     for (let quiet = 0; quiet < 3; ) {
       await new Promise((resolve) => setImmediate(resolve))
       quiet = pendingCrypto === 0 ? quiet + 1 : 0
+      if (quiet === 0) await new Promise<void>((resolve) => waitingForCrypto.push(resolve))
     }
   }
 
