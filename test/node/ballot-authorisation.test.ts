@@ -1,0 +1,25 @@
+/** Only the device of a name can draw its ballot. The public key of that device is no secret. */
+import t from 'tap'
+import { matches } from '../support/matches.js'
+import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
+import { openPoll, signedHead, Voter } from './support/polls.js'
+
+t.test('a request that another key has signed does not use up the ballot of a name', async (t) => {
+  const clock = testClock()
+  const node = await startTestNode(t, { clock })
+  const caller = new Caller(node, clock)
+  const ann = { name: 'ann', device: newOwner() }
+  expectKind(await caller.claim(ann.name, ann.device), 'register')
+  const file = await openPoll([caller], signedHead(node, ann, clock()))
+
+  const otherKey = newOwner()
+  const device = {
+    publicKey: ann.device.publicKey,
+    sign: (message: Uint8Array) => otherKey.sign(message),
+  }
+  matches(t, await new Voter(file, { name: 'ann', device }).draw(caller), {
+    kind: 'refusal',
+    code: 'bad-signature',
+  })
+  t.equal((await new Voter(file, ann).draw(caller)).kind, 'draw-ballot', 'Ann still gets hers')
+})

@@ -1,0 +1,28 @@
+/** Whoever could list another voting key for a node in a proposal could then vote in its place. */
+import t from 'tap'
+import { formatProposal } from '../../node/membership/proposal-file.js'
+import { askOperatorJson } from '../../node/operator/client.js'
+import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
+import { testSigner } from '../support/federation.js'
+import { foundSeveral } from './support/several.js'
+
+t.test('a node refuses a proposal that lists a wrong voting key for the node itself', async (t) => {
+  const several = foundSeveral(t, 1)
+  const node = await several.start(several.directories[0] ?? '')
+  const { manifest: current } = several.founded.genesis
+  const votingKey = testSigner('somebody else').publicKey
+  const manifest = decodeManifest(
+    encodeManifest({
+      federationId: current.federationId,
+      epoch: 1,
+      previous: current.id,
+      members: current.members.map((member) => ({ ...member, votingKey })),
+      policy: current.policy,
+    }),
+  )
+  const proposal = formatProposal({ manifest, approvals: [] }, current)
+  await t.rejects(askOperatorJson(node.paths.operatorSocket, 'approve', { proposal }), {
+    message: /a wrong voting key for this node in epoch 1/,
+  })
+  t.equal(node.status().epoch, 0)
+})
