@@ -1,0 +1,18 @@
+/** The limit on stored files removes cached ones, and never the only copy of one that is still to be sent. */
+import t from 'tap'
+import { KeptFiles, keptBytesMax } from '../../../client/messaging/files/kept-files.js'
+import { sealedPieceBytes } from '../../../client/messaging/files/sealed-pieces.js'
+import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
+
+t.test('the oldest cached file is evicted, and an older unsent one stays', async (t) => {
+  const files = await KeptFiles.open(forgetfulMessageMemory())
+  // Two files of this size fit. Only their declared size counts, so the test stores no content.
+  const pieces = Math.floor(keptBytesMax / sealedPieceBytes / 2)
+  const keys = () => files.list().map(({ key }) => key)
+  await files.put({ key: 'unsent', pieces, keptAtMs: 1, isLeaving: true })
+  await files.put({ key: 'newer', pieces, keptAtMs: 3, isLeaving: false })
+  await files.put({ key: 'older', pieces, keptAtMs: 2, isLeaving: false })
+  t.strictSame(keys(), ['unsent', 'newer', 'older'], 'an unsent file does not count')
+  await files.put({ key: 'newest', pieces, keptAtMs: 4, isLeaving: false })
+  t.strictSame(keys(), ['unsent', 'newer', 'newest'])
+})

@@ -1,0 +1,22 @@
+/** Deleting a conversation cancels what was written in it and has not left. */
+import t from 'tap'
+import { one, world } from './people.js'
+import { closeAll } from './three-members.js'
+
+const hourMs = 3_600_000
+
+t.test('a first message that is deleted while offline contacts nobody', async (t) => {
+  const place = world(921)
+  const { clock, office } = place
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  t.teardown(() => closeAll([alice, bob]))
+  office.isDown = true
+  await alice.messenger.send('bob', 'Written in anger')
+  await clock.pass(60_000)
+  await alice.messenger.deleteConversation('@bob')
+  office.isDown = false
+  await clock.pass(hourMs)
+  t.equal(office.accepted.length, 0)
+  t.strictSame(alice.messenger.conversations(), [])
+  t.strictSame(bob.messenger.conversations(), [])
+})
