@@ -1,0 +1,39 @@
+/** What remains to be done on a restored device after it has dropped all other devices of its name. */
+import t from 'tap'
+import type { Client } from '../../client/core/connect.js'
+import { dropOtherDevices, keyToReplace } from '../../client/library/devices/lost-device.js'
+import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { formerDevicesOf, saveFormerDevices } from '../../client/store/former-devices.js'
+import {
+  certify,
+  claimName,
+  testFederation,
+  testOwner,
+  testOwnerKey,
+} from '../support/federation.js'
+
+t.test('the device of the backup is forgotten only once it has been dropped', async (t) => {
+  const place = forgetfulPlace()
+  t.teardown(() => place.close())
+  const lost = testOwner('lost phone').publicKey
+  const federation = testFederation(1)
+  const held = claimName(federation, 'ann', { devices: [lost] })
+  await place.keys.keep({ name: 'ann', purpose: 'owner' }, testOwnerKey('owner of ann'))
+  await saveFormerDevices(place, 'ann', [lost])
+  const drop = (rotate: () => Promise<unknown>) =>
+    dropOtherDevices(place, { rotate } as unknown as Client, 'ann', {}, held)
+  const unfinished = () => ({
+    devices: formerDevicesOf(place, 'ann'),
+    ownerKey: keyToReplace(place, 'ann'),
+  })
+
+  const failure = new Error('No node answers.')
+  await t.rejects(
+    drop(() => Promise.reject(failure)),
+    failure,
+  )
+  t.strictSame(unfinished(), { devices: [lost], ownerKey: held.ownerKey })
+
+  await drop(async () => ({ certificate: certify(federation, held) }))
+  t.strictSame(unfinished(), { devices: [], ownerKey: undefined })
+})

@@ -1,0 +1,25 @@
+/** Several loops over `messages()` share the work, and one of them stops in the middle of a message. */
+import t from 'tap'
+import { Incoming } from '../../client/library/messenger/incoming.js'
+import { shownMarks } from '../../client/library/messenger/read-marks.js'
+import { one, world } from '../messaging/talk/people.js'
+import { closeAll } from '../messaging/talk/three-members.js'
+
+t.test('a loop that is still running gets the unfinished message next', async (t) => {
+  const place = world(931)
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  t.teardown(() => closeAll([alice, bob]))
+  await alice.messenger.send('bob', 'Go ahead')
+  await place.clock.pass(60_000)
+  for (const text of ['one', 'two', 'three']) await bob.messenger.send('alice', text)
+  await place.clock.pass(60_000)
+
+  const incoming = new Incoming(alice.messenger, shownMarks(alice.memory))
+  const [stopping, running] = [incoming.each(undefined), incoming.each(undefined)]
+  const next = async (loop: typeof running) => (await loop.next()).value?.message.text
+  t.equal(await next(stopping), 'one')
+  t.equal(await next(running), 'two')
+  await stopping.return()
+  t.equal(await next(running), 'one')
+  await running.return()
+})

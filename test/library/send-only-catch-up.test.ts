@@ -1,0 +1,38 @@
+/** A program that only sends must still read its mailbox once a day, or receipts and group changes expire there. */
+import t from 'tap'
+import type { Client } from '../../client/core/connect.js'
+import { TextSender } from '../../client/library/chats/text-sender.js'
+import type { ActiveName } from '../../client/library/messenger/active-name.js'
+
+const hourMs = 3_600_000
+
+/** Sends one message in an existing conversation, and returns what the messenger was asked to do. */
+async function callsWhenLastRead(hoursAgo: number): Promise<string[]> {
+  const calls: string[] = []
+  const { signal } = new AbortController()
+  const messenger = {
+    homes: [],
+    conversation: () => ({}),
+    isCurrentWith: async () => true,
+    onEvent: () => () => undefined,
+    fetch: async () => calls.push('fetch'),
+    async send() {
+      calls.push('send')
+      return { key: 'message', state: 'stored' }
+    },
+  }
+  const activeName = {
+    isWriting: true,
+    signal,
+    messenger: async () => messenger,
+    messaging: async () => ({ readAtMs: Date.now() - hoursAgo * hourMs }),
+    untilOf: () => ({ signals: [signal], timeoutMs: hourMs }),
+  }
+  await new TextSender(activeName as unknown as ActiveName, {} as Client).send('bob', 'Hello')
+  return calls
+}
+
+t.test('the mailbox is fetched before sending only if it was not read for a day', async (t) => {
+  t.strictSame(await callsWhenLastRead(23), ['send'])
+  t.strictSame(await callsWhenLastRead(25), ['fetch', 'send'])
+})
