@@ -49,8 +49,8 @@ export const packageStamp = 'dist/.built-package'
 
 /**
  * Builds dist/ unless it is newer than every source file and folder: those change when a file goes.
- * @param what `programs` takes a third of the time that `whole` takes. Where tests were built before, they stay up to date.
- *   Only `package` can be packed: it has what the dependencies lack.
+ * @param what `whole` includes the tests and a type check. `programs` is quicker, but keeps an earlier whole build up to date.
+ *   Only `package` can be packed.
  */
 export function ensureBuilt(what = 'whole') {
   const isWhole = what === 'whole' || (what === 'programs' && existsSync(join(root, wholeStamp)))

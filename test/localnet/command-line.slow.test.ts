@@ -120,7 +120,7 @@ t.test('it runs until it is told to stop', async (t) => {
   matches(t, described, { apiUrl: /\/api$/, seed: '7' })
   t.equal(described.gateways.length, 3)
   const counters = await (await fetch(described.countersUrl)).json()
-  const nodes = [...Array(3).fill({ role: 'mix' }), ...Array(3).fill({ role: 'gateway' })]
+  const nodes = [...Array(6).fill({ role: 'mix' }), ...Array(3).fill({ role: 'gateway' })]
   matches(t, counters, { nodes, inTransit: { packets: 0 } })
   t.equal(await plain.stop(), 0)
 })

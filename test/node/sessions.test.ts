@@ -78,7 +78,7 @@ t.test('a challenge is taken once, and only in order', async (t) => {
 })
 
 t.test(
-  'a logout ends the session wherever it is bound, and cannot be undone by an old login',
+  'a logout ends the session wherever it is bound, and an earlier challenge starts no new one',
   async (t) => {
     const { clock, node, phone } = await adaAtHome(t, hourly)
     const there = new Caller(node, clock)

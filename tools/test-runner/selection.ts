@@ -12,7 +12,7 @@ export interface Selection {
 }
 
 /** These take longest. They start first, so that the run does not end with one of them running alone. */
-const longest = /^(simulation|end-to-end|package|containers|released)\//
+const longest = /^(simulation|end-to-end|package|containers|released|year)\/|^web\/.*\.slow\./
 
 function isSlow(file: string): boolean {
   return file.endsWith('.slow.test.js')
