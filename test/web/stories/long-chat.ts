@@ -1,13 +1,10 @@
 /** Somebody scrolls through a chat of months. */
 import { join } from 'node:path'
-import { chromium, type Page } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { newestText, writeLongBackup } from '../../tools/bench/long-backup.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { ChatUser } from './chat-user.js'
+import type { Page } from 'playwright-core'
+import type { Test } from 'tap'
+import { newestText, writeLongBackup } from '../../../tools/bench/long-backup.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
 const texts = 600
 const passphrase = 'long'
@@ -33,16 +30,10 @@ async function jumpAtTop(page: Page): Promise<number> {
   })
 }
 
-t.test('a long chat', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['ann', 'jon'] })
-  t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
+export async function longChat(t: Test, { browser, site, register }: Stage): Promise<void> {
+  const { ann: original } = await register('ann', 'jon')
   const backup = join(t.testdir(), 'ann.backup')
-  await writeLongBackup(users.ann, 'jon', backup, { passphrase, texts })
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
+  await writeLongBackup(original, 'jon', backup, { passphrase, texts })
   const ann = await ChatUser.open(browser, site.url)
   const { page } = ann
   await page.getByText('Already have a name?').click()
@@ -90,4 +81,4 @@ t.test('a long chat', { skip }, async (t) => {
     t.strictSame((await ann.texts()).slice(-2), [newestText, 'from above'])
   })
   t.strictSame(ann.faults, [], 'the page had no error')
-})
+}

@@ -1,31 +1,20 @@
 /** People who talk in their browsers, with each other and with somebody at a command line. */
 import { readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { chromium, type Page } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { matches } from '../support/matches.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Test } from 'tap'
+import { serveSite } from '../../../client/web/serve-site.js'
+import { readSite } from '../../../client/web/site-files.js'
+import { browserOptions } from '../../support/chromium.js'
+import { matches } from '../../support/matches.js'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
-t.test('the chat page in Chromium', { skip }, async (t) => {
-  const cluster = await startCluster({ nodes: 4, users: ['carol'] })
-  t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  /** What the browsers' camera sees. */
-  const sight = join(t.testdir(), 'sight.mjpeg')
-  const browser = await chromium.launch(
-    browserOptions(
-      ...['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
-      `--use-file-for-fake-video-capture=${sight}`,
-    ),
-  )
-  t.teardown(() => browser.close())
+export async function chat(
+  t: Test,
+  { cluster, invite, mixnet, browser, site, cameraFile, register }: Stage,
+): Promise<void> {
+  const { carol } = await register('carol')
   const { url } = site
   const alice = await ChatUser.open(browser, url)
   const bob = await ChatUser.open(browser, url)
@@ -81,7 +70,7 @@ t.test('the chat page in Chromium', { skip }, async (t) => {
     await alice.button('Create group')
     await alice.page.getByRole('heading', { name: 'Sunday walk', level: 2 }).waitFor()
     await alice.write('To the lake?')
-    for await (const message of users.carol.messages()) {
+    for await (const message of carol.messages()) {
       matches(t, message, {
         sender: 'alice',
         text: 'To the lake?',
@@ -183,10 +172,10 @@ t.test('the chat page in Chromium', { skip }, async (t) => {
     await alice.write('after the gateway was away')
     await bob.open('alice')
     await bob.hears('after the gateway was away')
-    await cluster.killNode(1)
+    await cluster.node('1').kill()
     await bob.write('after a node was killed')
     await alice.hears('after a node was killed')
-    await cluster.startNode(1)
+    await cluster.startNode('1')
     // The page itself needs no server.
     await site.close()
     await bob.page.reload()
@@ -255,7 +244,7 @@ t.test('the chat page in Chromium', { skip }, async (t) => {
     await picture.evaluate((code) => {
       code.style.cssText = 'position: fixed; inset: 0; width: 100vw; height: 100vh'
     })
-    await writeFile(sight, await tablet.page.screenshot({ type: 'jpeg' }))
+    await writeFile(cameraFile, await tablet.page.screenshot({ type: 'jpeg' }))
     await alice.button('Scan code')
     // Her key is in no other place yet.
     await alice.button('Add without a backup')
@@ -325,7 +314,7 @@ t.test('the chat page in Chromium', { skip }, async (t) => {
     [],
     'no page had an error',
   )
-})
+}
 
 /** Nobody looks at the page any more. On its root it notes what it tells, and how many notifications stand there. */
 function recordNotifications(page: Page): Promise<void> {

@@ -3,30 +3,29 @@
  * for the browser's maker at both ends: where the page asks for an address, and where the browser is told of a ring.
  */
 import { join } from 'node:path'
-import { type BrowserContext, chromium } from 'playwright-core'
-import t from 'tap'
-import { openRookery } from '../../client/library/index.js'
-import { openCarrier } from '../../client/mixnet/open-carrier.js'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { type RunningNode, startNode } from '../../node/compose.js'
-import { createLoggers } from '../../node/loggers.js'
-import { foundFederation } from '../../node/membership/found-federation.js'
-import { defaultRingSettings } from '../../node/rings/settings.js'
-import { defaultSettings } from '../../node/settings.js'
-import { startLocalnet } from '../../tools/localnet/index.js'
-import { createWire } from '../../tools/year/wire.js'
-import { temporaryFolder } from '../client/local-federation.js'
-import { freePolicy, hasty } from '../node/support/several.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { matches } from '../support/matches.js'
-import { type PushServiceHere, pushServiceHere } from '../support/push-service.js'
-import { until } from '../support/until.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Browser, BrowserContext } from 'playwright-core'
+import type { Test } from 'tap'
+import { openRookery } from '../../../client/library/index.js'
+import { openCarrier } from '../../../client/mixnet/open-carrier.js'
+import { serveSite } from '../../../client/web/serve-site.js'
+import { readSite } from '../../../client/web/site-files.js'
+import { type RunningNode, startNode } from '../../../node/compose.js'
+import { createLoggers } from '../../../node/loggers.js'
+import { foundFederation } from '../../../node/membership/found-federation.js'
+import { defaultRingSettings } from '../../../node/rings/settings.js'
+import { defaultSettings } from '../../../node/settings.js'
+import { startLocalnet } from '../../../tools/localnet/index.js'
+import { createWire } from '../../../tools/year/wire.js'
+import { temporaryFolder } from '../../client/local-federation.js'
+import { freePolicy, hasty } from '../../node/support/several.js'
+import { matches } from '../../support/matches.js'
+import { type PushServiceHere, pushServiceHere } from '../../support/push-service.js'
+import { until } from '../../support/until.js'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
 
 /** Four nodes: three are home nodes of a name, and the last one can ring its page. */
-async function startFederation(service: PushServiceHere) {
+async function startFederation(t: Test, service: PushServiceHere) {
   const folder = temporaryFolder('rookery-rings-')
   t.teardown(() => folder.remove())
   const mixnet = await startLocalnet({ dataDirectory: join(folder.path, 'mixnet') })
@@ -116,14 +115,12 @@ async function notifications(): Promise<readonly string[]> {
   return ((await registration?.getNotifications()) ?? []).map(({ body }) => body)
 }
 
-t.test('a closed page is woken', { skip }, async (t) => {
+export async function pushNotifications(t: Test, browser: Browser): Promise<void> {
   const service = await pushServiceHere(t)
-  const { nodes, invite, mixnet } = await startFederation(service)
+  const { nodes, invite, mixnet } = await startFederation(t, service)
   const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const { url } = site
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
   const pocket = await browser.newContext()
   await pocket.grantPermissions(['notifications'], { origin: new URL(url).origin })
   await pocket.addInitScript(
@@ -187,4 +184,4 @@ t.test('a closed page is woken', { skip }, async (t) => {
     t.equal(await wakeSwitch.isChecked(), false, 'without notifications nobody is woken')
     t.strictSame([...alice.faults, ...again.faults], [])
   })
-})
+}

@@ -1,21 +1,10 @@
-/** What the list of chats shows of each, and how people keep it in order. */
-import { chromium } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Test } from 'tap'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
-t.test('the list of chats', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['bob', 'carol'] })
-  t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
+export async function chatList(t: Test, { browser, site, register }: Stage): Promise<void> {
+  const { bob, carol } = await register('bob', 'carol')
   const alice = await ChatUser.open(browser, site.url)
   const { page } = alice
   await alice.register('alice')
@@ -53,7 +42,7 @@ t.test('the list of chats', { skip }, async (t) => {
     await alice.button('Options for bob')
     await alice.button('Mute')
     await alice.open('carol')
-    await users.bob.send('alice', 'psst')
+    await bob.send('alice', 'psst')
     await rows.filter({ hasText: 'Muted' }).filter({ hasText: '1 new message' }).waitFor()
     t.equal(await page.title(), 'Rookery')
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the list')
@@ -69,15 +58,15 @@ t.test('the list of chats', { skip }, async (t) => {
     await rows.filter({ hasText: 'carol' }).waitFor()
     t.strictSame(await titles(), ['carol'])
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the folder')
-    await users.carol.send('alice', 'here I am')
+    await carol.send('alice', 'here I am')
     await rows.filter({ hasText: 'here I am' }).waitFor()
     t.strictSame(await titles(), ['bob', 'carol'])
     // A muted one stays there.
     await alice.open('bob')
     await alice.button('Options for bob')
     await alice.button('Archive')
-    await users.bob.send('alice', 'psst again')
-    await users.carol.send('alice', 'and here')
+    await bob.send('alice', 'psst again')
+    await carol.send('alice', 'and here')
     await rows.filter({ hasText: 'and here' }).waitFor()
     await alice.hears('psst again')
     t.strictSame(await titles(), ['carol'])
@@ -93,7 +82,7 @@ t.test('the list of chats', { skip }, async (t) => {
     t.strictSame(await accessibilityFaults(page), [], 'everybody can choose')
     await alice.button('Save')
     await alice.see('You set new messages to disappear after 1 week.')
-    await users.bob.setLifetime('@alice', 86_400_000)
+    await bob.setLifetime('@alice', 86_400_000)
     await alice.see('bob set new messages to disappear after 1 day.')
     await alice.button('New messages disappear after 1 day.')
     t.ok(await page.getByLabel('1 day', { exact: true }).isChecked())
@@ -117,7 +106,7 @@ t.test('the list of chats', { skip }, async (t) => {
     await page.reload()
     await rows.filter({ hasText: 'carol' }).waitFor()
     t.strictSame(await titles(), ['carol'])
-    await users.bob.send('alice', 'hello again')
+    await bob.send('alice', 'hello again')
     await rows.filter({ hasText: 'hello again' }).waitFor()
     await alice.open('bob')
     await alice.hears('hello again')
@@ -126,4 +115,4 @@ t.test('the list of chats', { skip }, async (t) => {
   })
 
   t.strictSame(alice.faults, [], 'the page had no error')
-})
+}

@@ -2,13 +2,12 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { chromium } from 'playwright-core'
-import t, { type Test } from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { formatInvite } from '../../proto/invites/invite.js'
-import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
-import { browserOptions, skip } from '../support/chromium.js'
+import type { Browser } from 'playwright-core'
+import type { Test } from 'tap'
+import { serveSite } from '../../../client/web/serve-site.js'
+import { readSite } from '../../../client/web/site-files.js'
+import { formatInvite } from '../../../proto/invites/invite.js'
+import { mixnetAddressOf } from '../../../proto/invites/mixnet-address.js'
 
 const filled = (byte: number) => new Uint8Array(32).fill(byte)
 const address = mixnetAddressOf([filled(1), filled(2), filled(3)])
@@ -21,13 +20,12 @@ async function serveAlone(t: Test) {
   t.teardown(() => api.close())
   const apiUrl = `http://127.0.0.1:${(api.address() as AddressInfo).port}/api`
   const site = await serveSite(readSite({ invite, mixnet: { kind: 'local', apiUrl } }), { port: 0 })
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
-  return { site, browser }
+  t.teardown(() => site.close())
+  return site
 }
 
-t.test('a German reads German at once, also without the server', { skip }, async (t) => {
-  const { site, browser } = await serveAlone(t)
+export async function offlineLanguage(t: Test, browser: Browser): Promise<void> {
+  const site = await serveAlone(t)
   const page = await (await browser.newContext({ locale: 'de-DE' })).newPage()
   page.setDefaultTimeout(120_000)
   const faults: string[] = []
@@ -57,11 +55,10 @@ t.test('a German reads German at once, also without the server', { skip }, async
   await page.getByRole('button', { name: 'Namen zurückholen' }).click()
   await page.getByText('Meinst du „ability“?').waitFor()
   t.strictSame(faults, [])
-})
+}
 
-t.test('a page that came without https says what to open', { skip }, async (t) => {
-  const { site, browser } = await serveAlone(t)
-  t.teardown(() => site.close())
+export async function insecureOrigin(t: Test, browser: Browser): Promise<void> {
+  const site = await serveAlone(t)
   const page = await browser.newPage()
   // As for an address of another computer.
   await page.addInitScript(() => {
@@ -69,4 +66,4 @@ t.test('a page that came without https says what to open', { skip }, async (t) =
   })
   await page.goto(site.url)
   await page.getByText(/^Rookery needs a secure connection\./).waitFor()
-})
+}

@@ -1,82 +1,74 @@
 /** What brings a name back without this browser: the page offers it after the first chat, and a lost device stays out. */
-import { chromium, type Page } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { matches } from '../support/matches.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Page } from 'playwright-core'
+import type { Test } from 'tap'
+import { matches } from '../../support/matches.js'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
 const offer = /^Browsers can lose/
 
-t.test('a name on paper, in Chromium', { skip }, async (t) => {
-  const { invite, mixnet, users, close } = await startCluster({ users: ['carol'] })
-  t.teardown(close)
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
-  const alice = await ChatUser.open(browser, site.url)
+export async function recoveryPhrase(t: Test, { browser, site, register }: Stage): Promise<void> {
+  const { ruth } = await register('ruth')
+  const pam = await ChatUser.open(browser, site.url)
   const isUsable = async (user: ChatUser, where: string) =>
     t.strictSame(await accessibilityFaults(user.page), [], `everybody can use: ${where}`)
   let words: readonly string[] = []
 
   await t.test('the words are offered after the first chat, and asked for later', async (t) => {
-    await alice.register('alice')
-    await alice.see('alice is yours')
-    t.equal(await alice.page.getByText(offer).count(), 0, 'never before it')
-    await alice.talkTo('carol')
-    await alice.write('hello')
-    await alice.see(offer)
-    await alice.button('Write down the words')
-    await alice.page.locator('.words li').nth(23).waitFor()
-    await isUsable(alice, 'the words')
-    words = await alice.page.locator('.words li').allTextContents()
+    await pam.register('pam')
+    await pam.see('pam is yours')
+    t.equal(await pam.page.getByText(offer).count(), 0, 'never before it')
+    await pam.talkTo('ruth')
+    await pam.write('hello')
+    await pam.see(offer)
+    await pam.button('Write down the words')
+    await pam.page.locator('.words li').nth(23).waitFor()
+    await isUsable(pam, 'the words')
+    words = await pam.page.locator('.words li').allTextContents()
     t.equal(words.length, 24)
-    await alice.button('I have written them down')
-    await alice.page.getByText(offer).waitFor({ state: 'detached' })
+    await pam.button('I have written them down')
+    await pam.page.getByText(offer).waitFor({ state: 'detached' })
 
-    await makeDue(alice.page)
-    await alice.page.reload()
-    await alice.button('Check three of them')
-    const fields = alice.page.getByLabel(/^Word \d+$/)
+    await makeDue(pam.page)
+    await pam.page.reload()
+    await pam.button('Check three of them')
+    const fields = pam.page.getByLabel(/^Word \d+$/)
     await fields.nth(2).waitFor()
-    await isUsable(alice, 'the question for three words')
-    const labels = await alice.page.locator('dialog label').allTextContents()
+    await isUsable(pam, 'the question for three words')
+    const labels = await pam.page.locator('dialog label').allTextContents()
     const places = labels.map((label) => Number(/\d+/.exec(label)?.[0]))
     for (const [i] of places.entries()) await fields.nth(i).fill('zebra')
-    await alice.button('Check')
-    await alice.see(/^Words? .* (is|are) wrong\.$/)
+    await pam.button('Check')
+    await pam.see(/^Words? .* (is|are) wrong\.$/)
     for (const [i, place] of places.entries()) await fields.nth(i).fill(words[place - 1] ?? '')
-    await alice.button('Check')
-    await alice.page.getByText(/^A few days ago/).waitFor({ state: 'detached' })
+    await pam.button('Check')
+    await pam.page.getByText(/^A few days ago/).waitFor({ state: 'detached' })
   })
 
   await t.test('another browser brings the name back, and locks the first one out', async (t) => {
     const found = await ChatUser.open(browser, site.url)
     await found.page.getByText('Already have a name?').click()
-    await found.fill('Name on your paper', 'alice smith')
+    await found.fill('Name on your paper', 'pam smith')
     await found.see('Names cannot contain spaces.')
-    await found.fill('Name on your paper', 'alice')
+    await found.fill('Name on your paper', 'pam')
     await found.fill('Your 24 words, in order', words.with(4, 'abandom').join(' '))
     await found.button('Get the name back')
     await found.see('Word 5, “abandom”, is not on the list. Did you mean “abandon”?')
     await isUsable(found, 'the words of a name')
     await found.fill('Your 24 words, in order', words.join(' '))
     await found.button('Get the name back')
-    await found.isHere('alice')
+    await found.isHere('pam')
     await found.see(/^Your name has a new key/)
-    matches(t, await users.carol?.contacts.check('alice'), { keyChange: 'devices-dropped' })
-    await alice.page.reload()
-    await alice.see(/was removed from alice/)
-    await isUsable(alice, 'a browser that was dropped')
-    await alice.page.reload()
-    await alice.open('carol')
-    await alice.hears('hello')
+    matches(t, await ruth.contacts.check('pam'), { keyChange: 'devices-dropped' })
+    await pam.page.reload()
+    await pam.see(/was removed from pam/)
+    await isUsable(pam, 'a browser that was dropped')
+    await pam.page.reload()
+    await pam.open('ruth')
+    await pam.hears('hello')
 
-    const code = (await alice.page.locator('.banner .code').textContent()) ?? ''
+    const code = (await pam.page.locator('.banner .code').textContent()) ?? ''
     await found.button('Settings')
     await found.fill('Code from your other device', code)
     await found.button('Add')
@@ -84,17 +76,17 @@ t.test('a name on paper, in Chromium', { skip }, async (t) => {
     await isUsable(found, 'the offer of a backup')
     await found.button('Add without a backup')
     await found.page.getByRole('button', { name: 'Remove', exact: true }).waitFor()
-    await alice.page.getByText(/was removed from alice/).waitFor({ state: 'detached' })
+    await pam.page.getByText(/was removed from pam/).waitFor({ state: 'detached' })
 
     const elsewhere = /^You can only do this on the device where you claimed your name/
-    await alice.button('Settings')
-    await alice.button('Remove')
-    await alice.page.locator('.confirm').getByRole('button', { name: 'Remove' }).click()
-    await alice.see(elsewhere)
-    await alice.button('Show the 24 words')
-    await alice.see('Your name on paper')
-    await alice.see(elsewhere)
-    await alice.button('Close')
+    await pam.button('Settings')
+    await pam.button('Remove')
+    await pam.page.locator('.confirm').getByRole('button', { name: 'Remove' }).click()
+    await pam.see(elsewhere)
+    await pam.button('Show the 24 words')
+    await pam.see('Your name on paper')
+    await pam.see(elsewhere)
+    await pam.button('Close')
 
     // Now the browser that has been added is the one that is left.
     await found.page.getByText('Lost or stolen device').click()
@@ -102,11 +94,11 @@ t.test('a name on paper, in Chromium', { skip }, async (t) => {
     await found.button('Remove all other devices')
     await found.see(/^Done\./)
     t.equal(await found.page.getByRole('button', { name: 'Remove', exact: true }).count(), 0)
-    await alice.page.reload()
-    await alice.see(/was removed from alice/)
-    t.strictSame([...alice.faults, ...found.faults], [], 'no page had an error')
+    await pam.page.reload()
+    await pam.see(/was removed from pam/)
+    t.strictSame([...pam.faults, ...found.faults], [], 'no page had an error')
   })
-})
+}
 
 /** The days pass after which the page asks for the words. */
 function makeDue(page: Page): Promise<void> {

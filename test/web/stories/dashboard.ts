@@ -1,24 +1,8 @@
-/** What an operator sees of a federation in a browser, while nodes come and go. */
-import { chromium } from 'playwright-core'
-import t from 'tap'
-import { Cluster } from '../../tools/cluster/cluster.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { accessibilityFaults } from './accessibility.js'
+import type { Test } from 'tap'
+import { accessibilityFaults } from '../accessibility.js'
+import type { Stage } from '../stage.js'
 
-t.test('the dashboard in Chromium', { skip }, async (t) => {
-  const cluster = await Cluster.open({
-    directory: t.testdir(),
-    wishes: { members: 4 },
-    founding: { admissionBits: 1 },
-    meanDelayMs: 0,
-    signal: new AbortController().signal,
-    onEvent: () => {},
-    dashboard: true,
-  })
-  t.teardown(() => cluster.close())
-  await cluster.startAll()
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
+export async function dashboard(t: Test, { cluster, browser }: Stage): Promise<void> {
   const phone = { width: 390, height: 844 }
   const page = await browser.newPage({ viewport: phone, colorScheme: 'dark' })
   page.setDefaultTimeout(60_000)
@@ -54,4 +38,4 @@ t.test('the dashboard in Chromium', { skip }, async (t) => {
   await see(/^The node has not answered since/)
   await cluster.startNode('1')
   await page.getByText(/^The node has not answered since/).waitFor({ state: 'detached' })
-})
+}

@@ -7,13 +7,13 @@ import { setTimeout } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { chromium, type Page } from 'playwright-core'
-import t, { type Test } from 'tap'
-import { exportSite } from '../../client/web/export-site.js'
-import { type SiteServer, serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import type { PageApi } from '../carrier/browser-page.js'
-import { startTestNetwork } from '../carrier/test-network.js'
-import { browserOptions, skip } from '../support/chromium.js'
+import type { Test } from 'tap'
+import { exportSite } from '../../../client/web/export-site.js'
+import { type SiteServer, serveSite } from '../../../client/web/serve-site.js'
+import { readSite } from '../../../client/web/site-files.js'
+import type { PageApi } from '../../carrier/browser-page.js'
+import { startTestNetwork } from '../../carrier/test-network.js'
+import { browserOptions } from '../../support/chromium.js'
 
 declare const pageApi: PageApi
 
@@ -40,7 +40,7 @@ async function serveFolder(t: Test, folder: string): Promise<string> {
 
 /** The browser carrier, as one script that a debugger brings into the page: its policy lets no other one in. */
 async function carrierScript(): Promise<string> {
-  const entryPoints = [fileURLToPath(new URL('../carrier/browser-page.js', import.meta.url))]
+  const entryPoints = [fileURLToPath(new URL('../../carrier/browser-page.js', import.meta.url))]
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false })
   return outputFiles[0]?.text ?? ''
 }
@@ -67,7 +67,8 @@ const reaches = (page: Page, url: string) =>
     url,
   )
 
-t.test('in Chromium', { skip }, async (t) => {
+/** Starts its own browser, whose network log must contain no other story's requests. */
+export async function securityPolicies(t: Test): Promise<void> {
   const network = await startTestNetwork({ gateways: 1 })
   t.teardown(() => network.close())
   const { apiUrl } = network
@@ -173,4 +174,4 @@ t.test('in Chromium', { skip }, async (t) => {
     wanted.sort(),
     'their servers, nym-api and the gateway, and nobody else',
   )
-})
+}

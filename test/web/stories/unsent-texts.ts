@@ -1,54 +1,46 @@
-/** What somebody writes on the page is never lost, and keeps its order, whatever happens to tab, disk or key. */
-import { chromium } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { ChatUser } from './chat-user.js'
-import { fillDisk, fillDiskNow, freeDisk, holdDisk } from './page-disk.js'
+import type { Test } from 'tap'
+import { ChatUser } from '../chat-user.js'
+import { fillDisk, fillDiskNow, freeDisk, holdDisk } from '../page-disk.js'
+import type { Stage } from '../stage.js'
 
-t.test('texts that are sent and not saved yet', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['bob', 'carol'] })
-  t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
-  const bobHears = async (count: number) => {
+export async function unsentTexts(
+  t: Test,
+  { mixnet, browser, site, register }: Stage,
+): Promise<void> {
+  const { tom, sue } = await register('tom', 'sue')
+  const tomHears = async (count: number) => {
     const texts: string[] = []
-    for await (const message of users.bob.messages()) {
+    for await (const message of tom.messages()) {
       texts.push(message.text)
       await message.done()
       if (texts.length === count) break
     }
     return texts
   }
-  const alice = await ChatUser.open(browser, site.url)
-  await alice.register('alice')
+  const uma = await ChatUser.open(browser, site.url)
+  await uma.register('uma')
 
   await t.test('a tab that is closed while the disk is busy has lost nothing', async (t) => {
-    await alice.talkTo('bob')
-    await holdDisk(alice.page)
-    await alice.type('one', 'two', 'three')
-    t.strictSame(await alice.texts(), ['one', 'two', 'three'], 'they are on the screen')
-    await alice.page.locator('.message').last().hover()
-    await alice.page.getByRole('button', { name: 'Reply', exact: true }).last().click()
-    await alice.page.keyboard.type('and fo')
-    await alice.page.close()
+    await uma.talkTo('tom')
+    await holdDisk(uma.page)
+    await uma.type('one', 'two', 'three')
+    t.strictSame(await uma.texts(), ['one', 'two', 'three'], 'they are on the screen')
+    await uma.page.locator('.message').last().hover()
+    await uma.page.getByRole('button', { name: 'Reply', exact: true }).last().click()
+    await uma.page.keyboard.type('and fo')
+    await uma.page.close()
   })
 
-  const again = await ChatUser.open(alice.context, `${site.url}#/bob`)
+  const again = await ChatUser.open(uma.context, `${site.url}#/tom`)
   await t.test('the next tab sends it once, in its order', async (t) => {
     await again.hears('three')
     await again.see('Replying to yourself: three')
     t.equal(await again.typed(), 'and fo')
     await again.type('ur', 'five')
     const all = ['one', 'two', 'three', 'and four', 'five']
-    t.strictSame(await bobHears(5), all)
+    t.strictSame(await tomHears(5), all)
     t.strictSame(await again.texts(), all)
-    const [, , three, four] = await users.bob.history('@alice')
+    const [, , three, four] = await tom.history('@uma')
     t.equal(four?.replyTo, three?.id)
   })
 
@@ -66,12 +58,12 @@ t.test('texts that are sent and not saved yet', { skip }, async (t) => {
     await again.page.locator('.reach.offline').waitFor()
     await again.type('from the tunnel')
     await again.isSaved()
-    const other = await ChatUser.open(again.context, `${site.url}#/bob`)
+    const other = await ChatUser.open(again.context, `${site.url}#/tom`)
     await other.see('Rookery is open in another tab')
     await other.button('Use here')
     await other.hears('from the tunnel')
     await gateways('start-gateway')
-    t.strictSame(await bobHears(1), ['from the tunnel'])
+    t.strictSame(await tomHears(1), ['from the tunnel'])
     await again.button('Use here')
     await again.hears('from the tunnel')
     await other.page.close()
@@ -84,12 +76,12 @@ t.test('texts that are sent and not saved yet', { skip }, async (t) => {
     await again.button('Edit')
     await again.hasTyped('a long story')
     await again.see(/Could not save/)
-    await users.bob.send('alice', 'Are you there?')
+    await tom.send('uma', 'Are you there?')
     await freeDisk(again.page)
-    t.strictSame(await bobHears(1), ['its end'])
+    t.strictSame(await tomHears(1), ['its end'])
     await again.hears('Are you there?')
     await again.type(', in short')
-    t.strictSame(await bobHears(1), ['a long story, in short'])
+    t.strictSame(await tomHears(1), ['a long story, in short'])
   })
 
   await t.test(
@@ -112,17 +104,17 @@ t.test('texts that are sent and not saved yet', { skip }, async (t) => {
       await backup.getByLabel('Repeat passphrase').fill('battery staple orbit')
       const saved = again.page.waitForEvent('download')
       await backup.getByRole('button', { name: 'Save a backup' }).click()
-      t.match((await saved).suggestedFilename(), /^alice-.*rookery-backup$/)
+      t.match((await saved).suggestedFilename(), /^uma-.*rookery-backup$/)
       await again.button('Close')
       await again.page.setViewportSize({ width: 1280, height: 720 })
       await freeDisk(again.page)
-      t.strictSame(await bobHears(1), ['no room'])
+      t.strictSame(await tomHears(1), ['no room'])
     },
   )
 
   await t.test('whoever answers a stranger has accepted him before the text is saved', async () => {
-    await users.carol.send('alice', 'Do you remember me?')
-    await again.open('carol')
+    await sue.send('uma', 'Do you remember me?')
+    await again.open('sue')
     await again.page.getByRole('button', { name: 'Accept' }).waitFor()
     await holdDisk(again.page)
     await again.type('Of course')
@@ -193,5 +185,5 @@ t.test('texts that are sent and not saved yet', { skip }, async (t) => {
     t.equal(await again.typed(), 'good 🌞 sunny morning')
   })
 
-  t.strictSame([...alice.faults, ...again.faults], [], 'no page had an error')
-})
+  t.strictSame([...uma.faults, ...again.faults], [], 'no page had an error')
+}

@@ -1,15 +1,14 @@
 /** The chat page of a community whose names are by invitation. */
-import { chromium } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startLocalFederation } from '../client/local-federation.js'
-import { runHere } from '../node/support/program.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Browser } from 'playwright-core'
+import type { Test } from 'tap'
+import { serveSite } from '../../../client/web/serve-site.js'
+import { readSite } from '../../../client/web/site-files.js'
+import { startLocalFederation } from '../../client/local-federation.js'
+import { runHere } from '../../node/support/program.js'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
 
-t.test('a printed link opens the page, and gives a name', { skip }, async (t) => {
+export async function printedInvitation(t: Test, browser: Browser): Promise<void> {
   const { node, apiUrl, close } = await startLocalFederation()
   t.teardown(close)
   const mixnet = { kind: 'local', apiUrl, averageHopDelayMs: 0 } as const
@@ -19,8 +18,6 @@ t.test('a printed link opens the page, and gives a name', { skip }, async (t) =>
     (await runHere([...words, '--data', node.paths.directory])).stdout.trim()
   await run('propose', 'policy', '--names', 'invited')
   const link = await run('invitations', '1', '--page', site.url)
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
 
   const stranger = await ChatUser.open(browser, site.url)
   await stranger.fill('Name', 'eve')
@@ -48,9 +45,9 @@ t.test('a printed link opens the page, and gives a name', { skip }, async (t) =>
   await stranger.page.goto(await run('invitations', '1', '--page', site.url))
   await stranger.button('Claim this name')
   await stranger.isHere('eve')
-})
+}
 
-t.test('a member invites a friend, whose first chat is with her', { skip }, async (t) => {
+export async function invitationByMember(t: Test, browser: Browser): Promise<void> {
   // The node and ann begin 40 days ago.
   let agoMs = 40 * 86_400_000
   const { node, apiUrl, close } = await startLocalFederation(4, () => Date.now() - agoMs)
@@ -58,8 +55,6 @@ t.test('a member invites a friend, whose first chat is with her', { skip }, asyn
   const mixnet = { kind: 'local', apiUrl, averageHopDelayMs: 0 } as const
   const site = await serveSite(readSite({ invite: node.invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
   const context = await browser.newContext()
   await context.addInitScript((agoMs) => {
     const { now } = Date
@@ -97,4 +92,4 @@ t.test('a member invites a friend, whose first chat is with her', { skip }, asyn
   await ann.open('bob')
   await ann.hears('Thank you!')
   t.strictSame([ann.faults, bob.faults], [[], []])
-})
+}

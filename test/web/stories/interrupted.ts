@@ -1,25 +1,19 @@
 /** Pages that end while a name comes back, or lose it while they are closed: nobody is stuck. */
-import { chromium, type Page } from 'playwright-core'
-import t from 'tap'
-import { keyOfWords } from '../../client/library/devices/owner-words.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { matches } from '../support/matches.js'
-import { openIn } from '../support/own-place.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Page } from 'playwright-core'
+import type { Test } from 'tap'
+import { keyOfWords } from '../../../client/library/devices/owner-words.js'
+import { forgetfulPlace } from '../../../client/library/homes/storage-location.js'
+import { matches } from '../../support/matches.js'
+import { openIn } from '../../support/own-place.js'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
-t.test('a name that a browser has the key of, and no device', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['carol', 'kim'] })
-  t.teardown(() => cluster.close())
-  const { carol, kim } = cluster.users
-  const site = await serveSite(readSite(cluster), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
+export async function interruptedRecovery(
+  t: Test,
+  { invite, mixnet, browser, site, register }: Stage,
+): Promise<void> {
+  const { carol, kim } = await register('carol', 'kim')
 
   await t.test('the page ends as soon as the words have given it the key', async (t) => {
     await carol.send('kim', 'hello')
@@ -49,7 +43,7 @@ t.test('a name that a browser has the key of, and no device', { skip }, async (t
     const place = forgetfulPlace()
     await place.keys.keep({ name: 'dora', purpose: 'owner' }, keyOfWords(words.join(' ')))
     const { publicKey } = await place.keys.create({ name: 'dora', purpose: 'device' })
-    const other = await openIn(place, cluster)
+    const other = await openIn(place, { invite, mixnet })
     await other.client?.update('dora', { devices: [publicKey] })
     await other.client?.close()
 
@@ -71,7 +65,7 @@ t.test('a name that a browser has the key of, and no device', { skip }, async (t
     }
     t.strictSame(dora.faults, [], 'the page had no error')
   })
-})
+}
 
 /** When the owner key of a name is saved, nothing else is, and the page opens anew. */
 function endWithOwnerKey(page: Page): Promise<void> {

@@ -2,14 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BrowserContext, chromium } from 'playwright-core'
-import t from 'tap'
-import { sealedSecret } from '../../client/web/page/account/home-secret.js'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { readDatabases, type StoredDatabase } from '../support/page-storage.js'
-import { ChatUser } from './chat-user.js'
+import type { Test } from 'tap'
+import { sealedSecret } from '../../../client/web/page/account/home-secret.js'
+import { browserOptions } from '../../support/chromium.js'
+import { readDatabases, type StoredDatabase } from '../../support/page-storage.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
 /** Files of a profile that hold any of these. */
 function filesWith(profile: string, ...wanted: readonly Buffer[]): string[] {
@@ -39,25 +37,21 @@ function plainSecrets(databases: readonly StoredDatabase[]): Buffer[] {
   })
 }
 
-t.test('a copy of the profile of a locked home', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['bob'] })
-  t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
+export async function lockedProfile(t: Test, { site, register }: Stage): Promise<void> {
+  const { leo } = await register('leo')
   const profile = t.testdir()
   const contexts: BrowserContext[] = []
   const openBrowser = async () => {
     const context = await chromium.launchPersistentContext(profile, browserOptions())
     contexts.push(context)
-    return ChatUser.open(context, `${site.url}#/bob`)
+    return ChatUser.open(context, `${site.url}#/leo`)
   }
   t.teardown(() => Promise.all(contexts.map((one) => one.close())))
   const secretsOf = async ({ page }: ChatUser) => plainSecrets(await page.evaluate(readDatabases))
   const said = 'The key is under the mat.'
   const typed = 'half a thought'
   const isThere = async (user: ChatUser) => {
-    await user.isHere('alice')
+    await user.isHere('lena')
     await user.hears(said)
     t.equal(await user.typed(), typed)
     t.strictSame(user.faults, [], 'the page had no error')
@@ -69,7 +63,7 @@ t.test('a copy of the profile of a locked home', { skip }, async (t) => {
   }
 
   const first = await openBrowser()
-  await first.register('alice')
+  await first.register('lena')
   await first.write(said)
   await first.isSaved()
   await first.page.getByRole('textbox', { name: /^Message to/ }).fill(typed)
@@ -109,7 +103,7 @@ t.test('a copy of the profile of a locked home', { skip }, async (t) => {
     const [later = Buffer.alloc(0)] = await secretsOf(third)
     t.equal(later.length, 32)
     t.not(later.toString('hex'), secret.toString('hex'))
-    const other = await ChatUser.open(third.context, `${site.url}#/bob`)
+    const other = await ChatUser.open(third.context, `${site.url}#/leo`)
     await other.see('Rookery is open in another tab')
     await choose('otter lantern mosaic')
     await third.see('The page will ask for it when it opens.')
@@ -128,7 +122,7 @@ t.test('a copy of the profile of a locked home', { skip }, async (t) => {
 
   const last = await openBrowser()
   await unlock(last, 'otter lantern mosaic')
-  await users.bob.send('alice', 'I have it.')
+  await leo.send('lena', 'I have it.')
   await last.hears('I have it.')
   await last.context.close()
 
@@ -138,7 +132,7 @@ t.test('a copy of the profile of a locked home', { skip }, async (t) => {
   await forgetful.register('anna')
   t.equal((await secretsOf(forgetful)).length, 1, 'of the new home only')
   t.strictSame(forgetful.faults, [], 'the page had no error')
-})
+}
 
 /** Within a page: as an earlier version of it saved the secret of the only home. */
 async function saveAsSecret(content: Record<string, unknown>): Promise<void> {

@@ -1,35 +1,24 @@
 /** Pictures and other files on the chat page: how they leave, and what the page does with those of others. */
 import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
-import { chromium } from 'playwright-core'
-import t from 'tap'
-import type { IncomingMessage } from '../../client/library/index.js'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { matches } from '../support/matches.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
-import { holdDisk } from './page-disk.js'
-import { drawnPicture, heldUpright } from './sample-picture.js'
+import type { Test } from 'tap'
+import type { IncomingMessage } from '../../../client/library/index.js'
+import { matches } from '../../support/matches.js'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
+import { holdDisk } from '../page-disk.js'
+import { drawnPicture, heldUpright } from '../sample-picture.js'
+import type { Stage } from '../stage.js'
 
-t.test('pictures and other files', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['bob'] })
-  t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
-  const { bob } = users
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
-  let alice = await ChatUser.open(browser, site.url)
-  const faults = [alice.faults]
-  await alice.register('alice')
-  await alice.talkTo('bob')
-  await alice.write('hello bob')
-  const bobGets = async (): Promise<IncomingMessage> => {
-    for await (const message of bob.messages()) {
+export async function files(t: Test, { cluster, browser, site, register }: Stage): Promise<void> {
+  const { fred } = await register('fred')
+  let fay = await ChatUser.open(browser, site.url)
+  const faults = [fay.faults]
+  await fay.register('fay')
+  await fay.talkTo('fred')
+  await fay.write('hello fred')
+  const fredGets = async (): Promise<IncomingMessage> => {
+    for await (const message of fred.messages()) {
       await message.done()
       return message
     }
@@ -37,17 +26,17 @@ t.test('pictures and other files', { skip }, async (t) => {
   }
   const contentOf = async ({ key }: IncomingMessage) => {
     const parts: Uint8Array[] = []
-    for await (const part of bob.fileOf(key)) parts.push(part)
+    for await (const part of fred.fileOf(key)) parts.push(part)
     return Buffer.concat(parts)
   }
-  t.equal((await bobGets()).text, 'hello bob')
-  await bob.send('alice', 'hello alice')
-  const photo = heldUpright(await drawnPicture(alice.page, 2400, 1800))
+  t.equal((await fredGets()).text, 'hello fred')
+  await fred.send('fay', 'hello fay')
+  const photo = heldUpright(await drawnPicture(fay.page, 2400, 1800))
   const choose = (name: string, mimeType: string, buffer: Buffer) =>
-    alice.page.locator('input[type=file]').setInputFiles({ name, mimeType, buffer })
+    fay.page.locator('input[type=file]').setInputFiles({ name, mimeType, buffer })
   /** As somebody does it who has it in another program, also while a window of ours closes. */
   const bring = (how: 'paste' | 'drop', name: string, type: string, content: Buffer) =>
-    alice.page.evaluate(
+    fay.page.evaluate(
       ({ how, name, type, text }) => {
         const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))
         const held = new DataTransfer()
@@ -62,7 +51,7 @@ t.test('pictures and other files', { skip }, async (t) => {
       },
       { how, name, type, text: content.toString('base64') },
     )
-  const dialog = () => alice.page.getByRole('dialog')
+  const dialog = () => fay.page.getByRole('dialog')
   const send = async () => {
     await dialog().getByRole('button', { name: 'Send', exact: true }).click()
     await dialog().waitFor({ state: 'detached' })
@@ -70,20 +59,20 @@ t.test('pictures and other files', { skip }, async (t) => {
 
   await t.test('a picture leaves small and upright, and says nothing of its camera', async (t) => {
     await choose('IMG_20260704.jpg', 'image/jpeg', photo)
-    await alice.page.getByRole('img', { name: 'Picture' }).waitFor()
-    t.strictSame(await accessibilityFaults(alice.page), [], 'everybody can use the window')
-    await alice.fill('Add a message', 'Our evening')
+    await fay.page.getByRole('img', { name: 'Picture' }).waitFor()
+    t.strictSame(await accessibilityFaults(fay.page), [], 'everybody can use the window')
+    await fay.fill('Add a message', 'Our evening')
     await send()
-    t.equal(await alice.typed(), '')
-    const message = await bobGets()
+    t.equal(await fay.typed(), '')
+    const message = await fredGets()
     matches(t, message, { text: 'Our evening', file: { name: '', width: 1200, height: 1600 } })
     t.equal(message.file?.type, 'image/webp')
     const { size = 0, preview = new Uint8Array() } = message.file ?? {}
     t.ok(size <= 300_000 && preview.length > 0 && preview.length <= 1_200, `${size} bytes`)
     const content = await contentOf(message)
     t.notOk(content.includes('Cam\0') || content.includes('Exif'))
-    await alice.page.getByRole('button', { name: 'Open the picture' }).waitFor()
-    t.strictSame(await accessibilityFaults(alice.page), [], 'everybody can use the chat')
+    await fay.page.getByRole('button', { name: 'Open the picture' }).waitFor()
+    t.strictSame(await accessibilityFaults(fay.page), [], 'everybody can use the chat')
   })
 
   await t.test(
@@ -92,7 +81,7 @@ t.test('pictures and other files', { skip }, async (t) => {
       await bring('paste', 'evening.jpg', 'image/jpeg', photo)
       await dialog().getByRole('checkbox').check()
       await send()
-      const message = await bobGets()
+      const message = await fredGets()
       matches(t, message.file, {
         name: 'evening.jpg',
         type: 'image/jpeg',
@@ -109,40 +98,40 @@ t.test('pictures and other files', { skip }, async (t) => {
   await t.test('what cannot be sent is told before', async (t) => {
     const sending = dialog().getByRole('button', { name: 'Send', exact: true })
     await choose('film.mkv', 'video/x-matroska', Buffer.alloc(10 * 1_048_576 + 1))
-    await alice.see(/^Too large/)
+    await fay.see(/^Too large/)
     t.ok(await sending.isDisabled())
-    await alice.page.evaluate(() => {
+    await fay.page.evaluate(() => {
       navigator.storage.estimate = async () => ({ quota: 1_000_000, usage: 999_000 })
     })
     await bring('drop', 'notes.txt', 'text/plain', Buffer.from('milk'))
-    await alice.see(/Not enough space/)
+    await fay.see(/Not enough space/)
     t.ok(await sending.isDisabled())
-    await alice.button('Close')
+    await fay.button('Close')
   })
 
   await t.test('a file outlives its tab from the moment when it is sent', async (t) => {
-    const { page, context } = alice
+    const { page, context } = fay
     await page.reload()
-    await alice.hears('hello bob')
+    await fay.hears('hello fred')
     await holdDisk(page)
     await choose('notes.txt', 'text/plain', Buffer.from('milk, bread'))
-    await alice.fill('Add a message', 'For today')
+    await fay.fill('Add a message', 'For today')
     await send()
-    await alice.see('notes.txt')
+    await fay.see('notes.txt')
     await page.close()
-    alice = await ChatUser.open(context, `${site.url}#/bob`)
-    faults.push(alice.faults)
-    const message = await bobGets()
+    fay = await ChatUser.open(context, `${site.url}#/fred`)
+    faults.push(fay.faults)
+    const message = await fredGets()
     matches(t, message, { text: 'For today', file: { name: 'notes.txt', type: 'text/plain' } })
     t.equal((await contentOf(message)).toString(), 'milk, bread')
-    await alice.isSaved()
-    t.equal(await alice.page.getByText('For today').count(), 2, 'once, and in the list of chats')
+    await fay.isSaved()
+    t.equal(await fay.page.getByText('For today').count(), 2, 'once, and in the list of chats')
   })
 
   await t.test('a picture of somebody else comes on a tap, opens, and is saved', async (t) => {
-    const { page } = alice
+    const { page } = fay
     const facts = { name: 'sea.exe', width: 1800, height: 2400, keepDetails: true }
-    await bob.sendFile('alice', photo, facts)
+    await fred.sendFile('fay', photo, facts)
     await page.getByRole('button', { name: /^Download the picture/ }).click()
     const picture = page.locator('.message.in').getByRole('button', { name: 'Open the picture' })
     await picture.click()
@@ -153,13 +142,13 @@ t.test('pictures and other files', { skip }, async (t) => {
     const saved = await saving
     t.equal(saved.suggestedFilename(), 'sea.exe.jpg')
     t.ok(photo.equals(await readFile(await saved.path())))
-    await alice.button('Close')
+    await fay.button('Close')
   })
 
   await t.test('a drawing with a script is only saved', async (t) => {
-    const { page } = alice
+    const { page } = fay
     const drawing = '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'
-    await bob.sendFile('alice', Buffer.from(drawing), { name: '../../cat.svg' })
+    await fred.sendFile('fay', Buffer.from(drawing), { name: '../../cat.svg' })
     const row = page.locator('.message').filter({ hasText: 'cat.svg' })
     const saving = page.waitForEvent('download')
     await row.getByRole('button', { name: 'Save' }).click()
@@ -173,14 +162,14 @@ t.test('pictures and other files', { skip }, async (t) => {
   t.strictSame(faults.flat(), [], 'no page had an error')
 
   await t.test('a file that was stopped is sent again', async (t) => {
-    await cluster.killNode(1)
+    await cluster.node('1').kill()
     await choose('later.txt', 'text/plain', Buffer.from('at last'))
     await send()
-    const row = alice.page.locator('.message').filter({ hasText: 'later.txt' })
+    const row = fay.page.locator('.message').filter({ hasText: 'later.txt' })
     await row.getByRole('button', { name: /Stop sending$/ }).click()
     await row.getByText('Failed').first().waitFor()
-    await cluster.startNode(1)
+    await cluster.startNode('1')
     await row.getByRole('button', { name: 'Send again' }).click()
-    t.equal((await contentOf(await bobGets())).toString(), 'at last')
+    t.equal((await contentOf(await fredGets())).toString(), 'at last')
   })
-})
+}

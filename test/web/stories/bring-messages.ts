@@ -1,25 +1,15 @@
-/** Old chats in a new browser: its user is asked when she adds it, and sees on both sides how far it is. */
-import { chromium } from 'playwright-core'
-import t from 'tap'
-import { serveSite } from '../../client/web/serve-site.js'
-import { readSite } from '../../client/web/site-files.js'
-import { startCluster } from '../../tools/testing/index.js'
-import { browserOptions, skip } from '../support/chromium.js'
-import { accessibilityFaults } from './accessibility.js'
-import { ChatUser } from './chat-user.js'
+import type { Test } from 'tap'
+import { accessibilityFaults } from '../accessibility.js'
+import { ChatUser } from '../chat-user.js'
+import type { Stage } from '../stage.js'
 
-t.test('a new browser gets the chats of the other one', { skip }, async (t) => {
-  const { invite, mixnet, users, close } = await startCluster({ users: ['bob'] })
-  t.teardown(close)
-  const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
-  t.teardown(() => site.close())
-  const browser = await chromium.launch(browserOptions())
-  t.teardown(() => browser.close())
+export async function historyTransfer(t: Test, { browser, site, register }: Stage): Promise<void> {
+  const { bob } = await register('bob')
   const desk = await ChatUser.open(browser, site.url)
   await desk.register('alice')
   await desk.talkTo('bob')
   for (const text of ['one', 'two', 'three']) await desk.write(text)
-  await users.bob.send('alice', 'four')
+  await bob.send('alice', 'four')
   await desk.hears('four')
 
   const phone = await ChatUser.open(browser, site.url)
@@ -50,4 +40,4 @@ t.test('a new browser gets the chats of the other one', { skip }, async (t) => {
   await desk.page.getByRole('button', { name: /^Transfer chats to/ }).click()
   await desk.page.getByRole('dialog').getByRole('button', { name: 'Later' }).click()
   t.strictSame([...desk.faults, ...phone.faults], [])
-})
+}

@@ -1,0 +1,30 @@
+/** Browser stories about the features of chats and groups. */
+import t from 'tap'
+import { skip } from '../support/chromium.js'
+import { runStories } from './stage.js'
+import { chatList } from './stories/chat-list.js'
+import { groupLinks } from './stories/group-links.js'
+import { longChat } from './stories/long-chat.js'
+import { messageActions } from './stories/message-actions.js'
+import { polls } from './stories/polls.js'
+import { profiles } from './stories/profiles.js'
+import { voiceMessages } from './stories/voice.js'
+import { voteCount } from './stories/vote-count.js'
+
+t.test('conversations in Chromium', { skip }, (t) =>
+  runStories(
+    t,
+    { nodes: 1 },
+    {
+      'the list of chats': chatList,
+      'reactions, replies, edits and deletions': messageActions,
+      'display names and pictures': profiles,
+      'voice messages': voiceMessages,
+      'a long chat': longChat,
+      'people join a group by its link': groupLinks,
+      'people vote on the page': polls,
+      // This story must be the last, because it moves the node's clock forward.
+      'everybody can count a vote on the page': voteCount,
+    },
+  ),
+)

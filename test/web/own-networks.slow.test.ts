@@ -1,0 +1,19 @@
+/** Browser stories that each need a specially configured network, or none. */
+import t from 'tap'
+import { skip } from '../support/chromium.js'
+import { runBrowserStories } from './stage.js'
+import { invitationByMember, printedInvitation } from './stories/invitation.js'
+import { insecureOrigin, offlineLanguage } from './stories/offline-parts.js'
+import { securityPolicies } from './stories/policies.js'
+import { pushNotifications } from './stories/waking.js'
+
+t.test('Chromium and special networks', { skip }, (t) =>
+  runBrowserStories(t, {
+    'a German reads German at once, also without the server': offlineLanguage,
+    'a page that came without https says what to open': insecureOrigin,
+    'the security policies of the page': securityPolicies,
+    'a printed link opens the page, and gives a name': printedInvitation,
+    'a member invites a friend, whose first chat is with her': invitationByMember,
+    'a closed page is woken': pushNotifications,
+  }),
+)
