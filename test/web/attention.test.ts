@@ -4,9 +4,10 @@ import { signal } from '@preact/signals'
 import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
 import { followAttention } from '../../client/web/page/account/attention.js'
+import { replaceGlobal } from './replace-global.js'
 
 const seen = Object.assign(new EventTarget(), { visibilityState: 'visible' })
-Object.defineProperty(globalThis, 'document', { value: seen })
+replaceGlobal(t, 'document', seen)
 
 const settled = () => new Promise((resolve) => setImmediate(resolve))
 

@@ -8,6 +8,9 @@ import type { Rookery } from '../../client/library/rookery.js'
 import { saveFact } from '../../client/web/page/account/page-facts.js'
 import { type Reminder, SafeKeeping } from '../../client/web/page/account/safe-keeping.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
+import { replaceGlobal } from './replace-global.js'
+
+replaceGlobal(t, 'indexedDB', new IDBFactory())
 
 const newKey = () => p256Signer(p256PrivateKey(systemRandom(48))).publicKey
 

@@ -31,6 +31,12 @@ t.test('what was the time of today is a date on the next day', async (t) => {
 t.test('notes are sentences, also about the reader', async (t) => {
   const told = (note: Message['note'], sender: string, names: readonly string[] = [], text = '') =>
     noteText({ kind: 'note', note, sender, names, text } as Message, 'ann')
+  const original = settings.value
+  t.teardown(async () => {
+    settings.value = { ...original, language: 'en' }
+    await showLanguage()
+    settings.value = original
+  })
   settings.value = { ...settings.value, language: 'en' }
   await showLanguage()
   t.equal(told('joined', 'carla', ['ann']), 'carla added you.')

@@ -17,9 +17,11 @@ import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
 import { UnsentFiles } from '../../client/web/page/account/unsent-files.js'
 import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
+import { replaceGlobal } from './replace-global.js'
 
 const federation = '0123456789abcdef'
-Object.defineProperty(globalThis, 'localStorage', { value: emptyStorage() })
+replaceGlobal(t, 'localStorage', emptyStorage())
+replaceGlobal(t, 'indexedDB', new IDBFactory())
 
 const picture = new Uint8Array(5_000).fill(7)
 const facts = { name: '', text: 'Look', preview: new Uint8Array([1, 2, 3]) }
