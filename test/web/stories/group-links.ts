@@ -1,4 +1,5 @@
 import type { Test } from 'tap'
+import { until } from '../../support/until.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
@@ -20,7 +21,7 @@ export async function groupLinks(t: Test, { browser, site, register }: Stage): P
   const address = (await shown.getAttribute('href')) ?? ''
   await card.getByLabel('Only people a member approves', { exact: true }).check()
   const isByHand = async () => (await gus.groups.list())[0]?.entry === 'by-hand'
-  while (!(await isByHand())) await gina.page.waitForTimeout(100)
+  await until(isByHand)
   await gina.button('Close')
 
   const phone = await browser.newContext({ viewport: { width: 360, height: 740 }, isMobile: true })
@@ -39,7 +40,9 @@ export async function groupLinks(t: Test, { browser, site, register }: Stage): P
   await gina.write('Welcome, eve')
   await eve.hears('Welcome, eve')
   t.equal(await gina.page.getByRole('button', { name: 'Approve' }).count(), 0)
-  t.strictSame((await gus.history(key)).at(-1)?.sender, 'gina')
+  const lastOfGus = async () => (await gus.history(key)).at(-1)
+  await until(async () => (await lastOfGus())?.text === 'Welcome, eve')
+  t.equal((await lastOfGus())?.sender, 'gina')
 
   await gina.page.locator('.who').click()
   await gina.button('Remove eve')

@@ -31,11 +31,11 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     await press('More', row(text))
     await page.getByRole('dialog', { name: 'Message options' }).waitFor()
   }
-  /** What ben is told next of a message that was said before. */
-  const benSeesChange = () =>
+  /** Waits for a change at ben. Reactions are sent with a delay, so their events may come first. */
+  const benSeesChange = (isExpected: (message: Message) => boolean) =>
     new Promise<Message>((resolve) => {
       const stop = ben.onEvent((event) => {
-        if (event.kind !== 'message-changed') return
+        if (event.kind !== 'message-changed' || !isExpected(event.message)) return
         stop()
         resolve(event.message)
       })
@@ -74,7 +74,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the menu')
     await press('Edit')
     await amy.hasTyped('hello ben')
-    const changed = benSeesChange()
+    const changed = benSeesChange(({ text }) => text.includes('good morning'))
     await keyboard.type(', and good morning')
     await keyboard.press('Enter')
     await amy.hears('hello ben, and good morning')
@@ -134,7 +134,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     t.equal(await row('good morning').count(), 1)
     await openMenu('good morning')
     await press('Delete')
-    const changed = benSeesChange()
+    const changed = benSeesChange(({ kind }) => kind !== 'text')
     await press('Delete for everyone')
     await page.locator('.note').getByText('You deleted this message.').waitFor()
     matches(t, await changed, { kind: 'note', note: 'deleted', text: '' })

@@ -1,3 +1,4 @@
+import type { Locator } from 'playwright-core'
 import type { Test } from 'tap'
 import { matches } from '../../support/matches.js'
 import { accessibilityFaults } from '../accessibility.js'
@@ -11,15 +12,23 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
   await vera.register('vera')
   await vera.talkTo('max')
   const record = page.getByRole('button', { name: 'Record a voice message' })
-  const timer = page.getByRole('timer')
+  /** Waits for at least one second. A busy machine may never show exactly 0:01. */
+  const hasRecorded = () => page.getByRole('timer').filter({ hasNotText: '0:00' }).waitFor()
+  /** The sound repeats. Otherwise it could end before the test has seen the Pause button. */
+  const play = async (within: Locator) => {
+    await within.locator('audio').evaluate((audio: HTMLAudioElement) => {
+      audio.loop = true
+    })
+    await within.getByRole('button', { name: 'Play', exact: true }).click()
+    await within.getByRole('button', { name: 'Pause' }).waitFor()
+  }
 
   await t.test('what was recorded can be heard, and deleted', async (t) => {
     await record.click()
-    await timer.getByText('0:01').waitFor()
+    await hasRecorded()
     t.strictSame(await accessibilityFaults(page), [], 'everybody can record')
     await vera.button('Stop')
-    await vera.button('Play')
-    await page.getByRole('button', { name: 'Pause' }).waitFor()
+    await play(page.getByRole('group', { name: 'Voice message' }))
     t.strictSame(await accessibilityFaults(page), [], 'everybody can listen')
     await vera.button('Delete the recording')
     await page.getByRole('group', { name: 'Voice message' }).waitFor({ state: 'detached' })
@@ -28,14 +37,32 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
   await t.test('whoever holds the button records for as long', async () => {
     await record.hover()
     await page.mouse.down()
-    await timer.getByText('0:01').waitFor()
+    await hasRecorded()
     await page.mouse.up()
     await vera.button('Delete the recording')
+    await page.getByRole('group', { name: 'Voice message' }).waitFor({ state: 'detached' })
   })
 
   await t.test('a recording outlives the page, and leaves when its speaker wants it', async (t) => {
+    await page.evaluate(() => {
+      const { start } = MediaRecorder.prototype
+      MediaRecorder.prototype.start = function (this: MediaRecorder, sliceMs) {
+        document.documentElement.dataset.sliceMs = String(sliceMs)
+        start.call(this, sliceMs)
+      }
+    })
     await record.click()
-    await timer.getByText('0:04').waitFor()
+    // The note of an unsent file has a numbered key, and is written after the file's content.
+    await page.waitForFunction(
+      () => Object.keys(localStorage).some((key) => /^rookery sealed \S+ \d+$/.test(key)),
+      undefined,
+      { polling: 200 },
+    )
+    t.equal(
+      await page.locator('html').getAttribute('data-slice-ms'),
+      '3000',
+      'at most 3 s can be lost',
+    )
     await page.reload()
     await vera.button('Send the voice message')
     for await (const message of max.messages()) {
@@ -51,9 +78,7 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
   })
 
   await t.test('one of somebody else is fetched and played on a click', async (t) => {
-    const row = page.locator('.message.in')
-    await row.getByRole('button', { name: 'Play' }).click()
-    await row.getByRole('button', { name: 'Pause' }).waitFor()
+    await play(page.locator('.message.in'))
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the player')
   })
 

@@ -155,9 +155,10 @@ export async function pushNotifications(t: Test, browser: Browser): Promise<void
     await until(() => service.pushes.length > 0, 'the maker of her browser is asked to ring')
     matches(t, service.pushes, [{ path: /^\/send\//, bodyBytes: 0 }])
     await ring(pocket, url)
-    t.strictSame(await beside(pocket, url, notifications, undefined), [
-      'You may have new messages.',
-    ])
+    // The service worker handles the push after the browser has accepted it.
+    const shown = () => beside(pocket, url, notifications, undefined)
+    await until(async () => (await shown()).length > 0, 'a notification is shown')
+    t.strictSame(await shown(), ['You may have new messages.'])
   })
 
   await beside(pocket, url, (key) => localStorage.setItem(key, 'https://push/new'), addressKey)
