@@ -6,9 +6,10 @@ import { openVault } from '../../client/store/vault.js'
 import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
 import { UnsentTexts } from '../../client/web/page/account/unsent-texts.js'
 import { emptyStorage } from './page-end.js'
+import { replaceGlobal } from './replace-global.js'
 
 // Other tabs tell of what they have written.
-Object.assign(globalThis, { addEventListener() {}, removeEventListener() {} })
+for (const name of ['addEventListener', 'removeEventListener']) replaceGlobal(t, name, () => {})
 
 const vault = openVault(new Uint8Array(32).fill(7))
 

@@ -44,6 +44,22 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
   await ann.hears(newestText)
   const rows = () => page.locator('.message').count()
 
+  await t.test(
+    'a row keeps its element and its open details when earlier messages come',
+    async (t) => {
+      t.equal(await firstNumber(page), 99, 'only the newest 100 are loaded')
+      const last = await page.locator('.message').last().elementHandle()
+      await page.locator('.message .state').last().click()
+      await page.locator('.deliveries').waitFor()
+      await ann.seesEnd()
+      await jumpAtTop(page)
+      t.ok(await last?.evaluate((row) => row.isConnected), 'its row is the same')
+      t.equal(await page.locator('.deliveries').count(), 1)
+      // A row that has the focus is never removed.
+      await page.locator('.log').focus()
+    },
+  )
+
   await t.test('earlier texts come above what is in view, and it stays where it is', async (t) => {
     while ((await firstNumber(page)) < texts - 1) {
       t.ok((await jumpAtTop(page)) <= 1, 'by no pixel')

@@ -159,21 +159,6 @@ export async function unsentTexts(
     t.match((await again.texts()).at(-1), /four$/)
   })
 
-  await t.test('what is on the screen stays as it is when earlier messages come', async (t) => {
-    const { page } = again
-    const texts = Array.from({ length: 110 }, (_, i) => `${i}`)
-    await again.type(...texts)
-    await again.isSaved()
-    await page.reload()
-    await again.hears('109')
-    t.notOk((await again.texts()).includes('0'), 'the first ones are not read yet')
-    const last = await page.locator('.message').last().elementHandle()
-    await page.locator('.message .state').last().click()
-    await again.scrollsUpTo(page.locator('.message .text').getByText('0', { exact: true }))
-    t.ok(await last?.evaluate((row) => row.isConnected), 'its row is the same')
-    await page.locator('.deliveries').waitFor()
-  })
-
   await t.test('an emoji goes where the caret is, and so does what follows', async (t) => {
     const { page } = again
     await page.getByRole('textbox', { name: /^Message to/ }).focus()

@@ -1,0 +1,38 @@
+/** Messages that are written faster than they are saved keep their order, also when the page ends in between. */
+import t from 'tap'
+import type { Rookery } from '../../client/library/index.js'
+import { openVault } from '../../client/store/vault.js'
+import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { UnsentTexts } from '../../client/web/page/account/unsent-texts.js'
+import { until } from '../support/until.js'
+import { emptyStorage } from './page-end.js'
+import { replaceGlobal } from './replace-global.js'
+
+for (const name of ['addEventListener', 'removeEventListener']) replaceGlobal(t, name, () => {})
+
+t.test('110 messages in a burst are sent once each, in order', async (t) => {
+  const notes = new SealedNotes(openVault(new Uint8Array(32).fill(7)), emptyStorage())
+  const sent: string[] = []
+  /** Opens a page whose disk hangs when `limit` messages have been sent. */
+  const openPage = (limit: number) => {
+    const send = async (_to: string, text: string) => {
+      if (sent.length === limit) await new Promise(() => {})
+      sent.push(text)
+    }
+    const rookery = Promise.resolve({ messenger: async () => ({ send }) } as unknown as Rookery)
+    return new UnsentTexts({ speaking: () => rookery, onEvent: () => () => {} }, notes)
+  }
+  const texts = Array.from({ length: 110 }, (_, i) => `${i}`)
+
+  const first = openPage(40)
+  for (const text of texts) first.add('@bob', text, undefined)
+  await until(() => first.all.value.length === 70)
+  first.close()
+  t.strictSame(sent, texts.slice(0, 40))
+
+  const second = openPage(Number.POSITIVE_INFINITY)
+  await until(() => second.all.value.length === 0)
+  second.close()
+  t.strictSame(sent, texts)
+  t.strictSame(notes.numbers('unsent texts'), [], 'no note is left')
+})
