@@ -21,6 +21,8 @@ export class ChatUser {
     const page = await context.newPage()
     const user = new ChatUser(context, page)
     page.setDefaultTimeout(120_000)
+    // An animation draws frames for as long as a test waits.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     page.on('pageerror', (error) => user.faults.push(String(error.stack ?? error.message)))
     page.on('console', (message) => {
       if (message.type() === 'error') user.faults.push(message.text())

@@ -10,7 +10,7 @@ import { type SiteServer, serveSite } from '../../client/web/serve-site.js'
 import { readSite } from '../../client/web/site-files.js'
 import { Cluster } from '../../tools/cluster/cluster.js'
 import { temporaryFolder } from '../client/local-federation.js'
-import { browserOptions } from '../support/chromium.js'
+import { launchOptions } from './launch-options.js'
 
 /** The context of a story. Its site, users and browser contexts are closed when the story ends. */
 export interface Stage {
@@ -95,7 +95,7 @@ export async function runBrowserStories(
 }
 
 async function launchBrowser(t: Test, ...args: readonly string[]): Promise<Browser> {
-  const browser = await chromium.launch(browserOptions(...args))
+  const browser = await chromium.launch(launchOptions(...args))
   t.teardown(() => browser.close())
   return browser
 }

@@ -4,10 +4,10 @@ import { chromium, type Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
 import { readSite } from '../../../client/web/site-files.js'
-import { browserOptions } from '../../support/chromium.js'
 import { matches } from '../../support/matches.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
+import { launchOptions } from '../launch-options.js'
 import type { Stage } from '../stage.js'
 
 export async function chat(
@@ -224,6 +224,7 @@ export async function chat(
     await bob.hears('after a node was killed')
     await bob.write('I am back')
     await alice.hears('I am back')
+    await bob.context.close()
   })
 
   await t.test('another browser joins a name, by its code', async (t) => {
@@ -253,11 +254,12 @@ export async function chat(
     t.equal(await remove.count(), 1, 'a device cannot remove itself')
     await alice.button('Close')
     await tablet.isHere('alice')
+    await tablet.context.close()
   })
 
   await t.test('a browser that is killed has lost nothing', async (t) => {
     const profile = t.testdir()
-    const launch = () => chromium.launchPersistentContext(profile, browserOptions())
+    const launch = () => chromium.launchPersistentContext(profile, launchOptions())
     const context = await launch()
     const dora = await ChatUser.open(context, url)
     // Enter comes right after the last letter, before anything is drawn.

@@ -28,6 +28,7 @@ export async function printedInvitation(t: Test, browser: Browser): Promise<void
   const friend = await ChatUser.open(browser, link)
   await friend.register('ann')
   t.strictSame(friend.faults, [])
+  await friend.context.close()
 
   // Each is pasted into the tab that is open.
   const cancelled = await run('invitations', '1', '--page', site.url)

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BrowserContext, chromium } from 'playwright-core'
 import type { Test } from 'tap'
-import { sealedSecret } from '../../../client/web/page/account/home-secret.js'
-import { browserOptions } from '../../support/chromium.js'
+import { sealedSecret, secretScryptCost } from '../../../client/web/page/account/home-secret.js'
 import { readDatabases, type StoredDatabase } from '../../support/page-storage.js'
 import { ChatUser } from '../chat-user.js'
+import { launchOptions } from '../launch-options.js'
 import type { Stage } from '../stage.js'
 
 /** Files of a profile that hold any of these. */
@@ -42,7 +42,7 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   const profile = t.testdir()
   const contexts: BrowserContext[] = []
   const openBrowser = async () => {
-    const context = await chromium.launchPersistentContext(profile, browserOptions())
+    const context = await chromium.launchPersistentContext(profile, launchOptions())
     contexts.push(context)
     return ChatUser.open(context, `${site.url}#/leo`)
   }
@@ -72,7 +72,11 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   t.strictSame(others, [])
 
   await t.test('as earlier versions have locked it, it shows what opens it', async (t) => {
-    const { wasNeverPlain: _, ...sealed } = await sealedSecret(secret.toString('hex'), 'a')
+    const { wasNeverPlain: _, ...sealed } = await sealedSecret(
+      secret.toString('hex'),
+      'a',
+      secretScryptCost,
+    )
     await first.page.evaluate(saveAsSecret, sealed as unknown as Record<string, unknown>)
     t.strictSame(await secretsOf(first), [], 'a later one has taken its place')
     await first.context.close()

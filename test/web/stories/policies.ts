@@ -13,7 +13,7 @@ import { type SiteServer, serveSite } from '../../../client/web/serve-site.js'
 import { readSite } from '../../../client/web/site-files.js'
 import type { PageApi } from '../../carrier/browser-page.js'
 import { startTestNetwork } from '../../carrier/test-network.js'
-import { browserOptions } from '../../support/chromium.js'
+import { launchOptions } from '../launch-options.js'
 
 declare const pageApi: PageApi
 
@@ -82,7 +82,7 @@ export async function securityPolicies(t: Test): Promise<void> {
   exportSite(files, join(folder, 'site'))
   const bare = await serveFolder(t, join(folder, 'site'))
   const camera = ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream']
-  const browser = await chromium.launch(browserOptions(`--log-net-log=${log}`, ...camera))
+  const browser = await chromium.launch(launchOptions(`--log-net-log=${log}`, ...camera))
   t.teardown(() => browser.close())
   const script = await carrierScript()
 
