@@ -1,11 +1,12 @@
 /** `rookery` in this process, in a home of its own, at a mixnet in memory. */
 import { join } from 'node:path'
 import type { ExitCode } from '../../client/cli/exit-codes.js'
+import type { ProgramOptions } from '../../client/cli/program.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
 import { untilAborted } from '../../client/core/waiting.js'
 import type { CarrierEvents } from '../../client/mixnet/carrier.js'
-import { openHome } from '../../client/store/home.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
+import { createCheapHome } from '../support/cheap-home.js'
 import type { fourMembers } from './four-members.js'
 import { temporaryFolder } from './local-federation.js'
 
@@ -36,15 +37,8 @@ export function commandsOf(
   name: string,
 ): Commands {
   const folder = temporaryFolder(`rookery-${name}-`)
-  t.teardown(folder.remove)
-  const home = openHome({
-    folder: join(folder.path, 'home'),
-    create: true,
-    passphrase: async () => name,
-    scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 },
-  })
-  home.saveSettings({ invite: place.at(0).invite })
-  home.close()
+  const created = createCheapHome(join(folder.path, 'home'), name, { invite: place.at(0).invite })
+  t.teardown(() => created.finally(folder.remove))
   let isLost = (_: RequestBody) => false
 
   function start(words: readonly string[], onOutput: (text: string) => void, stdin = '') {
@@ -63,7 +57,7 @@ export function commandsOf(
     }
     let stdout = ''
     let stderr = ''
-    const ending = runToExitCode(words, {
+    const options: ProgramOptions = {
       env: { ROOKERY_HOME: join(folder.path, 'home'), ROOKERY_RECEIPT_DELAY: '0' },
       version: 'test',
       signal: stop.signal,
@@ -86,7 +80,8 @@ export function commandsOf(
           },
         },
       },
-    })
+    }
+    const ending = created.then(() => runToExitCode(words, options))
     const ended = ending.then((exitCode) => ({ exitCode, stdout, stderr, asked }))
     return { stop, ended }
   }
