@@ -9,8 +9,22 @@ import { foundFederation } from '../../node/membership/found-federation.js'
 import { createWire } from '../../tools/year/wire.js'
 import { memoryIdentity, nodeOptions, unhurried } from '../node/support/node.js'
 import { freePolicy, hasty as hastyNode } from '../node/support/several.js'
+import { until } from '../support/until.js'
 import { temporaryFolder } from './local-federation.js'
 import { hasty } from './rig.js'
+
+/**
+ * Waits until each node can tell clients where all the others are. A node announces that it serves up to half a second
+ * after it has started, and a name that is registered before then gets fewer home nodes.
+ */
+export function untilAllKnowEachOther(nodes: readonly RunningNode[]): Promise<void> {
+  const servingPeers = (node: RunningNode) =>
+    node.status().peers.filter(({ state, mixnetAddress }) => state === 'serving' && mixnetAddress)
+  return until(
+    () => nodes.every((node) => servingPeers(node).length === nodes.length - 1),
+    'all nodes know each other',
+  )
+}
 
 /** @param clock of the nodes */
 export async function fourMembers(t: { teardown(run: () => unknown): void }, clock = Date.now) {
@@ -30,6 +44,7 @@ export async function fourMembers(t: { teardown(run: () => unknown): void }, clo
     t.teardown(() => node.close())
     nodes.push(node)
   }
+  await untilAllKnowEachOther(nodes)
   const at = (index: number) => {
     const node = nodes[index]
     if (node === undefined) throw new RangeError(`No node ${index}`)

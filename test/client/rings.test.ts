@@ -13,6 +13,7 @@ import {
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { foundSeveral } from '../node/support/several.js'
 import { until } from '../support/until.js'
+import { untilAllKnowEachOther } from './four-members.js'
 import { hasty } from './rig.js'
 
 const push = { contact: 'mailto:operator@example.org', services: ['http://127.0.0.1:1'] }
@@ -25,6 +26,7 @@ t.test('it is left, renewed and taken back by Nym clients that nobody knows', as
     directories.map((one, i) => several.start(one, i >= 2 ? { push } : {})),
   )
   await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
+  await untilAllKnowEachOther(nodes)
   const [, plain, home, ringing] = nodes
   if (!plain || !home || !ringing) throw new Error('four nodes')
   let clients = 0
