@@ -1,10 +1,11 @@
-/** Old messages for a new device, on the command line: a local mixnet, a real node, a home for each device. */
+/** Old messages for a new device, on the command line: the in-memory mixnet, a real node, a home for each device. */
 import t from 'tap'
 import { matches } from '../support/matches.js'
-import { homesOnNetwork, registered, textsOf } from './homes-on-network.js'
+import { homesInMemory } from './homes-in-memory.js'
+import { registered, textsOf } from './homes-on-network.js'
 
 t.test('devices bring, on both devices', async (t) => {
-  const homes = await homesOnNetwork(t)
+  const homes = await homesInMemory(t)
   const [alice, bob] = [await registered(t, homes, 'alice'), await registered(t, homes, 'bob')]
   matches(t, await alice('send', 'bob', 'said before'), { exitCode: 0 })
   t.strictSame(textsOf(await bob('inbox', '--json')), ['said before'])

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { createCheapHome } from '../support/cheap-home.js'
 import { exampleOf } from '../support/manual.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
@@ -27,6 +28,8 @@ t.test('from an invite to a name’s end', async (t) => {
         ROOKERY_PASSPHRASE_FILE: passphraseFile,
       })
   const [alice, bob] = [of('alice'), of('bob')]
+  // `init` creates the home of bob, with the default cost of scrypt.
+  await createCheapHome(join(folder, 'alice'), 'correct horse battery staple')
 
   const init = ['init', '--invite', node.invite, '--mixnet', 'local', '--mixnet-api', apiUrl]
   matches(t, await alice(...init), {

@@ -5,9 +5,11 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
 import { openHome } from '../../client/store/home.js'
+import { createCheapHome } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { inTerminal, noTerminal } from './in-terminal.js'
 import { rookery, start } from './rookery.js'
+import { rookeryHere } from './rookery-here.js'
 
 const id = 'ab'.repeat(32)
 const invite = `rookery:${id}@7VuYZZkFphjiheeX6zMdBjbWXe73ThxHr5UB8Nv7tg8i.FxgsDUa6sqHyZWKGtbubBZNJiwYytUNAXFKLP7wWHNH6@4fyV4WAkm44Yb5MLSnQhQaWC6Nuivq1hxkcukUPagpii`
@@ -70,8 +72,10 @@ t.test(
       [['lookup', 'alice'], /There is no home in .*rookery init/],
       [['whoami'], /There is no home/],
     ]
-    for (const [words, stderr] of cases) {
-      const ended = await rookery([...words, '--home', home])
+    for (const [i, [words, stderr]] of cases.entries()) {
+      // One real process shows that the exit code and the streams are passed on.
+      const run = i === 0 ? rookery : rookeryHere
+      const ended = await run([...words, '--home', home])
       const what = words.join(' ').slice(0, 60)
       matches(
         t,
@@ -100,27 +104,27 @@ t.test('whoami: of an empty home, by flag and by environment', async (t) => {
   t.match(told.stdout, new RegExp(`federation +${id}`))
   const inEnvironment = await rookery(['whoami', '--json'], { ROOKERY_HOME: home })
   matches(t, inEnvironment.json(), { ok: true, home, federationId: id, names: [] })
-  const passedOn = await rookery(['invite', '--home', home])
+  const passedOn = await rookeryHere(['invite', '--home', home])
   matches(t, passedOn, { exitCode: 0, stdout: `${invite}\n`, stderr: '' })
 })
 
 t.test('an option that is given twice: the last one counts', async (t) => {
   const home = madeHome(join(t.testdir(), 'home'))
-  const ended = await rookery(['whoami', '--home', '/nonexistent', '--home', home, '--json'])
+  const ended = await rookeryHere(['whoami', '--home', '/nonexistent', '--home', home, '--json'])
   matches(t, ended.json(), { ok: true, home })
 })
 
 t.test('a home that is used elsewhere, open to others, or damaged: exit code 1', async (t) => {
   const folder = madeHome(join(t.testdir(), 'home'))
   const home = openHome({ folder, create: false, passphrase: async () => '' })
-  const locked = await rookery(['whoami', '--home', folder, '--timeout', '0.1'])
+  const locked = await rookeryHere(['whoami', '--home', folder, '--timeout', '0.1'])
   matches(t, locked, { exitCode: 1, stderr: /in use by another process/ })
   home.close()
   chmodSync(folder, 0o750)
-  matches(t, await rookery(['whoami', '--home', folder]), { exitCode: 1, stderr: /chmod 700/ })
+  matches(t, await rookeryHere(['whoami', '--home', folder]), { exitCode: 1, stderr: /chmod 700/ })
   chmodSync(folder, 0o700)
   writeFileSync(join(folder, 'rookery.db'), 'scribbled over, for long enough to be noticed at once')
-  const damaged = await rookery(['whoami', '--home', folder, '--json'])
+  const damaged = await rookeryHere(['whoami', '--home', folder, '--json'])
   matches(t, damaged, { exitCode: 1, stderr: /is damaged/ })
   matches(t, damaged.json(), { error: { code: 'damaged' } })
 })
@@ -157,6 +161,7 @@ t.test(
   async (t) => {
     const folder = t.testdir({ passphrase: 'correct horse\n' })
     const home = madeHome(join(folder, 'home'))
+    await createCheapHome(home, 'correct horse')
     const env = { ROOKERY_PASSPHRASE_FILE: join(folder, 'passphrase'), ROOKERY_TIMEOUT: '1' }
     const retire = ['retire', '@Zoe', '--home', home]
     const answered = (type: string) => inTerminal(retire, env, [{ when: 'type the name: ', type }])

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { openHome } from '../../client/store/home.js'
 import { matches } from '../support/matches.js'
-import { homesOnNetwork, registered, textsOf } from './homes-on-network.js'
+import { homesOnNetwork, keepOnline, registered, textsOf } from './homes-on-network.js'
 import { inTerminal, noTerminal } from './in-terminal.js'
 import { start, unheard, unheardPlaces } from './rookery.js'
 
@@ -17,8 +17,7 @@ t.test('a home that is open', async (t) => {
   const alice = await homes.join(longName)
   t.equal((await alice('register', 'alice')).exitCode, 0)
   const bob = await registered(t, homes, 'bob')
-  matches(t, await alice('login'), { exitCode: 0 })
-  matches(t, await bob('login'), { exitCode: 0 })
+  const stopBob = await keepOnline(t, homes, 'bob')
   const home = join(folder, longName)
   const socket = join(home, 'socket')
   const stay = async (...words: string[]) => {
@@ -89,8 +88,10 @@ t.test('a home that is open', async (t) => {
     t.ok(textsOf(await alice('inbox', '--json')).includes('unread, too'))
   })
 
+  // The next three tests share this process, and the last of them stops it.
+  const holder = await stay('login', '--stay', '--json')
+
   await t.test('groups', async (t) => {
-    const staying = await stay('login', '--stay')
     const walks = { ok: true, name: 'alice', title: 'Walks', members: ['bob'], standing: 'open' }
     matches(t, (await alice('group', 'create', 'Walks', '@Bob', '--json')).json(), walks)
     matches(t, await alice('group', 'rename', 'walks', 'Tea'), { exitCode: 0, stdout: /Tea/ })
@@ -108,27 +109,9 @@ t.test('a home that is open', async (t) => {
       stderr: /do not have the name/,
     })
     matches(t, await alice('group', 'leave', 'Tea'), { exitCode: 0, stdout: /you left/ })
-    staying.process.kill('SIGINT')
-    matches(t, await staying.ended, { exitCode: 0 })
-    matches(t, await alice('group', 'list'), { exitCode: 0, stdout: /you left/ })
-  })
-
-  await t.test('several at once; Ctrl-C ends only the one that gets it', async (t) => {
-    const staying = await stay('login', '--stay', '--json')
-    const watching = await stay('inbox', '--watch', '--json')
-    const [sent, looked] = await Promise.all([alice('send', 'bob', 'one'), alice('lookup', 'bob')])
-    matches(t, [sent, looked], [{ exitCode: 0 }, { exitCode: 0 }])
-    matches(t, await bob('send', 'alice', 'two', '--wait', 'delivered'), { exitCode: 0 })
-    watching.process.kill('SIGINT')
-    const message = /"event":"message".*"text":"two"/
-    matches(t, await watching.ended, { exitCode: 0, stdout: message })
-    matches(t, await alice('whoami'), { exitCode: 0 })
-    staying.process.kill('SIGINT')
-    matches(t, await staying.ended, { exitCode: 0, stdout: message })
   })
 
   await t.test('a chat, and a passphrase, at the terminal', { skip: noTerminal }, async (t) => {
-    const staying = await stay('login', '--stay')
     const chat = await inTerminal(['chat', 'bob', '--home', home], env, [
       { when: 'Write here', type: 'typed here\r' },
       { when: 'typed here  stored', type: '/quit\r' },
@@ -146,11 +129,25 @@ t.test('a home that is open', async (t) => {
       { when: 'Write here', type: '\u0003' },
     ])
     matches(t, interrupted, { exitCode: 0 })
-    staying.process.kill('SIGINT')
-    matches(t, await staying.ended, { exitCode: 0 })
+  })
+
+  await t.test('several at once; Ctrl-C ends only the one that gets it', async (t) => {
+    const watching = await stay('inbox', '--watch', '--json')
+    const [sent, looked] = await Promise.all([alice('send', 'bob', 'one'), alice('lookup', 'bob')])
+    matches(t, [sent, looked], [{ exitCode: 0 }, { exitCode: 0 }])
+    matches(t, await bob('send', 'alice', 'two', '--wait', 'delivered'), { exitCode: 0 })
+    watching.process.kill('SIGINT')
+    const message = /"event":"message".*"text":"two"/
+    matches(t, await watching.ended, { exitCode: 0, stdout: message })
+    matches(t, await alice('whoami'), { exitCode: 0 })
+    holder.process.kill('SIGINT')
+    matches(t, await holder.ended, { exitCode: 0, stdout: message })
+    matches(t, await alice('group', 'list'), { exitCode: 0, stdout: /you left/ }, 'it was saved')
   })
 
   await t.test('at a nymCHAT server', async (t) => {
+    // Registering at a nymCHAT server needs the home to itself.
+    matches(t, await stopBob(), { exitCode: 0 })
     const server = homes.invite.slice(homes.invite.indexOf('@') + 1)
     const there = ['--nymchat', server]
     matches(t, await alice(...there, 'register', 'alice_there'), { exitCode: 0 })

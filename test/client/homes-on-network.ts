@@ -1,6 +1,7 @@
 /** Homes of users on a local mixnet with one real node, and the command line run in each. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { createCheapHome } from '../support/cheap-home.js'
 import { startLocalFederation } from './local-federation.js'
 import type { Ended } from './rookery.js'
 import { rookeryHere } from './rookery-here.js'
@@ -10,6 +11,8 @@ interface Test {
   testdir(): string
   equal<Wanted>(found: unknown, wanted: Wanted): unknown
 }
+
+export const passphrase = 'correct horse battery staple'
 
 export type Run = (...words: string[]) => Promise<Ended>
 
@@ -23,14 +26,14 @@ export interface Homes {
   readonly init: readonly string[]
   /** Runs the command line in a home, which need not be there yet. */
   of(home: string): Run
-  /** Makes a home of the federation. */
+  /** Makes a home of the federation, which is cheap to unlock. */
   join(home: string): Promise<Run>
 }
 
 export async function homesOnNetwork(t: Test): Promise<Homes> {
   const folder = t.testdir()
   const passphraseFile = join(folder, 'passphrase')
-  writeFileSync(passphraseFile, 'correct horse battery staple\n', { mode: 0o600 })
+  writeFileSync(passphraseFile, `${passphrase}\n`, { mode: 0o600 })
   const federation = await startLocalFederation()
   t.teardown(() => federation.close())
   const { apiUrl, node } = federation
@@ -51,6 +54,7 @@ export async function homesOnNetwork(t: Test): Promise<Homes> {
     invite: node.invite,
     init,
     async join(home) {
+      await createCheapHome(join(folder, home), passphrase)
       const run = of(home)
       t.equal((await run(...init)).exitCode, 0)
       return run
@@ -59,10 +63,36 @@ export async function homesOnNetwork(t: Test): Promise<Homes> {
 }
 
 /** Makes a home with a name. */
-export async function registered(t: Test, homes: Homes, name: string): Promise<Run> {
+export async function registered(t: Test, homes: Pick<Homes, 'join'>, name: string): Promise<Run> {
   const run = await homes.join(name)
   t.equal((await run('register', name)).exitCode, 0)
   return run
+}
+
+/**
+ * Keeps a home online in this process. Its commands then go through the home's socket, and need no Nym client of their
+ * own. Messages stay unread until a command shows them.
+ * @returns a function that takes the home offline again
+ */
+export async function keepOnline(
+  t: Test,
+  homes: Homes,
+  home: string,
+): Promise<() => Promise<Ended>> {
+  const stop = new AbortController()
+  const ready = Promise.withResolvers<undefined>()
+  const ended = rookeryHere(['serve', '--home', join(homes.folder, home)], homes.env, {
+    signal: stop.signal,
+    onStdout: (stdout) => stdout.includes('Ready.') && ready.resolve(undefined),
+  })
+  const close = () => {
+    stop.abort()
+    return ended
+  }
+  t.teardown(close)
+  const early = await Promise.race([ended, ready.promise])
+  if (early !== undefined) throw new Error(`rookery serve ended: ${early.stderr}`)
+  return close
 }
 
 interface Shown {

@@ -11,12 +11,13 @@ import type {
   ConversationRow,
   HistoryRow,
 } from '../../client/messaging/talk/storage/message-store.js'
+import { CarrierError } from '../../client/mixnet/carrier.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { matches } from '../support/matches.js'
 import { claim } from './rig.js'
-import { rookery, start, unheard, unheardPlaces } from './rookery.js'
-import { rookeryHere } from './rookery-here.js'
+import { start, unheard, unheardPlaces } from './rookery.js'
+import { helpOf, rookeryHere } from './rookery-here.js'
 import { filled, smallFederation } from './small-federation.js'
 
 const federation = smallFederation()
@@ -57,6 +58,12 @@ async function madeHome(folder: string, names: readonly string[]): Promise<Made>
       ROOKERY_TIMEOUT: '2',
     },
   }
+}
+
+/** Runs a command whose transport fails at once. A real one tries to reach the mixnet until the timeout. */
+function offline(words: readonly string[], env: Record<string, string>) {
+  const openCarrier = () => Promise.reject(new CarrierError('disconnected', 'there is no mixnet'))
+  return rookeryHere(words, env, { ways: { openCarrier, openSeparateCarrier: openCarrier } })
 }
 
 function conversationWith(name: string): ConversationRow {
@@ -103,7 +110,7 @@ t.test('help of each', async (t) => {
     [['import'], /--replace-device/],
   ]
   for (const [words, stdout] of cases) {
-    matches(t, await rookery([...words, '--help']), { exitCode: 0, stdout, stderr: '' })
+    matches(t, await helpOf(words), { exitCode: 0, stdout, stderr: '' })
   }
 })
 
@@ -185,15 +192,15 @@ t.test('out of reach: what is written waits, and what is here can be read', asyn
 
 t.test('conversations are archived and deleted, and their texts disappear', async (t) => {
   const { env } = await madeHome(join(t.testdir(), 'x'), ['alice'])
-  const run = (...words: string[]) => rookeryHere(['conversations', ...words], env)
+  const run = (...words: string[]) => offline(['conversations', ...words], env)
   matches(t, await run(), { exitCode: 0, stdout: /No conversations yet/ })
-  await rookeryHere(['send', 'bob', 'hello'], env)
+  await offline(['send', 'bob', 'hello'], env)
   matches(t, await run('archive', 'bob', '--stay'), {
     stdout: /'bob' is archived, and stays archived/,
   })
   matches(t, (await run('--json')).json(), { conversations: [{ key: '@bob', isArchived: true }] })
   matches(t, await run('unarchive', '@Bob'), { stdout: /no longer archived/ })
-  await rookeryHere(['send', 'carol', 'hello'], env)
+  await offline(['send', 'carol', 'hello'], env)
   matches(t, await run('mute', 'bob'), { stdout: /'bob' is muted/ })
   matches(t, await run('pin', 'carol'), { stdout: /'carol' is pinned/ })
   matches(t, await run(), { stdout: /^carol +pinned\nbob +muted\n$/ })
@@ -205,7 +212,7 @@ t.test('conversations are archived and deleted, and their texts disappear', asyn
     stderr: /do not disappear .* older version/,
   })
   matches(t, await run(), { stdout: /^bob +messages disappear after 1 week$/m })
-  const all = await rookeryHere(['inbox', 'bob', '--all'], env)
+  const all = await offline(['inbox', 'bob', '--all'], env)
   t.match(all.stdout, /alice set messages to disappear after 1 week\./)
   matches(t, await run('delete', 'bob', '--yes'), { exitCode: 0, stdout: /'bob' is deleted/ })
   matches(t, await run(), { stdout: /No conversations yet/ })
@@ -235,8 +242,8 @@ t.test('what nobody could read is new the next time', async (t) => {
     const looked = await unheard(place, ['whoami'], env)
     matches(t, looked, { exitCode: 1, stderr: isQuiet ? /^$/ : /could not be written/ })
   }
-  matches(t, await rookeryHere(['inbox'], env), { stdout: /bob: hello/ })
-  matches(t, await rookeryHere(['inbox'], env), { stdout: /^No new messages/ })
+  matches(t, await offline(['inbox'], env), { stdout: /bob: hello/ })
+  matches(t, await offline(['inbox'], env), { stdout: /^No new messages/ })
 })
 
 t.test('a name that looks like a contact is told before the first text', async (t) => {
@@ -261,44 +268,44 @@ t.test('a name that looks like a contact is told before the first text', async (
   ])
   home.close()
   const warning = /Warning: 'annabe11' looks like your contact 'annabell'/
-  const first = await rookeryHere(['send', 'annabe11', 'hello'], env)
+  const first = await offline(['send', 'annabe11', 'hello'], env)
   matches(t, first, { exitCode: 7, stdout: 'waiting\n', stderr: warning })
-  t.notMatch((await rookeryHere(['send', 'annabe11', 'once more'], env)).stderr, warning)
-  t.notMatch((await rookeryHere(['send', 'annabell', 'hello'], env)).stderr, /Warning/)
+  t.notMatch((await offline(['send', 'annabe11', 'once more'], env)).stderr, warning)
+  t.notMatch((await offline(['send', 'annabell', 'hello'], env)).stderr, /Warning/)
 })
 
 t.test('a backup of a home, and a home of a backup', async (t) => {
   const folder = t.testdir()
   const { env } = await madeHome(join(folder, 'x'), ['alice'])
   const file = join(folder, 'backup')
-  t.equal((await rookeryHere(['send', 'bob', 'hello'], env)).exitCode, 7)
-  const exported = await rookeryHere(['export', file, '--json'], env)
+  t.equal((await offline(['send', 'bob', 'hello'], env)).exitCode, 7)
+  const exported = await offline(['export', file, '--json'], env)
   matches(t, exported.json(), { ok: true, names: ['alice'], ownerKeys: 1, messages: 1 })
   const into = { ...env, ROOKERY_HOME: join(folder, 'y', 'new') }
-  const imported = await rookeryHere(['import', file], into)
+  const imported = await offline(['import', file], into)
   matches(t, imported, {
     exitCode: 0,
     stdout: /This device has not been added to 'alice' yet\. Add it: rookery devices add/,
   })
   t.match(imported.stdout, /1 message restored/)
-  const read = await rookeryHere(['inbox', 'bob', '--all'], into)
+  const read = await offline(['inbox', 'bob', '--all'], into)
   matches(t, read, {
     stdout: /hello/,
     stderr: /This device has not been added to 'alice'.*\n.*you can read/,
   })
-  matches(t, await rookeryHere(['contacts', 'list'], into), { exitCode: 0 })
-  matches(t, await rookeryHere(['send', 'bob', 'x'], into), { exitCode: 4 })
-  matches(t, await rookeryHere(['whoami', '--json'], into), {
+  matches(t, await offline(['contacts', 'list'], into), { exitCode: 0 })
+  matches(t, await offline(['send', 'bob', 'x'], into), { exitCode: 4 })
+  matches(t, await offline(['whoami', '--json'], into), {
     exitCode: 0,
     stdout: /"status":"held"/,
   })
-  matches(t, await rookeryHere(['import', file], into), {
+  matches(t, await offline(['import', file], into), {
     exitCode: 2,
     stderr: /There is already a home in/,
   })
   writeFileSync(file, 'rookery backup 1\nscribbled over')
   const elsewhere = { ...env, ROOKERY_HOME: join(folder, 'z') }
-  matches(t, await rookeryHere(['import', file, '--json'], elsewhere), {
+  matches(t, await offline(['import', file, '--json'], elsewhere), {
     exitCode: 1,
     stdout: /"code":"backup","message":"[^"]*is incomplete/,
   })

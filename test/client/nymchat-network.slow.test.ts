@@ -8,6 +8,7 @@ import t from 'tap'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { startProgram } from '../../tools/cluster/child-program.js'
+import { createCheapHome } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
 import { rookeryHere } from './rookery-here.js'
@@ -35,8 +36,11 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
       )
   const alice = of('alice', 'local', '--mixnet-api', apiUrl)
   const bob = of('bob', 'nym-client', '--nym-client', String(nymClient.ready.url))
+  const newcomer = of('newcomer', 'local', '--mixnet-api', apiUrl)
+  for (const home of ['alice', 'bob']) await createCheapHome(join(folder, home), await passphrase())
 
-  matches(t, await alice('lookup', 'bob'), { exitCode: 2, stderr: /There is no home/ })
+  matches(t, await newcomer('lookup', 'bob'), { exitCode: 2, stderr: /There is no home/ })
+  matches(t, await newcomer('register', 'carol'), { exitCode: 0, stdout: /Registered\./ })
   matches(t, await rookeryHere(['--nymchat', 'nowhere', 'login']), {
     exitCode: 2,
     stderr: /--nymchat must be a complete mixnet address/,

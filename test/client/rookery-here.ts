@@ -7,15 +7,27 @@ import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
 import type { Terminal } from '../../client/cli/terminal.js'
+import type { Ways } from '../../client/library/homes/mixnet.js'
 import { repositoryFile } from '../support/vectors.js'
 import type { Ended } from './rookery.js'
 
 /** A process that has a home open takes commands of its own version only. */
 const { version } = JSON.parse(readFileSync(repositoryFile('package.json'), 'utf8'))
 
+interface Extras {
+  /** Replaces the mixnet that the home names. */
+  readonly ways?: Ways
+  readonly stdin?: string
+  /** Aborting it has the effect of Ctrl-C. */
+  readonly signal?: AbortSignal
+  /** Is called with all of stdout whenever it grows. */
+  readonly onStdout?: (stdout: string) => void
+}
+
 export async function rookeryHere(
   words: readonly string[],
   env: Record<string, string> = {},
+  { ways, stdin = '', signal = new AbortController().signal, onStdout }: Extras = {},
 ): Promise<Ended> {
   let stdout = ''
   let stderr = ''
@@ -29,10 +41,11 @@ export async function rookeryHere(
     folder: process.cwd(),
     feedback,
     screen: undefined,
-    readAll: async () => '',
+    readAll: async () => stdin,
     written: async () => {},
     write(text) {
       stdout += text
+      onStdout?.(stdout)
     },
     passphrase({ file, isNew }) {
       const options = { file, feedback: createFeedback({ stream: feedback, verbose: false }) }
@@ -43,8 +56,30 @@ export async function rookeryHere(
     terminal,
     env: { HOME: '/nonexistent', ...env },
     version,
-    signal: new AbortController().signal,
+    signal,
+    ways,
   })
   const json = () => JSON.parse(stdout.trim().split('\n').at(-1) ?? '')
   return { exitCode, signal: null, stdout, stderr, json }
+}
+
+/**
+ * Runs a command with `--help`, as on a screen of 80 columns. yargs prints help with `console.log`, so that is captured
+ * meanwhile.
+ */
+export async function helpOf(words: readonly string[]): Promise<Ended> {
+  const { log } = console
+  const { columns } = process.stdout
+  let printed = ''
+  console.log = (text: string) => {
+    printed += `${text}\n`
+  }
+  process.stdout.columns = 80
+  try {
+    const ended = await rookeryHere([...words, '--help'])
+    return { ...ended, stdout: ended.stdout + printed }
+  } finally {
+    console.log = log
+    process.stdout.columns = columns
+  }
 }

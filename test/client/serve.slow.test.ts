@@ -10,7 +10,7 @@ import { nymchatRequests } from '../../client/cli/nymchat/requests.js'
 import { requests } from '../../client/cli/serving/methods.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-import { homesOnNetwork, registered, textsOf } from './homes-on-network.js'
+import { homesOnNetwork, keepOnline, registered, textsOf } from './homes-on-network.js'
 import { start } from './rookery.js'
 import { expectAnswer, expectNotification } from './serve-schema.js'
 
@@ -69,7 +69,7 @@ t.test('programs ask and are told', async (t) => {
   const homes = await homesOnNetwork(t)
   const { folder, env } = homes
   const bob = await registered(t, homes, 'bob')
-  matches(t, await bob('login'), { exitCode: 0 })
+  await keepOnline(t, homes, 'bob')
   const ann = await homes.join('ann')
   const home = join(folder, 'ann')
   const other = join(folder, 'other-socket')

@@ -6,7 +6,7 @@ import { nameAtServer } from '../../client/cli/nymchat/names.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
-import { rookery } from './rookery.js'
+import { helpOf, rookeryHere } from './rookery-here.js'
 import { filled } from './small-federation.js'
 
 const key = (seed: string) => seed.repeat(44).slice(0, 44)
@@ -28,7 +28,7 @@ t.test('help of each', async (t) => {
     [['server'], /show[\s\S]*accept/],
   ]
   for (const [words, stdout] of cases) {
-    const help = await rookery(['--nymchat', server, ...words, '--help'])
+    const help = await helpOf(['--nymchat', server, ...words])
     matches(t, help, { exitCode: 0, stdout, stderr: '' }, words.join(' '))
   }
 })
@@ -43,7 +43,7 @@ t.test('what is known is told without asking anybody', async (t) => {
   const accounts = await home.nymchat(server)
   const account = accounts.create('ada')
   const env = { ROOKERY_HOME: folder, ROOKERY_PASSPHRASE_FILE: passphrase }
-  const at = (...words: string[]) => rookery(['--nymchat', server, ...words], env)
+  const at = (...words: string[]) => rookeryHere(['--nymchat', server, ...words], env)
   const { contacts } = accounts.memory('ada')
   await contacts.pin('bob', filled(2, 33))
   await contacts.noteAddress('bob', server)

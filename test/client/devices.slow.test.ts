@@ -1,12 +1,13 @@
-/** Devices and backups end to end: a local mixnet, a real node, a home for each device. */
+/** Devices and backups end to end: the in-memory mixnet, a real node, a home for each device. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { matches } from '../support/matches.js'
-import { homesOnNetwork, registered, textsOf } from './homes-on-network.js'
+import { homesInMemory } from './homes-in-memory.js'
+import { registered, textsOf } from './homes-on-network.js'
 
 t.test('devices and backups', async (t) => {
-  const homes = await homesOnNetwork(t)
+  const homes = await homesInMemory(t)
   const { folder } = homes
   const alice = await registered(t, homes, 'alice')
   const bob = await registered(t, homes, 'bob')
