@@ -1,31 +1,24 @@
 /** After a loss or a theft: one action, and the lost device can neither add another one nor read what is new. */
 import { join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
 import t from 'tap'
 import type { Rookery } from '../../client/library/index.js'
-import { startCluster } from '../../tools/testing/index.js'
 import { matches } from '../support/matches.js'
+import { startMemoryFederation } from '../support/memory-federation.js'
+import { until } from '../support/until.js'
+import { heardBy } from './next-message.js'
 
-const cluster = await startCluster({ users: ['alice', 'carol'] })
-t.teardown(() => cluster.close())
-const { alice, carol } = cluster.users
+const federation = await startMemoryFederation(t)
+const alice = await federation.register('alice')
+const carol = await federation.register('carol')
 const passphrase = 'correct horse'
-
-async function heardBy(rookery: Rookery) {
-  for await (const message of rookery.messages()) {
-    await message.done()
-    return message
-  }
-  throw new Error('It was closed.')
-}
 
 /** A further device of a name, added by one that has the owner key, and in the conversation with alice. */
 async function addedBy(owner: Rookery, name: string): Promise<Rookery> {
-  const device = await cluster.open()
+  const device = await federation.open()
   await owner.devices.add(await device.devices.request(name))
   await device.devices.joined(name)
   await device.login()
-  while (!(await device.conversations()).some(({ key }) => key === '@alice')) await setTimeout(100)
+  await until(async () => (await device.conversations()).some(({ key }) => key === '@alice'))
   return device
 }
 
@@ -37,7 +30,7 @@ async function backupOf(rookery: Rookery): Promise<Blob> {
 
 t.test('the first device is stolen, and has the owner key', async (t) => {
   const home = join(t.testdir(), 'desk')
-  const stolen = await cluster.open({ home, passphrase })
+  const stolen = await federation.openFolder(home, passphrase)
   await stolen.register('kim')
   await alice.send('kim', 'hello')
   matches(t, await heardBy(stolen), { text: 'hello' })
@@ -52,14 +45,14 @@ t.test('the first device is stolen, and has the owner key', async (t) => {
   matches(t, left, [{ isHere: true, isOwner: false }])
   t.equal(left.length, 1)
 
-  const another = await cluster.open()
+  const another = await federation.open()
   const code = await another.devices.request('kim')
   await t.rejects(stolen.devices.add(code), { code: 'not-owner' })
   await t.rejects(stolen.devices.lost(), { code: 'not-owner', message: /took over the name/ })
   await carol.send('kim', 'for kim alone')
   matches(t, await heardBy(phone), { sender: 'carol', text: 'for kim alone' })
   await stolen.close()
-  const back = await cluster.open({ home, passphrase, name: 'kim' })
+  const back = await federation.openFolder(home, passphrase, { name: 'kim' })
   for (const lost of [back, spy]) {
     const known = await lost.conversations()
     t.notOk(

@@ -2,19 +2,21 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { openRookery } from '../../client/library/index.js'
 import { openNode } from '../../node/library.js'
-import { startCluster } from '../../tools/testing/index.js'
+import { startLocalnet } from '../../tools/localnet/index.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { matches } from '../support/matches.js'
 
 t.test('it makes its folder, serves, and comes back as it was', async (t) => {
-  const cluster = await startCluster()
   const folder = temporaryFolder('rookery-node-')
+  const localnet = await startLocalnet({ dataDirectory: join(folder.path, 'mixnet') })
   t.teardown(async () => {
-    await cluster.close()
+    await localnet.close()
     folder.remove()
   })
-  const options = { data: join(folder.path, 'node'), mixnet: cluster.mixnet, passphrase: 'horse' }
+  const mixnet = { kind: 'local', apiUrl: localnet.apiUrl } as const
+  const options = { data: join(folder.path, 'node'), mixnet, passphrase: 'horse' }
   const lines: string[] = []
   const first = await openNode({
     ...options,
@@ -23,7 +25,7 @@ t.test('it makes its folder, serves, and comes back as it was', async (t) => {
   })
   matches(t, first.status(), { role: 'alone', state: 'serving' })
   t.ok(lines.includes('serving'))
-  const alice = await cluster.open({ invite: first.invite })
+  const alice = await openRookery({ memory: true, invite: first.invite, mixnet })
   matches(t, await alice.register('alice'), { homes: [{ state: 'live' }] })
   await alice.close()
   const { invite } = first

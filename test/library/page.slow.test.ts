@@ -12,6 +12,7 @@ import t from 'tap'
 import type { PageOptions } from '../../client/library/browser.js'
 import { openRookery, restoreHome } from '../../client/library/index.js'
 import { startCluster } from '../../tools/testing/index.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { browserOptions, skip } from '../support/chromium.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
@@ -117,7 +118,7 @@ t.test('in Chromium', { skip }, async (t) => {
     t.strictSame(await second.evaluate(() => pageApi.remove()), [])
 
     const onDisk = { home: join(t.testdir(), 'paula'), passphrase: 'horse' }
-    await restoreHome(onDisk, Uint8Array.from(file), 'battery')
+    await restoreHome({ ...onDisk, scryptCost }, Uint8Array.from(file), 'battery')
     // The way into the mixnet is that of the page.
     const rookery = await openRookery(onDisk)
     t.equal(rookery.name, 'paula')

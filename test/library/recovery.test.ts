@@ -1,31 +1,22 @@
 /** A name on paper: 24 words bring it back when every device is gone. */
 import { join } from 'node:path'
 import t from 'tap'
-import type { Rookery } from '../../client/library/index.js'
-import { startCluster } from '../../tools/testing/index.js'
 import { matches } from '../support/matches.js'
+import { startMemoryFederation } from '../support/memory-federation.js'
+import { heardBy } from './next-message.js'
 
-const cluster = await startCluster({ users: ['alice'] })
-t.teardown(() => cluster.close())
-const { alice } = cluster.users
-
-async function heardBy(rookery: Rookery) {
-  for await (const message of rookery.messages()) {
-    await message.done()
-    return message
-  }
-  throw new Error('It was closed.')
-}
+const federation = await startMemoryFederation(t)
+const alice = await federation.register('alice')
 
 t.test('a name comes back from paper, and the old words are over', async (t) => {
-  const lost = await cluster.open()
+  const lost = await federation.open()
   await lost.register('kim')
   await alice.send('kim', 'hello')
   await heardBy(lost)
   const words = await lost.words()
   t.equal(words.split(' ').length, 24)
 
-  const found = await cluster.open()
+  const found = await federation.open()
   const slip = words.replace(/^\S+/, 'xylofone')
   await t.rejects(found.recover(slip, { name: 'kim' }), {
     code: 'invalid-input',
@@ -41,7 +32,7 @@ t.test('a name comes back from paper, and the old words are over', async (t) => 
   matches(t, back, { name: 'kim', changed: true, homes: [{ state: 'live' }] })
   t.equal(found.name, 'kim')
   matches(t, await found.devices.list(), [{ isHere: true }])
-  await t.rejects(lost.devices.add(await (await cluster.open()).devices.request('kim')), {
+  await t.rejects(lost.devices.add(await (await federation.open()).devices.request('kim')), {
     code: 'not-owner',
   })
   matches(t, await alice.contacts.check('kim'), { keyChange: 'devices-dropped' })
@@ -52,7 +43,7 @@ t.test('a name comes back from paper, and the old words are over', async (t) => 
   t.not(await found.words(), words)
   const again = await found.recover(words, { name: 'kim' })
   t.equal(again.fingerprint, back.fingerprint, 'used twice, they change nothing')
-  const thief = await cluster.open()
+  const thief = await federation.open()
   await t.rejects(thief.recover(words, { name: 'kim' }), { code: 'superseded' })
   for (const one of [lost, found, thief]) await one.close()
 })
@@ -60,7 +51,7 @@ t.test('a name comes back from paper, and the old words are over', async (t) => 
 t.test('a home that is there needs no name, and a name that was given up comes back', async (t) => {
   const home = join(t.testdir(), 'desk')
   const passphrase = 'correct horse'
-  const desk = await cluster.open({ home, passphrase })
+  const desk = await federation.openFolder(home, passphrase)
   await desk.register('lou')
   const words = await desk.words()
   matches(t, await desk.recover(words), { name: 'lou' })
@@ -68,7 +59,7 @@ t.test('a home that is there needs no name, and a name that was given up comes b
   t.not(newer, words)
   await desk.client?.retire('lou')
   await desk.close()
-  const found = await cluster.open()
+  const found = await federation.open()
   matches(t, await found.recover(newer, { name: 'lou' }), { name: 'lou' })
   await found.close()
 })

@@ -11,12 +11,13 @@ import {
 import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { startCluster } from '../../tools/testing/index.js'
 import { matches } from '../support/matches.js'
-import { openIn } from '../support/own-place.js'
+import { startMemoryFederation } from '../support/memory-federation.js'
 
-const cluster = await startCluster()
-t.teardown(() => cluster.close())
+const federation = await startMemoryFederation(t)
+
+/** The place outlives the device. */
+const openIn = (place: Place) => federation.open({ ...place, close: () => {} })
 
 interface Ending {
   readonly place: Place
@@ -64,20 +65,20 @@ function endingAfter(writes: number, { keys, memory, ...place }: Place): Ending 
 
 t.test('whatever was written last', async (t) => {
   const desk = forgetfulPlace()
-  const lost = await openIn(desk, cluster)
+  const lost = await openIn(desk)
   for (let writes = 0; ; writes++) {
     const name = `kim-${writes}`
     await lost.client?.register(name)
     const words = await ownerWords(desk, name)
     const place = forgetfulPlace()
     const ending = endingAfter(writes, place)
-    const first = await openIn(ending.place, cluster)
+    const first = await openIn(ending.place)
     ending.begin()
     const recovering = recoverIn(ending.place, first, name, words)
     const outcome = await Promise.race([recovering, ending.ended])
     await first.client?.close()
 
-    const next = await openIn(place, cluster)
+    const next = await openIn(place)
     const { client } = next
     if (client === undefined) throw new Error('It was opened offline.')
     const when = `after ${writes} writes`
