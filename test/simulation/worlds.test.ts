@@ -3,18 +3,16 @@
  * fresh seeds. A failure prints the command that replays it.
  */
 import t, { type Test } from 'tap'
+import '../../node/keys/sha256.js'
 import { makeScenario, type Wish } from '../../tools/simulator/make-scenario.js'
 import { runSeeds } from '../../tools/simulator/run-seeds.js'
 import { isFailure, type Verdict, verdictOf } from '../../tools/simulator/verdict.js'
 import { play } from '../../tools/simulator/world.js'
 
-const threads = 2
 const from = 1_000
 
-async function verdicts(from: number, seeds: number, wish: Wish): Promise<Verdict[]> {
-  const all: Verdict[] = []
-  await runSeeds({ from, seeds, wish, threads, onVerdicts: (some) => all.push(...some) > 0 })
-  return all.sort((a, b) => a.seed - b.seed)
+function verdicts(from: number, seeds: number, wish: Wish): Verdict[] {
+  return Array.from({ length: seeds }, (_, i) => verdictOf(from + i, wish))
 }
 
 function expectKept(t: Test, all: readonly Verdict[], { members, family }: Wish): void {
@@ -33,8 +31,7 @@ t.test('the promises hold in 1,000 worlds', async (t) => {
   const worlds = { 1: 50, 3: 275, 4: 325, 5: 150, 7: 150, 10: 50 }
   for (const [size, seeds] of Object.entries(worlds)) {
     const wish = { members: Number(size) }
-    const all = await verdicts(from, seeds, wish)
-    t.equal(all.length, seeds)
+    const all = verdicts(from, seeds, wish)
     expectKept(t, all, wish)
   }
 })
@@ -53,7 +50,7 @@ t.test('the promises hold in the worlds that failed among a million', async (t) 
 
 t.test('three rivals and two liars of seven end within 3 rounds in calm worlds', async (t) => {
   const wish = { members: 7, family: 'calm-contest' } as const
-  const all = await verdicts(from, 150, wish)
+  const all = verdicts(from, 150, wish)
   expectKept(t, all, wish)
   t.equal(Math.max(...all.flatMap(({ rounds }) => rounds)), 2, 'rounds 0 to 2')
   const uncontested = all.filter((one) => one.contested === 0).map(({ seed }) => seed)
@@ -68,14 +65,17 @@ t.test('a world is its seed: the same trace twice, and on any thread', async (t)
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))
   t.notSame(traceOf(1), traceOf(2))
+  const ofThreads: Verdict[] = []
+  const onVerdicts = (some: readonly Verdict[]) => ofThreads.push(...some) > 0
+  await runSeeds({ from: 1, seeds: 40, wish: {}, threads: 2, onVerdicts })
   t.strictSame(
-    await verdicts(1, 40, {}),
-    Array.from({ length: 40 }, (_, i) => verdictOf(1 + i, {})),
+    ofThreads.sort((a, b) => a.seed - b.seed),
+    verdicts(1, 40, {}),
   )
 })
 
 t.test('worlds outside the fault assumption are told apart', async (t) => {
-  const all = await verdicts(1, 60, { family: 'outside' })
+  const all = verdicts(1, 60, { family: 'outside' })
   const outside = all.filter((one) => one.outside !== undefined)
   t.equal(outside.length, 56)
   t.match(outside[0]?.outside, /members of epoch \d+ are faulty/)

@@ -11,8 +11,9 @@ export interface Selection {
   readonly unmatched: readonly string[]
 }
 
-/** These take longest. They start first, so that the run does not end with one of them running alone. */
-const longest = /^(simulation|end-to-end|package|containers|released|year)\/|^web\/.*\.slow\./
+/** These take longest, or wait for real timeouts. They start first, so that the run does not end with one of them running alone. */
+const longest =
+  /^(simulation|end-to-end|package|containers|released|year|client)\/|^web\/.*\.slow\./
 
 function isSlow(file: string): boolean {
   return file.endsWith('.slow.test.js')

@@ -30,7 +30,8 @@ async function unpack(): Promise<void> {
     if (!/^package\/(package\.json|dist\/(client|proto)\/.*\.js)$/.test(entry.header.name)) continue
     const file = new URL(entry.header.name, unpacked)
     mkdirSync(new URL('.', file), { recursive: true })
-    writeFileSync(temporary, content)
+    // protobufjs has one global table of schemas, in which the earlier schema must not replace the current one.
+    writeFileSync(temporary, String(content).replaceAll('roots["rookery"]', 'roots["2cf1d87"]'))
     renameSync(temporary, file)
   }
 }
