@@ -10,6 +10,7 @@ import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { RunningNode } from '../../node/compose.js'
 import { decodeResponse, encodeResponse, type ResponseBody } from '../../proto/requests/requests.js'
+import { untilAllKnowEachOther } from '../client/four-members.js'
 import { hasty } from '../client/rig.js'
 import { foundSeveral } from '../node/support/several.js'
 
@@ -125,6 +126,7 @@ export async function votersWorld(
   }
   const nodes: RunningNode[] = []
   for (const member of directories.keys()) nodes.push(await start(member))
+  await untilAllKnowEachOther(nodes)
   const [{ invite }] = nodes as [RunningNode]
 
   /** @param place of an earlier run, perhaps */
