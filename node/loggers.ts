@@ -3,10 +3,7 @@
  * tags, reply blocks, keys, payloads, or who asked for whom (docs/protocol/peer-wire.md, "What nodes never share").
  */
 import { pino } from 'pino'
-
-export const logLevels = ['error', 'warn', 'info', 'debug', 'silent'] as const
-/** error: act; warn: watch; info: rare; debug: detail. */
-export type LogLevel = (typeof logLevels)[number]
+import type { LogLevel } from './log-levels.js'
 
 /** Writes a line: what there is to know, if anything, and what it means. */
 interface Say {

@@ -6,8 +6,10 @@ import type { Presence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
 import type { CarrierState } from '../mixnet/carrier.js'
+import { contextOf, registerContext } from './client-context.js'
 import type { Context } from './context.js'
 import { createContext, type OpenAnother } from './create-context.js'
+import { nodeShareMsDefault, timeoutMsDefault } from './default-timeouts.js'
 import { ClientError } from './errors.js'
 import type { ClientEvent, Tell } from './events.js'
 import {
@@ -127,8 +129,7 @@ export interface Client {
   close(): Promise<void>
 }
 
-export const timeoutMsDefault = 60_000
-export const nodeShareMsDefault = 15_000
+export { contextOf, nodeShareMsDefault, timeoutMsDefault }
 
 /**
  * Opens the carrier, asks a node of the invite for the genesis and the manifests that follow it, and
@@ -235,15 +236,6 @@ function readInvite(invite: string | Invite): Invite {
   }
 }
 
-const contexts = new WeakMap<Client, Context>()
-
-/** What a client works with: for what is built on it, as messages are. Not for its users. */
-export function contextOf(client: Client): Context {
-  const context = contexts.get(client)
-  if (context === undefined) throw new TypeError('This is no client of `connect`')
-  return context
-}
-
 interface ClientParts {
   readonly exchange: Exchange
   readonly until: (call?: CallOptions) => Deadline
@@ -303,6 +295,6 @@ function clientOf(context: Context, { exchange, until, assurance, close }: Clien
       }),
     close,
   }
-  contexts.set(client, context)
+  registerContext(client, context)
   return client
 }

@@ -95,7 +95,8 @@ export const systemClock: Clock = {
   nowMs: () => Date.now(),
   elapsedMs: () => performance.now(),
   startTimer: (delayMs, callback) => {
-    const timer = setTimeout(callback, delayMs)
+    // A deadline may have just passed, and Node.js prints a warning for a negative delay.
+    const timer = setTimeout(callback, Math.max(0, delayMs))
     return () => clearTimeout(timer)
   },
 }

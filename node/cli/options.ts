@@ -15,7 +15,7 @@ import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
 import { keepDaysDefault, keepDaysMax } from '../addresses/keep-days.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { isPlain, KeyFileError, openKeyFile } from '../keys/key-file.js'
-import { logLevels } from '../loggers.js'
+import { logLevels } from '../log-levels.js'
 import { defaultPolicy } from '../membership/default-policy.js'
 import { defaultListen, defaultSettings } from '../settings.js'
 

@@ -1,6 +1,7 @@
 /** How the options let a node reach others. */
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
-import { expectTcpMultiaddr, MultiaddrError, nodeOfMultiaddr } from '../peers/multiaddrs.js'
+import { expectTcpMultiaddr, MultiaddrError } from '../peers/multiaddrs.js'
+import { nodeOfMultiaddr } from '../peers/peer-address.js'
 import type { OverlayChoice } from '../peers/peering.js'
 import { type Chosen, type OptionName, UsageError } from './options.js'
 

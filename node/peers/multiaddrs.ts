@@ -1,5 +1,4 @@
 /** Multiaddrs as operators write them. */
-import { peerIdFromString } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { KnownNode } from '../../cluster/overlay/options.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -25,29 +24,8 @@ export function expectTcpMultiaddr(text: string): string {
   return text
 }
 
-/**
- * The node behind an address that ends with /p2p/ and its peer id.
- * @throws MultiaddrError
- */
-export function nodeOfMultiaddr(text: string): KnownNode {
-  const p2p = componentsOf(expectTcpMultiaddr(text)).at(-1)
-  if (p2p?.name !== 'p2p' || p2p.value === undefined) {
-    throw new MultiaddrError(`${text} has no peer id. It must end with /p2p/ID.`)
-  }
-  return { nodeKey: nodeKeyOfPeerId(p2p.value), multiaddrs: [text] }
-}
-
-function nodeKeyOfPeerId(text: string): Uint8Array {
-  try {
-    const id = peerIdFromString(text)
-    if (id.type === 'Ed25519') return id.publicKey.raw
-  } catch (cause) {
-    throw new MultiaddrError(`${text} is not a peer id: ${(cause as Error).message}`, { cause })
-  }
-  throw new MultiaddrError(`${text} is not the peer id of an Ed25519 key.`)
-}
-
-function componentsOf(text: string) {
+/** @throws MultiaddrError */
+export function componentsOf(text: string) {
   if (text.length > multiaddrLengthMax) {
     throw new MultiaddrError(`An address can have at most ${multiaddrLengthMax} characters.`)
   }

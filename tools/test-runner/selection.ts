@@ -11,9 +11,23 @@ export interface Selection {
   readonly unmatched: readonly string[]
 }
 
-/** These take longest, or wait for real timeouts. They start first, so that the run does not end with one of them running alone. */
-const longest =
-  /^(simulation|end-to-end|package|containers|released|year|client)\/|^web\/.*\.slow\./
+/** These take longest. They start first, in this order, so that the run does not end with one of them running alone. */
+const longest = [
+  /^containers\//,
+  /^package\/installed/,
+  /^end-to-end\/(demo|cluster|smoke)/,
+  /^year\/.*\.slow/,
+  /^web\/.*\.slow/,
+  /^released\/.*\.slow/,
+  /^(library|node)\/(polls|crash)\.slow/,
+  /^messaging\//,
+  /^simulation\//,
+]
+
+function rankOf(file: string): number {
+  const rank = longest.findIndex((pattern) => pattern.test(file))
+  return rank === -1 ? longest.length : rank
+}
 
 function isSlow(file: string): boolean {
   return file.endsWith('.slow.test.js')
@@ -52,7 +66,7 @@ export function selectFiles(
     )
   const files = inTier.filter((file) => !paths.length || paths.some((path) => selects(path, file)))
   return {
-    files: files.sort((a, b) => Number(longest.test(b)) - Number(longest.test(a))),
+    files: files.sort((a, b) => rankOf(a) - rankOf(b)),
     unmatched: paths.filter((path) => !inTier.some((file) => selects(path, file))),
   }
 }

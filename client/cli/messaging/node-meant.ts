@@ -2,7 +2,8 @@
 import { brief } from '../../../proto/basics/brief.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { newestOf } from '../../../proto/members/manifest.js'
-import { type CallOptions, type Client, contextOf } from '../../core/connect.js'
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions, Client } from '../../core/connect.js'
 import { memberIndex } from '../../library/home-nodes/nodes.js'
 import { UsageError } from '../exit-codes.js'
 

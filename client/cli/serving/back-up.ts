@@ -4,7 +4,6 @@ import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { expectGoingOn } from '../../core/waiting.js'
 import { writingTo } from '../../files/disk.js'
-import { backupParts } from '../../library/homes/backing-up.js'
 import { type BackupFacts, type BackupPart, encodeBackup } from '../../store/backup-content.js'
 import { sealBackup } from '../../store/backup-file.js'
 import { HomeError } from '../../store/errors.js'
@@ -39,6 +38,7 @@ export async function backUp(
 ) {
   const { path } = place
   expectFree(place)
+  const { backupParts } = await import('../../library/homes/backing-up.js')
   const { parts, told } = counting(backupParts(home), (messages) => {
     expectGoingOn(signal)
     if (messages % toldEach === 0) tell({ progress: `${messages} messages so far` })

@@ -1,7 +1,8 @@
 /** Requests about names and nodes of the federation. */
 import { newestOf } from '../../../proto/members/manifest.js'
 import { nameFault } from '../../../proto/names/names.js'
-import { type CallOptions, nodeShareMsDefault, timeoutMsDefault } from '../../core/connect.js'
+import type { CallOptions } from '../../core/connect.js'
+import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
 import { assurances, normalName } from '../../core/names/lookup.js'
 import { isPassing } from '../../library/home-nodes/homes.js'

@@ -1,7 +1,8 @@
 /** Changes of the home nodes of a name: only who answers comes in, and what waits at one that is left is fetched. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { homeNodesMax } from '../../../proto/limits.js'
-import { type Client, contextOf } from '../../core/connect.js'
+import { contextOf } from '../../core/client-context.js'
+import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { drawHomes } from '../../core/names/drawing-homes.js'
 import type { Deadline } from '../../core/waiting.js'

@@ -1,5 +1,7 @@
 /** `homeNodes` of a Rookery: which nodes keep messages for the name that speaks. */
-import { type CallOptions, type Client, contextOf } from '../../core/connect.js'
+
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import type { Keys } from '../../core/ports.js'
 import { deadlineIn } from '../../core/waiting.js'

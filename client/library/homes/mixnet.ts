@@ -1,5 +1,6 @@
 /** The way into the mixnet of somebody who asks and is not written to directly (Node). */
-import { type ConnectOptions, timeoutMsDefault } from '../../core/connect.js'
+import type { ConnectOptions } from '../../core/connect.js'
+import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import type { CarrierEvents } from '../../mixnet/carrier.js'
 import { fileIdentityStore } from '../../mixnet/file-identity-store.js'
 import {

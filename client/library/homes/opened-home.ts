@@ -1,6 +1,6 @@
 /** A home that is open for a command, and connected as far as the command needs it. Several names may speak in it. */
 import { parseInvite } from '../../../proto/invites/invite.js'
-import { type Client, connect } from '../../core/connect.js'
+import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { isOutOfReach } from '../../core/requests/failures.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
@@ -110,6 +110,7 @@ async function connectHome(
   const startedMs = performance.now()
   onConnecting()
   try {
+    const { connect } = await import('../../core/connect.js')
     const client = await connect({
       invite: { ...parseInvite(invite), code: invitation },
       signal,

@@ -1,6 +1,7 @@
 /** The name that speaks here: its messenger is opened once somebody needs it, and closed with all the rest. */
 import type { Signatures } from '../../../proto/signatures/signatures.js'
-import { type CallOptions, type Client, timeoutMsDefault } from '../../core/connect.js'
+import type { CallOptions, Client } from '../../core/connect.js'
+import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { deviceKeysOf } from '../../core/names/own-keys.js'

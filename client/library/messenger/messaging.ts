@@ -1,7 +1,8 @@
 /** The messenger of one of our names, with what a program needs beside it. */
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
-import { type Client, contextOf } from '../../core/connect.js'
+import { contextOf } from '../../core/client-context.js'
+import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
 import { isOutOfReach } from '../../core/requests/failures.js'

@@ -1,5 +1,6 @@
 /** The way of a page into the mixnet, through the Nym SDK. */
-import { type ConnectOptions, timeoutMsDefault } from '../../core/connect.js'
+import type { ConnectOptions } from '../../core/connect.js'
+import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
 import { type BrowserCarrierOptions, openBrowserCarrier } from '../../mixnet/browser-carrier.js'
 import type { CarrierEvents } from '../../mixnet/carrier.js'

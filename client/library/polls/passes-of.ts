@@ -1,5 +1,7 @@
 /** `passes` of a Rookery: loads what works on them when somebody asks. */
-import { type CallOptions, contextOf } from '../../core/connect.js'
+
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions } from '../../core/connect.js'
 import { turns } from '../../core/turns.js'
 import { type Deadline, deadlineIn } from '../../core/waiting.js'
 import type { Place } from '../homes/storage-location.js'

@@ -1,6 +1,7 @@
 /** `polls` of a Rookery: loads what works on them once somebody asks, or a ballot has still to leave. */
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
-import { type CallOptions, type Client, contextOf } from '../../core/connect.js'
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock } from '../../core/ports.js'
 import { type Deadline, deadlineIn } from '../../core/waiting.js'

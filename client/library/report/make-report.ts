@@ -1,6 +1,7 @@
 /** Makes a problem report: from numbers, and words of our own code. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { type CallOptions, type Client, contextOf } from '../../core/connect.js'
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions, Client } from '../../core/connect.js'
 import { deadlineIn } from '../../core/waiting.js'
 import { answerOf } from '../home-nodes/home-changes.js'
 import { memberIndex } from '../home-nodes/nodes.js'
