@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import type { Test } from 'tap'
 import type { Rookery, RookeryOptions } from '../../client/library/index.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import { askStatus, isWell } from '../../tools/cluster/node-facts.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { run } from '../package/install.js'
@@ -28,6 +29,8 @@ export interface FederationNode {
 
 export interface MixedFederation {
   readonly nodes: readonly [FederationNode, ...FederationNode[]]
+  /** Returns the running node that has this key. */
+  nodeWithKey(key: Uint8Array): Promise<FederationNode>
   /** Opens a client, in memory unless `options` has a home. It is closed at the end of the test. */
   open(version: Version, options?: RookeryOptions): Promise<Rookery>
   /** Resolves when every node is healthy and all have the same names. */
@@ -72,7 +75,13 @@ export async function startFederation(t: Test, earlier: Version): Promise<MixedF
     t.teardown(() => rookery.close())
     return rookery
   }
-  return { nodes, open, untilSynchronised }
+  const nodeWithKey = async (key: Uint8Array) => {
+    for (const node of nodes) {
+      if ((await askStatus(node.directory))?.nodeKey === bytesToHex(key)) return node
+    }
+    throw new Error('No running node has this key.')
+  }
+  return { nodes, nodeWithKey, open, untilSynchronised }
 }
 
 function controlNode(

@@ -25,9 +25,11 @@ const oldest = await earlierVersion('2cf1d87')
 t.test('a federation with three nodes of 2cf1d87 and a current one', async (t) => {
   const home = { home: join(t.testdir(), 'home'), name: 'ann', passphrase: 'correct horse' }
   const federation = await startFederation(t, oldest)
-  const [node] = federation.nodes
   const ann = await federation.open(oldest, home)
   await ann.register('ann')
+  // Home nodes are chosen at random, and ann can receive a file only if one of hers is current.
+  const [homeNode] = await ann.homeNodes.list()
+  const node = await federation.nodeWithKey(homeNode.node)
   await node.stop()
   await node.start(currentVersion)
   await federation.untilSynchronised()

@@ -40,9 +40,10 @@ export async function groupLinks(t: Test, { browser, site, register }: Stage): P
   await gina.write('Welcome, eve')
   await eve.hears('Welcome, eve')
   t.equal(await gina.page.getByRole('button', { name: 'Approve' }).count(), 0)
-  const lastOfGus = async () => (await gus.history(key)).at(-1)
-  await until(async () => (await lastOfGus())?.text === 'Welcome, eve')
-  t.equal((await lastOfGus())?.sender, 'gina')
+  // The note about eve stands where gus learned of her, which may be below the message.
+  const atGus = async () => (await gus.history(key)).find(({ text }) => text === 'Welcome, eve')
+  await until(async () => (await atGus()) !== undefined)
+  t.equal((await atGus())?.sender, 'gina')
 
   await gina.page.locator('.who').click()
   await gina.button('Remove eve')
