@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { selectFiles } from '../../tools/test-runner/selection.js'
+import { selectFiles, takeNext } from '../../tools/test-runner/selection.js'
 import { TestProcess } from '../../tools/test-runner/test-process.js'
 import { matches } from '../support/matches.js'
 
@@ -76,4 +76,13 @@ t.test('a tier and paths select files', async (t) => {
     files: [fast],
     unmatched: ['nod/'],
   })
+})
+
+t.test('a job stays in its folder, then prefers a free one, and no file is lost', async (t) => {
+  const queue = ['a/2.test.js', 'b/1.test.js', 'c/2.test.js']
+  const others = ['a/1.test.js']
+  t.equal(takeNext(queue, 'c/1.test.js', others), 'c/2.test.js')
+  t.equal(takeNext(queue, 'c/2.test.js', others), 'b/1.test.js')
+  t.equal(takeNext(queue, 'b/1.test.js', others), 'a/2.test.js')
+  t.equal(takeNext(queue, 'a/2.test.js', others), undefined)
 })

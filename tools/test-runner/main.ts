@@ -8,7 +8,7 @@ import { hideBin } from 'yargs/helpers'
 import { checks, runCheck } from './checks.js'
 import { formatTotals, type Result } from './results.js'
 import { root } from './root.js'
-import { isIsolated, runsAlone, selectFiles, tiers } from './selection.js'
+import { isIsolated, runsAlone, selectFiles, takeNext, tiers } from './selection.js'
 import { TestProcess } from './test-process.js'
 
 const options = await yargs(hideBin(process.argv))
@@ -42,6 +42,7 @@ if (unmatched.length > 0) {
 const pendingChecks = paths.length === 0 && tier !== 'slow' ? [...checks] : []
 const total = pendingChecks.length + files.length
 const results: Result[] = []
+const running = new Set<string>()
 const startedMs = performance.now()
 
 let isInterrupted = false
@@ -68,20 +69,22 @@ process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
 /** Takes checks, and then files from the queue, until none is left. */
 async function runJobs(queue: string[]): Promise<void> {
   let shared: TestProcess | undefined
+  let file: string | undefined
   while (!isInterrupted) {
     const check = pendingChecks.shift()
     if (check !== undefined) {
       report(await runCheck(check))
       continue
     }
-    const file = queue.shift()
+    file = takeNext(queue, file, [...running])
     if (file === undefined) break
-    if (isIsolated(file)) {
-      report(await new TestProcess().runLast(file))
-      continue
+    running.add(file)
+    if (isIsolated(file)) report(await new TestProcess().runLast(file))
+    else {
+      if (!shared?.isRunning) shared = new TestProcess()
+      report(await shared.run(file))
     }
-    if (!shared?.isRunning) shared = new TestProcess()
-    report(await shared.run(file))
+    running.delete(file)
   }
   const failure = await shared?.close()
   if (failure !== undefined) report(failure)

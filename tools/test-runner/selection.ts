@@ -1,4 +1,5 @@
 /** Decides which test files run, and in which order. */
+import { dirname } from 'node:path'
 
 /** `checks` runs the linter and the type checks, and no tests. */
 export const tiers = ['fast', 'slow', 'checks'] as const
@@ -69,6 +70,27 @@ export function selectFiles(
     files: files.sort((a, b) => rankOf(a) - rankOf(b)),
     unmatched: paths.filter((path) => !inTier.some((file) => selects(path, file))),
   }
+}
+
+/**
+ * Removes and returns the next file for a job. Files of one folder mostly run the same code, which a process needs to load
+ * and optimise only once. So a job stays in its folder, and then moves to one in which no other job is working.
+ * @param previous the job's last file
+ * @param running the current files of the other jobs
+ */
+export function takeNext(
+  queue: string[],
+  previous: string | undefined,
+  running: readonly string[],
+): string | undefined {
+  const sharesFolder = (a: string, b: string): boolean =>
+    !isIsolated(a) && !isIsolated(b) && dirname(a) === dirname(b)
+  const next =
+    queue.find((file) => previous !== undefined && sharesFolder(file, previous)) ??
+    queue.find((file) => !running.some((other) => sharesFolder(file, other))) ??
+    queue[0]
+  if (next !== undefined) queue.splice(queue.indexOf(next), 1)
+  return next
 }
 
 function withSlashes(path: string): string {
