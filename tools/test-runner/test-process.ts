@@ -43,7 +43,8 @@ export class TestProcess {
     const id = `${process.pid}-${TestProcess.#started}`
     const child = fork(new URL('worker.js', import.meta.url), [id], {
       cwd: root,
-      execArgv: ['--enable-source-maps'],
+      // The other jobs keep the cores busy, so parallel garbage collection only adds work.
+      execArgv: ['--enable-source-maps', '--min-semi-space-size=32', '--no-parallel-scavenge'],
       env: {
         ...process.env,
         TAP_TIMEOUT: '0',
