@@ -1,15 +1,17 @@
 /** Links each client to its context. This is apart from connect.ts, which commands load only when they connect. */
-import type { Client } from './connect.js'
 import type { Context } from './context.js'
 
-const contexts = new WeakMap<Client, Context>()
+const contexts = new WeakMap<object, Context>()
 
-export function registerContext(client: Client, context: Context): void {
+export function registerContext(client: object, context: Context): void {
   contexts.set(client, context)
 }
 
-/** Returns the internals of a client, for layers that build on it, such as messaging. */
-export function contextOf(client: Client): Context {
+/**
+ * Returns the internals of a client, for layers that build on it, such as messaging.
+ * @throws TypeError if `connect` did not return this object
+ */
+export function contextOf(client: object): Context {
   const context = contexts.get(client)
   if (context === undefined) throw new TypeError('This is no client of `connect`')
   return context

@@ -98,7 +98,8 @@ t.test('groups, and people whose key has changed, show as on the other device', 
   // Perhaps it is somebody else now.
   register(place, 'bob', [bob], 2, carol.signer.publicKey)
   await alice.messenger.checkContact('bob')
-  matches(t, alice.messenger.contacts(), [{ name: 'bob', state: 'changed' }, {}])
+  const states = alice.messenger.contacts().map(({ name, state }) => `${name} ${state}`)
+  t.strictSame(states.sort(), ['bob changed', 'carol known'])
 
   const laptop = await further(place, alice)
   matches(
