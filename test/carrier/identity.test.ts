@@ -115,10 +115,11 @@ t.test('a corrupt identity stops the carrier and stays as it is', async (t) => {
 t.test('an identity waits for its gateway, and is kept when that does not come', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'identity-'))
   const identityStore = fileIdentityStore(join(folder, 'identity'))
-  const open = (apiUrl: string, connectTimeoutMs = 30_000) =>
+  const connectTimeoutMs = 3_600_000
+  const open = (apiUrl: string, inbox = new Inbox()) =>
     openNymWasmCarrier(
       { apiUrl, identityStore, connectTimeoutMs, coverTraffic: false, averageHopDelayMs: 0 },
-      new Inbox(),
+      inbox,
     )
   const network = await startTestNetwork({ gateways: 1 })
   const before = await open(network.apiUrl)
@@ -126,7 +127,17 @@ t.test('an identity waits for its gateway, and is kept when that does not come',
   await before.close()
   const saved = await identityStore.load()
   const stranger = await startTestNetwork({ gateways: 1 })
-  const error = await refusal(open(stranger.apiUrl, 2_000), 'disconnected')
+  // The deadline passes only after the client has read the list of gateways, however long that takes.
+  const timers = t.capture(globalThis, 'setTimeout', setTimeout)
+  const inbox = new Inbox()
+  const refused = refusal(open(stranger.apiUrl, inbox), 'disconnected')
+  await inbox.reason(/not in the network's list/)
+  timers.restore()
+  const deadline = timers.calls.findLast(({ args }) => Number(args[1]) > connectTimeoutMs / 2)
+  const laterMs = performance.now() + connectTimeoutMs
+  performance.now = () => laterMs
+  deadline?.args[0]()
+  const error = await refused.finally(() => Reflect.deleteProperty(performance, 'now'))
   const gateway = address.replace(/.*@/, '')
   matches(
     t,

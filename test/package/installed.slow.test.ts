@@ -27,6 +27,12 @@ import { canFetchNode, envOf, fetchNode, oldestNode, skip } from './other-nodes.
 const folder = emptyFolder(t)
 const app = join(folder, 'app')
 const released = join(folder, 'release')
+const fromGit = join(folder, 'from-git')
+// This takes longest, so it runs beside the other tests. The test that awaits it reports a failure.
+const installingFromGit = canFetchNode
+  ? fetchNode('24.18.1').then((node) => install(gitAddress, fromGit, node))
+  : undefined
+installingFromGit?.catch(() => undefined)
 const file = await release(released)
 
 /** Programs and libraries that only tests, measurements or builds use. */
@@ -255,8 +261,7 @@ t.test('Node.js 22.14, the oldest that runs everything itself', { skip }, async 
 })
 
 t.test('Node.js 24 installs the same files from git', { skip }, async (t) => {
-  const fromGit = join(folder, 'from-git')
-  await install(gitAddress, fromGit, await fetchNode('24.18.1'))
+  await installingFromGit
   await expectWorksOn(t, '24.18.1', fromGit)
   const { stdout } = await run('git', ['status', '--porcelain'], { cwd: root })
   t.test('byte for byte', { skip: stdout !== '' && 'there are uncommitted changes' }, async (t) => {
