@@ -1,4 +1,4 @@
-/** What remains to be done on a restored device after it has dropped all other devices of its name. */
+/** Tests the clean-up on a restored device after it has dropped all other devices of its name. */
 import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
 import { dropOtherDevices, keyToReplace } from '../../client/library/devices/lost-device.js'

@@ -1,4 +1,4 @@
-/** Whoever could list another voting key for a node in a proposal could then vote in its place. */
+/** A node must refuse a proposal that lists another voting key for it: the holder of that key could vote in its place. */
 import t from 'tap'
 import { formatProposal } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'

@@ -1,4 +1,4 @@
-/** What a contact cannot change here while it is blocked, or while its new key is not accepted. */
+/** Tests that changes from a contact are ignored while it is blocked, or while its new key is not accepted. */
 import t, { type Test } from 'tap'
 import { matches } from '../../support/matches.js'
 import { one, register, world } from './people.js'

@@ -1,4 +1,4 @@
-/** What people do with a message that was said: they react, reply, edit and delete, by mouse, keyboard or finger. */
+/** Users react to, reply to, edit and delete messages, by mouse, keyboard or touch. */
 import type { Locator } from 'playwright-core'
 import type { Test } from 'tap'
 import type { Message } from '../../../client/library/index.js'

@@ -1,4 +1,4 @@
-/** What brings a name back without this browser: the page offers it after the first chat, and a lost device stays out. */
+/** The page offers the recovery phrase after the first chat. It restores a name in another browser, and the lost device stays out. */
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { matches } from '../../support/matches.js'
