@@ -2,13 +2,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createCheapHome } from '../support/cheap-home.js'
-import { startLocalFederation } from './local-federation.js'
+import { startLocalFederation, temporaryFolder } from './local-federation.js'
 import type { Ended } from './rookery.js'
 import { rookeryHere } from './rookery-here.js'
 
 interface Test {
   teardown(run: () => unknown): void
-  testdir(): string
   equal<Wanted>(found: unknown, wanted: Wanted): unknown
 }
 
@@ -31,7 +30,8 @@ export interface Homes {
 }
 
 export async function homesOnNetwork(t: Test): Promise<Homes> {
-  const folder = t.testdir()
+  const { path: folder, remove } = temporaryFolder('rookery-homes-')
+  t.teardown(remove)
   const passphraseFile = join(folder, 'passphrase')
   writeFileSync(passphraseFile, `${passphrase}\n`, { mode: 0o600 })
   const federation = await startLocalFederation()
