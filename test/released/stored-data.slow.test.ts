@@ -2,7 +2,7 @@
  * The clusters that released versions have stored start with the current build, and their users continue to chat, from homes
  * on disk and in a browser. stored-data.test.ts and stored-pages.test.ts check everything that needs no network.
  */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
@@ -45,8 +45,18 @@ function postponeExpiry(data: StoredData): void {
   }
 }
 
+/**
+ * The stored gateway ports lie in the range from which the system assigns ports, so another test may hold one of them. This
+ * lets the gateways of the unpacked copy take free ports. Clients find those in the network's directory.
+ */
+function releaseGatewayPorts(data: StoredData): void {
+  const file = data.path('fed', 'mixnet', 'network.json')
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/"gatewayPort": \d+/g, '"gatewayPort": 0'))
+}
+
 async function startCluster(t: Test, data: StoredData): Promise<ClusterOverview> {
   postponeExpiry(data)
+  releaseGatewayPorts(data)
   const program = fileURLToPath(repositoryFile('dist/tools/cluster/main.js'))
   await clusterUp(t, program, ['--data', data.path('fed'), '--mean-delay-ms', '0'])
   const status = await askCluster(clusterPaths(data.path('fed')), { ask: 'status' })
