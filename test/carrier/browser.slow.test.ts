@@ -103,9 +103,11 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
     t.equal(await asked(page, options, 'a question'), 'a question')
   })
   await t.test('further clients have identities of their own, which go with them', async (t) => {
-    // What a page that was closed at once leaves behind.
-    await page.evaluate(() => {
-      indexedDB.open('wasm-client-storage-rookery-separate-00')
+    // A page that was closed abruptly leaves its database behind, but no connection that would block the deletion.
+    await page.evaluate(async () => {
+      const request = indexedDB.open('wasm-client-storage-rookery-separate-00')
+      await new Promise((resolve) => request.addEventListener('success', resolve))
+      request.result.close()
     })
     const { addresses, databases } = await page.evaluate(
       (given) => pageApi.askSeparately(given),

@@ -203,6 +203,8 @@ t.test('a restart keeps both, and the time that the old one has left', async (t)
   clock.advance(dayMs)
   const second = await start()
   t.equal(second.address, address)
+  // A node starts as soon as its current address works. The memory network drops messages for one that is not open yet.
+  await until(() => second.status().formerAddresses[0]?.mixnet === 'connected', 'both are served')
   const visitor = await Visitor.open(t, at('first'))
   const { self, timeMs } = expectKind(await visitor.ask(old, hello), 'hello')
   matches(t, self, { mixnetAddress: old })
