@@ -85,7 +85,8 @@ export type Screen =
 
 /** Remembered apart from everything else: browsers that run out of space remove databases, and leave this. */
 const lastNameKey = 'rookery last name'
-const takeOverMsMax = 20_000
+/** Time for the tab that has the home to answer a request to leave. A frozen tab never does. */
+const tabAnswerMs = 20_000
 
 /** What has become of the lock. */
 export type LockOutcome =
@@ -106,7 +107,9 @@ export class Page {
   readonly returning: Signal<string | undefined> = signal(undefined)
 
   constructor() {
-    this.#tabs.addEventListener('message', () => void this.#leaveToAnother())
+    this.#tabs.addEventListener('message', ({ data }) => {
+      if (data === 'leave') void this.#leaveToAnother()
+    })
   }
 
   async begin(): Promise<void> {
@@ -144,11 +147,19 @@ export class Page {
   /** Takes the home from another tab, which gives it back first. */
   async useHere(): Promise<void> {
     this.screen.value = { kind: 'opening' }
+    const unanswered = new AbortController()
+    const timer = setTimeout(() => unanswered.abort(), tabAnswerMs)
+    // A tab that has answered gets as much time as it needs to close the home.
+    const onMessage = ({ data }: MessageEvent): void => {
+      if (data === 'leaving') clearTimeout(timer)
+    }
+    this.#tabs.addEventListener('message', onMessage)
     this.#tabs.postMessage('leave')
-    const home = await currentHome(this.#federation().id)
-    // Granted as soon as the other has closed the home, and given back at once.
-    const signal = AbortSignal.timeout(takeOverMsMax)
-    await navigator.locks.request(pageHomeDatabase(home), { signal }, () => {}).catch(() => {})
+    const lock = pageHomeDatabase(await currentHome(this.#federation().id))
+    // The lock is granted as soon as the other tab has closed the home, and is released at once.
+    await navigator.locks.request(lock, { signal: unanswered.signal }, () => {}).catch(() => {})
+    clearTimeout(timer)
+    this.#tabs.removeEventListener('message', onMessage)
     await this.#open()
   }
 
@@ -364,6 +375,7 @@ export class Page {
     const screen = this.screen.value
     if (screen.kind !== 'open') return
     this.screen.value = { kind: 'elsewhere' }
+    this.#tabs.postMessage('leaving')
     await this.#leave(screen.session)
   }
 
