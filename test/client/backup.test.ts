@@ -8,13 +8,13 @@ import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/
 import { readBackup, sealBackup } from '../../client/store/backup-file.js'
 import { type Home, openHome } from '../../client/store/home.js'
 import { restore } from '../../client/store/restoring.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { liveIn, text } from './lived-in.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 const federation = smallFederation()
 
 function home(t: { teardown(run: () => void): void }, folder: string): Home {

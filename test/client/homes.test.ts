@@ -16,6 +16,7 @@ import type { HomeState } from '../../client/messaging/mail/mail.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { containing, matches } from '../support/matches.js'
 import { fourMembers } from './four-members.js'
 import { temporaryFolder } from './local-federation.js'
@@ -46,7 +47,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
     folder: join(folder.path, 'home'),
     create: true,
     passphrase: async () => name,
-    scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 },
+    scryptCost,
   })
   t.teardown(() => home.close())
   const mixnet = JSON.stringify({ kind: 'local', apiUrl: 'http://127.0.0.1:9/api' })

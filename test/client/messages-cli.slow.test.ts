@@ -14,6 +14,7 @@ import type {
 import { CarrierError } from '../../client/mixnet/carrier.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { claim } from './rig.js'
 import { start, unheard, unheardPlaces } from './rookery.js'
@@ -21,7 +22,6 @@ import { helpOf, rookeryHere } from './rookery-here.js'
 import { filled, smallFederation } from './small-federation.js'
 
 const federation = smallFederation()
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 const invite = formatInvite({ federationId: federation.id, addresses: ['a.b@c'] })
 
 interface Made {

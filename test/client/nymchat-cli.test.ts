@@ -5,6 +5,7 @@ import t from 'tap'
 import { nameAtServer } from '../../client/cli/nymchat/names.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { helpOf, rookeryHere } from './rookery-here.js'
 import { filled } from './small-federation.js'
@@ -38,7 +39,6 @@ t.test('what is known is told without asking anybody', async (t) => {
   mkdirSync(folder, { mode: 0o700 })
   const passphrase = join(folder, '..', 'passphrase')
   writeFileSync(passphrase, 'horse\n', { mode: 0o600 })
-  const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
   const home = openHome({ folder, create: true, passphrase: async () => 'horse', scryptCost })
   const accounts = await home.nymchat(server)
   const account = accounts.create('ada')

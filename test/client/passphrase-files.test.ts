@@ -6,9 +6,8 @@ import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
 import { openHome } from '../../client/store/home.js'
 import type { PassphraseSource } from '../../client/store/sealed-keys.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
-
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
 /** As the program asks for it. */
 function sourceOf(file: string) {

@@ -18,10 +18,9 @@ import { expandedPath, homeFolder } from '../../client/files/folders.js'
 import { fetchReason } from '../../client/mixnet/fetch-reason.js'
 import { hasHome, makeHomeWhole, openHome } from '../../client/store/home.js'
 import { openSqlite } from '../../client/store/sqlite.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { containing, matches } from '../support/matches.js'
 import { program, rookery } from './rookery.js'
-
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
 function make(folder: string) {
   return makeHomeWhole(folder, async (inside) => {

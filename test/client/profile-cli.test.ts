@@ -5,6 +5,7 @@ import { PNG } from 'pngjs'
 import t from 'tap'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { claim } from './rig.js'
@@ -13,7 +14,6 @@ import { rookeryHere } from './rookery-here.js'
 import { smallFederation } from './small-federation.js'
 
 const federation = smallFederation()
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
 async function madeHome(folder: string): Promise<Record<string, string>> {
   mkdirSync(folder, { recursive: true, mode: 0o700 })

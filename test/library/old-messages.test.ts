@@ -1,5 +1,4 @@
-/** Old messages on a new device: through a real node with a shelf, and a network in memory. */
-import { setTimeout as pause } from 'node:timers/promises'
+/** History transfer to a new device, through a real node with a blob store and an in-memory network. */
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
@@ -23,6 +22,7 @@ import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startTestNode } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 
 interface World {
   readonly t: Test
@@ -68,14 +68,6 @@ async function addDevice(world: World, { rookery: desk }: Device, place?: Place)
   return { phone, key }
 }
 
-async function until(what: string, isSo: () => Promise<boolean> | boolean): Promise<void> {
-  const endMs = Date.now() + 150_000
-  while (!(await isSo())) {
-    if (Date.now() > endMs) throw new Error(`Not in time: ${what}`)
-    await pause(30)
-  }
-}
-
 async function isDone({ rookery }: Device): Promise<boolean> {
   const all = await rookery.devices.bringing()
   return all.length > 0 && all.every(({ state }) => state === 'done')
@@ -95,7 +87,7 @@ t.test(
     const world = await newWorld(t)
     const [desk, bob] = [await enter(world, 'alice'), await enter(world, 'bob')]
     const first = await desk.rookery.send('bob', 'one')
-    await until('a text', async () => textsOf(await bob.rookery.history('@alice')).length === 1)
+    await until(async () => textsOf(await bob.rookery.history('@alice')).length === 1, 'a text')
     const [heard] = await bob.rookery.history('@alice')
     await bob.rookery.contacts.accept('alice')
     await bob.rookery.react(heard?.key ?? '', '👍')
@@ -105,10 +97,10 @@ t.test(
     await bob.rookery.deleteForAll(slip.key)
     const walks = await desk.rookery.groups.create('Walks', ['bob'])
     await desk.rookery.groups.send(walks.key, 'Sunday?')
-    await until('what was said', async () => {
+    await until(async () => {
       const [one, two, three] = await desk.rookery.history('@bob')
       return Boolean(one?.reactions && two?.edited && three?.note === 'deleted')
-    })
+    }, 'what was said')
 
     const { phone, key } = await addDevice(world, desk)
     const { messages, aboutMs } = await desk.rookery.devices.toBring()
@@ -118,7 +110,7 @@ t.test(
       doneMessages: 0,
       messages,
     })
-    await until('all of it', async () => (await isDone(desk)) && (await isDone(phone)))
+    await until(async () => (await isDone(desk)) && (await isDone(phone)), 'all of it')
     const said = await phone.rookery.history('@bob')
     t.strictSame(textsOf(said), ['one', 'two'])
     matches(
@@ -132,18 +124,18 @@ t.test(
     )
     t.strictSame(textsOf(await phone.rookery.history(walks.key)), ['Sunday?'])
     // Members may let the phone into the group a moment later.
-    await until('both conversations', async () => {
+    await until(async () => {
       return (await phone.rookery.conversations()).every(({ standing }) => standing === 'open')
-    })
+    }, 'both conversations')
     const conversations = await phone.rookery.conversations()
     t.equal(conversations.length, 2)
     for (const one of conversations) t.equal(await phone.rookery.unread(one.key), 0)
     const told = phone.events.flatMap((event) => (event.kind === 'message' ? [event.message] : []))
     t.strictSame(textsOf(told), [], 'nobody is told of any text')
     await bob.rookery.send('alice', 'three')
-    await until('what comes now', async () => {
+    await until(async () => {
       return textsOf(await phone.rookery.history('@bob')).at(-1) === 'three'
-    })
+    }, 'what comes now')
   },
 )
 
@@ -211,21 +203,21 @@ t.test('thousands of messages go on where they were, after restarts of both devi
   await desk.rookery.devices.bring(added.key)
   const doneBy = async ({ rookery }: Device) =>
     (await rookery.devices.bringing())[0]?.doneMessages ?? 0
-  await until('some of them', async () => (await doneBy(phone)) > 0)
+  await until(async () => (await doneBy(phone)) > 0, 'some of them')
   await phone.rookery.close()
   t.ok((await page.page('history', '@bob', Number.MAX_SAFE_INTEGER, 10)).length > 0)
   phone = await open(world, place)
   await phone.rookery.login()
-  await until('more of them', async () => (await doneBy(desk)) > 1_000)
+  await until(async () => (await doneBy(desk)) > 1_000, 'more of them')
   await desk.rookery.close()
   matches(t, await phone.rookery.devices.bringing(), [{ direction: 'in', messages: count + 1 }])
   desk = await open(world, home)
-  await until('all of them', async () => (await isDone(desk)) && (await isDone(phone)))
+  await until(async () => (await isDone(desk)) && (await isDone(phone)), 'all of them')
   const expected = [...Array.from({ length: count }, (_, i) => `old ${i}`), 'hello']
   t.strictSame(await allTexts(phone), expected)
 
   await desk.rookery.devices.bring(added.key)
-  await until('the same again', async () => (await isDone(desk)) && (await isDone(phone)))
+  await until(async () => (await isDone(desk)) && (await isDone(phone)), 'the same again')
   t.strictSame(await allTexts(phone), expected, 'each is there once')
   t.equal(await phone.rookery.unread('@bob'), 0)
   await bob.rookery.close()
@@ -249,10 +241,10 @@ t.test('a full disk keeps nothing away for ever', async (t) => {
   const { phone, key } = await addDevice(world, desk, place)
   await desk.rookery.devices.bring(key)
   const state = async () => (await phone.rookery.devices.bringing())[0]
-  await until('a full disk', async () => (await state())?.trouble === 'disk-full')
+  await until(async () => (await state())?.trouble === 'disk-full', 'a full disk')
   matches(t, await state(), { state: 'waiting', direction: 'in', doneMessages: 0 })
   isFull = false
-  await until('its end', async () => (await isDone(desk)) && (await isDone(phone)))
+  await until(async () => (await isDone(desk)) && (await isDone(phone)), 'its end')
   t.strictSame(textsOf(await phone.rookery.history('@bob')), ['one'])
 })
 
@@ -265,15 +257,15 @@ t.test('says what it waits for, and ends on both devices', async (t) => {
   const { phone, key } = await addDevice(world, desk)
   await desk.rookery.devices.bring(key)
   const state = async ({ rookery }: Device) => (await rookery.devices.bringing())[0]
-  await until('no room', async () => /are full/.test((await state(desk))?.reason ?? ''))
+  await until(async () => /are full/.test((await state(desk))?.reason ?? ''), 'no room')
   matches(t, await state(desk), { state: 'waiting', doneMessages: 0 })
   await desk.rookery.devices.stopBringing(key)
   matches(t, await state(desk), { state: 'stopped' })
 
   await desk.rookery.devices.bring(key)
-  await until('no room again', async () => /are full/.test((await state(desk))?.reason ?? ''))
+  await until(async () => /are full/.test((await state(desk))?.reason ?? ''), 'no room again')
   await desk.rookery.devices.remove(key)
-  await until('the end', async () => (await state(desk))?.state === 'failed')
+  await until(async () => (await state(desk))?.state === 'failed', 'the end')
   matches(t, await state(desk), { reason: /was removed/ })
   await phone.rookery.close()
 })

@@ -11,6 +11,7 @@ import { openNode } from '../../node/library.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { startCluster } from '../../tools/testing/index.js'
 import { filled } from '../client/small-federation.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 
@@ -71,7 +72,6 @@ t.test('a home wants its own passphrase and federation', async (t) => {
 t.test('wrong kinds and slips are told in a sentence', async (t) => {
   const home = t.testdir()
   chmodSync(home, 0o700)
-  const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
   const made = openHome({ folder: home, create: true, passphrase: async () => 'horse', scryptCost })
   made.saveSettings({ invite })
   made.close()

@@ -17,9 +17,9 @@ import { formatInvite } from '../../proto/invites/invite.js'
 import { liveIn } from '../client/lived-in.js'
 import { rookery } from '../client/rookery.js'
 import { filled } from '../client/small-federation.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 const passphrase = 'horse'
 
 async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {

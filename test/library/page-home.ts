@@ -7,6 +7,7 @@ import {
   removeHome,
   restoreHome,
 } from '../../client/library/browser.js'
+import { scryptCost } from '../support/cheap-home.js'
 
 let rookery: Rookery | undefined
 
@@ -15,7 +16,7 @@ function opened(): Rookery {
   return rookery
 }
 
-const secret = { passphrase: 'horse', scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 } }
+const secret = { passphrase: 'horse', scryptCost }
 
 const pageApi = {
   /** @returns the name that speaks, or the code of the error */

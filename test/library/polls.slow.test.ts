@@ -17,11 +17,11 @@ import { formatPollLink } from '../../proto/invites/poll-link.js'
 import { blind } from '../../proto/polls/blind-signatures.js'
 import type { ResponseBody } from '../../proto/requests/responses.js'
 import { pollVersion } from '../../proto/requests/versions.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { dayMs, ownIs, pollOf, type Twist, type Voter, votersWorld } from './voters.js'
 
-const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 const passphrase = 'horse'
 const question = 'Where do we meet?'
 const choices = ['At the lake', 'In the wood']

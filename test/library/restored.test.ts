@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { openRookery, restoreHome } from '../../client/library/index.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { repositoryFile } from '../support/vectors.js'
 
 t.test('what was said can be read', async (t) => {
   const home = join(t.testdir(), 'home')
-  const scryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
   const backup = readFileSync(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
   const given = { home, passphrase: 'horse', scryptCost }
   const { messages } = await restoreHome(given, backup, 'correct horse battery')

@@ -8,6 +8,7 @@ import t, { type Test } from 'tap'
 import type * as siteServer from '../../client/web/serve-site.js'
 import type * as siteFiles from '../../client/web/site-files.js'
 import { startLocalFederation } from '../client/local-federation.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { browserOptions, skip as noBrowser } from '../support/chromium.js'
 import { until } from '../support/until.js'
 import { ChatUser } from '../web/chat-user.js'
@@ -37,7 +38,7 @@ t.test('a federation upgrades from f24a687', async (t) => {
     home: join(t.testdir(), 'home'),
     name: 'ann',
     passphrase: 'correct horse',
-    scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 },
+    scryptCost,
   }
   const federation = await startFederation(t, earlier)
   const users = await Promise.all([
