@@ -55,19 +55,19 @@ export type {
   Standing,
   Upload,
 } from '../messaging/talk/storage/message-store.js'
-export type { ScryptCost } from '../store/cipher.js'
-export { HomeError, type HomeErrorCode } from '../store/errors.js'
-export type { NewDevice } from '../store/restoring.js'
-export type { Answer } from './home-nodes/nodes.js'
-export type { BackupFile, RestoredHome } from './homes/restoring.js'
-export type { CountOptions } from './polls/count-poll-file.js'
 export {
   type OpenChoice,
   type OpenPoll,
   openPollText,
   openPollVotes,
   readOpenPoll,
-} from './polls/open-poll.js'
+} from '../messaging/talk/texts/open-poll.js'
+export type { ScryptCost } from '../store/cipher.js'
+export { HomeError, type HomeErrorCode } from '../store/errors.js'
+export type { NewDevice } from '../store/restoring.js'
+export type { Answer } from './home-nodes/nodes.js'
+export type { BackupFile, RestoredHome } from './homes/restoring.js'
+export type { CountOptions } from './polls/count-poll-file.js'
 export type * from './polls/passes.js'
 export type * from './polls/polls.js'
 export {

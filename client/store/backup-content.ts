@@ -355,6 +355,7 @@ export function readHistory(row: JsonReader): HistoryRow {
   const names = row.maybe('names', (one) => one.textList('names'))
   const replyTo = row.maybe('replyTo', (one) => one.bytes('replyTo'))
   const isDoubtful = row.maybe('isDoubtful', (one) => one.flag('isDoubtful'))
+  const isAfterRemoval = row.maybe('isAfterRemoval', (one) => one.flag('isAfterRemoval'))
   const deliveries = row.maybe('deliveries', (one) => readDeliveries(one.part('deliveries')))
   const file = row.maybe('file', (one) => readFile(one.part('file')))
   const versions = row.maybe('versions', (one) => one.list('versions', readVersion))
@@ -379,6 +380,7 @@ export function readHistory(row: JsonReader): HistoryRow {
     ...(names !== undefined && { names }),
     ...(replyTo !== undefined && { replyTo }),
     ...(isDoubtful !== undefined && { isDoubtful }),
+    ...(isAfterRemoval !== undefined && { isAfterRemoval }),
     ...(deliveries !== undefined && { deliveries }),
     ...(reactions !== undefined && { reactions }),
     ...(file !== undefined && { file }),

@@ -1,7 +1,11 @@
 /** Open polls: texts that earlier programs show as they are. */
 import t from 'tap'
-import { openPollText, openPollVotes, readOpenPoll } from '../../client/library/polls/open-poll.js'
 import { isEmoji } from '../../client/messaging/content/emoji.js'
+import {
+  openPollText,
+  openPollVotes,
+  readOpenPoll,
+} from '../../client/messaging/talk/texts/open-poll.js'
 
 t.test('a poll is a text, and is read again', async (t) => {
   const text = openPollText(' Where\n to? ', ['Lake', 'Wood'])

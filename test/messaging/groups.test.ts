@@ -57,7 +57,6 @@ t.test('three devices: who is in a group, and what it is, is the same for all', 
   const heard = await hear(ada, next, hello, 'application')
   t.equal(textOf(heard.content), 'hello')
   t.strictSame(heard.sender, members[2])
-  t.ok(heard.isSenderMember)
   t.equal(heard.epoch, 1)
 })
 
@@ -94,7 +93,6 @@ t.test(
     matches(t, await receive(eve.engine, gone.group, secret), { kind: 'undecryptable' })
     const before = await hear(bob, bobs, late, 'application')
     t.strictSame([textOf(before.content), before.sender.name], ['sent before', 'eve'])
-    t.notOk(before.isSenderMember, 'it is told that she is a member no more')
     t.strictSame(
       before.audience.map(({ name }) => name),
       ['ada', 'bob', 'eve'],

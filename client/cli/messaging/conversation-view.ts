@@ -477,6 +477,11 @@ function itemOf(message: Message, progress?: string): ChatItem {
     atMs: shownAtMs({ place: message.place, arrivedAtMs: Date.parse(message.arrivedAt) }),
     ...(shownState !== '' && { state: shownState }),
     ...(kind === 'text' && { actions: actionsOf(message) }),
-    isAlarming: isDoubtful || hasFailed || note === 'key-changed' || note === 'messages-lost',
+    isAlarming:
+      isDoubtful ||
+      message.isAfterRemoval === true ||
+      hasFailed ||
+      note === 'key-changed' ||
+      note === 'messages-lost',
   }
 }

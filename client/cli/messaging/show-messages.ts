@@ -42,6 +42,7 @@ export function messageData(message: Message) {
     state,
     deliveries,
     isDoubtful,
+    isAfterRemoval: message.isAfterRemoval,
     isBrought,
     file: fileData(message),
     upload,
@@ -98,6 +99,7 @@ export function joiningData({ key, title, names, askedAtMs, state }: Joining) {
 /** What became of a text. */
 interface Remarked extends Progress {
   readonly isDoubtful?: boolean | undefined
+  readonly isAfterRemoval?: boolean | undefined
   readonly upload?: Upload | undefined
   readonly edited?: Progress | undefined
 }
@@ -113,6 +115,7 @@ interface Told extends Noted, Remarked {
 }
 
 interface Noted extends Pick<Message, 'sender' | 'text'> {
+  readonly direction?: Message['direction']
   readonly note?: NoteKind | undefined
   readonly names?: readonly string[] | undefined
 }
@@ -133,7 +136,8 @@ export function remarkText(message: Remarked): string {
   const { edited, upload, isDoubtful } = message
   // Where it was edited, what became of that tells more.
   const state = stateText(edited?.state === undefined ? message : { ...edited, isDoubtful })
-  const remarks = [edited && 'edited', state, uploadWords(upload)]
+  const removal = message.isAfterRemoval ? 'from a device that had just been removed' : undefined
+  const remarks = [edited && 'edited', removal, state, uploadWords(upload)]
   return remarks.filter((one) => one !== undefined).join(', ')
 }
 
@@ -143,7 +147,7 @@ function sentenceOf(message: Told): string {
 }
 
 /** What happened, as a sentence. */
-export function noteText({ note, sender, names = [], text }: Noted): string {
+export function noteText({ note, sender, direction, names = [], text }: Noted): string {
   const whom = names.join(', ')
   const because = text === '' ? '' : `: ${text}`
   const sentences: Readonly<Record<NoteKind, string>> = {
@@ -159,7 +163,7 @@ export function noteText({ note, sender, names = [], text }: Noted): string {
     left: `${whom === '' ? sender : whom} left.`,
     renamed: `${sender} renamed the group to '${text}'.`,
     recreated: `${sender} restarted this conversation${because}.`,
-    lifetime: lifetimeNote(names[0], Number(text) * 1_000),
+    lifetime: lifetimeNote(names[0], direction === 'in' ? sender : undefined, Number(text) * 1_000),
     deleted: `${sender} deleted this message.`,
     'unknown-members': 'You have no other chat with anyone in this group.',
     'messages-lost': `Messages from ${sender} may be missing${because}.`,
@@ -178,12 +182,17 @@ function addedText(member: string, whom: string, entry: string): string {
   return sentences[entry] ?? `${member} added ${whom}.`
 }
 
-/** @param who has set it; undefined: nobody knows */
-function lifetimeNote(who: string | undefined, lifetimeMs: number): string {
+/** @param who has set it, if that is known @param reporter the member who passed it on */
+function lifetimeNote(
+  who: string | undefined,
+  reporter: string | undefined,
+  lifetimeMs: number,
+): string {
   if (who === undefined) {
+    const source = reporter === undefined ? '' : `, according to ${reporter}`
     return lifetimeMs === 0
-      ? 'Disappearing messages are off.'
-      : `Messages disappear after ${lifetimeText(lifetimeMs)}.`
+      ? `Disappearing messages are off${source}.`
+      : `Messages disappear after ${lifetimeText(lifetimeMs)}${source}.`
   }
   return lifetimeMs === 0
     ? `${who} turned off disappearing messages.`

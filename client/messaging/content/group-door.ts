@@ -33,6 +33,8 @@ export interface KnockContent {
   readonly sentAtMs: number
   /** Absent: the name waits. Else the sender has just added it, by this rule. */
   readonly admitted?: GroupEntry
+  /** The signed `Knock`, not yet verified. */
+  readonly request?: Uint8Array
 }
 
 export const groupEntries = ['by-hand', 'known', 'anybody'] as const
@@ -66,8 +68,9 @@ export function readGroupLink(message: wire.GroupLinkContent.$Properties): Group
 }
 
 export function writeKnock(content: KnockContent): wire.KnockContent.$Properties {
-  const { id, name, deviceKey: device, sentAtMs, admitted } = content
-  return { id, name, device, sentAtMs, admitted: numbered.indexOf(admitted) }
+  const { id, name, deviceKey: device, sentAtMs, admitted, request } = content
+  const fields = { id, name, device, sentAtMs, admitted: numbered.indexOf(admitted) }
+  return request === undefined ? fields : { ...fields, request }
 }
 
 export function readKnock(message: wire.KnockContent.$Properties): KnockContent {
@@ -79,5 +82,6 @@ export function readKnock(message: wire.KnockContent.$Properties): KnockContent 
     deviceKey: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device'),
     sentAtMs: expectTime(message.sentAtMs, 'Sent at'),
     ...(admitted && { admitted }),
+    ...(message.request?.length && { request: message.request }),
   }
 }

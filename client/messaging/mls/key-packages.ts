@@ -55,6 +55,8 @@ export const wholeTextType = 0xf52d
 export const textStateType = 0xf52e
 /** Says that a device knows reactions, edits, deletions, lifetimes and texts with files. */
 export const reactionType = 0xf52f
+/** Says that a device accepts the requester's signature in a forwarded join request. */
+export const signedRequestType = 0xf530
 
 /** What every device of Rookery can do, and says of itself. */
 export const capabilities: Capabilities = {
@@ -63,6 +65,7 @@ export const capabilities: Capabilities = {
   extensions: [
     ...[factsType, lastResortType, secretOrderType, wholeTextType, textStateType],
     reactionType,
+    signedRequestType,
   ],
   proposals: [],
   credentials: ['basic'],

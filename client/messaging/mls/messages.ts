@@ -39,10 +39,8 @@ export type Received =
   | {
       readonly kind: 'application'
       readonly group: Group
-      /** The member whose device signed it, as it was in the message's epoch. */
+      /** The member whose device signed it, as it was in the message's epoch. It may have been removed since. */
       readonly sender: Member
-      /** Whether that device is still a member: what one that was removed sent before may come later. */
-      readonly isSenderMember: boolean
       /** Who can read it: the members of its epoch. */
       readonly audience: readonly Member[]
       readonly epoch: number
@@ -204,7 +202,6 @@ async function receiveApplication(
     kind: 'application',
     group: { mls: result.newState },
     sender,
-    isSenderMember: membersOf(state.ratchetTree).some((member) => isSameDevice(member, sender)),
     audience,
     epoch: Number(message.epoch),
     content: result.message,

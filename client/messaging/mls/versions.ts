@@ -5,6 +5,7 @@ import {
   decodeKeyPackage,
   reactionType,
   secretOrderType,
+  signedRequestType,
   textStateType,
   wholeTextType,
 } from './key-packages.js'
@@ -33,6 +34,11 @@ export function knowsTextStates(group: Group, leafIndex: number): boolean {
  */
 export function announcesReactions(group: Group, leafIndex: number): boolean {
   return announces(group, leafIndex, reactionType)
+}
+
+/** Whether a member's leaf says that its client accepts the signature in a forwarded join request. */
+export function acceptsSignedRequests(group: Group, leafIndex: number): boolean {
+  return announces(group, leafIndex, signedRequestType)
 }
 
 function announces(group: Group, leafIndex: number, type: number): boolean {

@@ -58,6 +58,8 @@ export interface Message {
   readonly deliveries?: Readonly<Record<string, Delivery>>
   /** It came while the sender's key was changed and not accepted: perhaps it is from somebody else. */
   readonly isDoubtful: boolean
+  /** It arrived within 15 minutes after its sender's device was removed from the name or the group. Absent: no. */
+  readonly isAfterRemoval?: boolean
   /** Another device of ours has brought it along: that its sender wrote it is known by the word of that device alone. */
   readonly isBrought?: boolean
   /** Absent: `text` is what was said first. */

@@ -3,6 +3,7 @@ import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import { hasVisibleCharacter } from '../../content/group-title.js'
 import { expectShowable } from '../../content/showable.js'
 import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
@@ -21,12 +22,10 @@ import { queueLeftNote } from './left-notes.js'
 import { foundGroup, gatherPackages } from './new-group.js'
 import { foundPair } from './new-pair.js'
 
-const visible = /[^\s\p{Default_Ignorable_Code_Point}]/u
-
 /** @throws ClientError `invalid-input` */
 export function expectTitle(title: string): string {
   try {
-    if (!visible.test(title)) throw new RefusedError('malformed', 'A group needs a title.')
+    if (!hasVisibleCharacter(title)) throw new RefusedError('malformed', 'A group needs a title.')
     return expectShowable(title, groupTitleLengthMax, 'line', 'Title')
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause

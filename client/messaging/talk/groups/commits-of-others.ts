@@ -7,6 +7,7 @@ import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, keepGroup, namesOf, openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
 import { followRegistration, forgetAdditions, giveUpChange } from '../records/pending-changes.js'
+import { recordCommit } from '../records/removed-senders.js'
 import { conversationOf } from '../records/views.js'
 import { commitTriesMax } from '../state/limits.js'
 import { type MessengerParts, repeatAtMs } from '../state/messenger-parts.js'
@@ -90,6 +91,7 @@ export function noteMembers(
   after: GroupRow,
   admissions: readonly Admission[] = [],
 ): void {
+  recordCommit(parts, transaction, before, after)
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
   const had = namesOf(before)

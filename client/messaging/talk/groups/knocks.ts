@@ -12,10 +12,11 @@ import {
   type Knock,
   type RefusalReason,
 } from '../../content/knock.js'
+import { acceptsSignedRequests } from '../../mls/versions.js'
 import { putLetters } from '../outgoing/letters.js'
 import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted, isChanged } from '../records/contacts.js'
-import { expectGroup, hasKey, namesOf, writingGroup } from '../records/group-states.js'
+import { expectGroup, hasKey, namesOf, openGroup, writingGroup } from '../records/group-states.js'
 import { putChange } from '../records/pending-changes.js'
 import { reactingNames } from '../records/reacting-devices.js'
 import { conversationOf } from '../records/views.js'
@@ -44,16 +45,9 @@ type WithDoor = ConversationRow & { readonly door: DoorPart }
 
 /** Somebody asks us, beside MLS. */
 export async function takeKnock(parts: MessengerParts, message: Uint8Array): Promise<void> {
-  const { transactions, federationId, engine, timeMs, name } = parts
-  let knock: Knock
-  try {
-    knock = decodeKnock(federationId, engine.signatures, message)
-  } catch (error) {
-    // Strangers can send anything: nobody can do anything about it.
-    if (error instanceof RefusedError) return
-    throw error
-  }
-  if (knock.name === name || Math.abs(timeMs() - knock.sentAtMs) > ageMsMax) return
+  const { transactions } = parts
+  const knock = verifiedKnock(parts, message)
+  if (knock === undefined) return
   await transactions.step(async (transaction) => {
     const rows = transaction.list('conversations').filter(hasDoor)
     const row = rows.find(({ door }) => door.link && isOfLink(knock, door.link.secret))
@@ -62,13 +56,27 @@ export async function takeKnock(parts: MessengerParts, message: Uint8Array): Pro
     // Any member can say that a group goes on in one that nobody is in.
     const isLeft = transaction.find('conversations', row?.successor ?? '') !== undefined
     if (row !== undefined && !isLeft) {
-      if (row.standing === 'open') keepKnock(parts, transaction, row, knock, 'unchecked')
+      if (row.standing === 'open')
+        keepKnock(parts, transaction, row, { ...knock, request: message }, 'unchecked')
       return
     }
     const ended =
       row ?? rows.find(({ door }) => door.former.some((secret) => isOfLink(knock, secret)))
     if (ended !== undefined) await refuse(parts, transaction, ended, knock, 'withdrawn')
   })
+}
+
+/** Returns the request, if it is recent and signed by the device that it names. */
+function verifiedKnock(parts: MessengerParts, message: Uint8Array): Knock | undefined {
+  try {
+    const knock = decodeKnock(parts.federationId, parts.engine.signatures, message)
+    const isRecent = Math.abs(parts.timeMs() - knock.sentAtMs) <= ageMsMax
+    return isRecent && knock.name !== parts.name ? knock : undefined
+  } catch (error) {
+    // Strangers can send anything, so a warning would be of no use.
+    if (error instanceof RefusedError) return undefined
+    throw error
+  }
 }
 
 function hasDoor(row: ConversationRow): row is WithDoor {
@@ -112,9 +120,10 @@ function keepKnock(
   parts: MessengerParts,
   transaction: Transaction,
   row: WithDoor,
-  { id, name, deviceKey }: Asking,
+  { id, name, deviceKey, request }: Asking & Pick<KnockPart, 'request'>,
   state: KnockPart['state'],
 ): WithDoor | undefined {
+  if (transaction.find('contacts', name)?.isBlocked) return undefined
   const nowMs = parts.timeMs()
   const { door } = row
   const knocks = door.knocks.filter(({ atMs }) => Math.abs(nowMs - atMs) <= ageMsMax)
@@ -128,7 +137,16 @@ function keepKnock(
   if (!isAcquainted(transaction, { name, deviceKey })) {
     if (knocksOfDay === undefined || waiting.length >= knocksMax) return undefined
   }
-  const knock: KnockPart = { name, id, deviceKey, atMs: nowMs, state, attempts: 0, dueAtMs: 0 }
+  const knock: KnockPart = {
+    name,
+    id,
+    deviceKey,
+    atMs: nowMs,
+    state,
+    attempts: 0,
+    dueAtMs: 0,
+    ...(state === 'unchecked' && request && { request }),
+  }
   const after = {
     ...row,
     door: {
@@ -244,14 +262,31 @@ async function tellOthers(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
-  { id, name, deviceKey, atMs }: KnockPart,
+  { id, name, deviceKey, atMs, request }: KnockPart,
 ): Promise<void> {
   const names = await reactingNames(parts, transaction, group, namesOf(group))
-  const content: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs }
-  await queueContent(parts, transaction, group, content, { names })
+  const state = await openGroup(parts, transaction, group.key)
+  const older = group.members
+    .filter(
+      ({ leafIndex }) => leafIndex !== group.ownLeaf && !acceptsSignedRequests(state, leafIndex),
+    )
+    .map((member) => member.name)
+  const unsigned: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs }
+  const variants = [
+    [request ? { ...unsigned, request } : unsigned, names.filter((one) => !older.includes(one))],
+    [unsigned, names.filter((one) => older.includes(one))],
+  ] as const
+  for (const [content, recipients] of variants) {
+    const current = transaction.find('groups', group.key) ?? group
+    if (recipients.length === 0) continue
+    await queueContent(parts, transaction, current, content, { names: recipients })
+  }
 }
 
-/** Another member was asked, and has looked the name up. */
+/**
+ * Handles a request that another member has forwarded. That member could have invented it, to learn who our contacts are. So
+ * only a request with the requester's signature is approved automatically.
+ */
 export function takeKnockOf(
   parts: MessengerParts,
   transaction: Transaction,
@@ -259,14 +294,34 @@ export function takeKnockOf(
   content: KnockContent,
 ): void {
   if (conversation.standing !== 'open' || !hasDoor(conversation)) return
-  const { name } = content
+  const { name, request } = content
   if (namesOf(group).includes(name)) return
-  const kept = keepKnock(parts, transaction, conversation, content, 'waiting')
-  if (kept === undefined || !comesIn(transaction, conversation, content)) return
+  if (request !== undefined && !isSignedBy(parts, conversation.door, content, request)) return
+  // An unsigned request for the same name may have come first.
+  const isWaiting = conversation.door.knocks.some(
+    (one) => one.name === name && one.state === 'waiting',
+  )
+  const kept = isWaiting
+    ? conversation
+    : keepKnock(parts, transaction, conversation, content, 'waiting')
+  if (kept === undefined || request === undefined) return
+  if (!comesIn(transaction, conversation, content)) return
   // Several may know the name: the first change is enough.
   const delayMs = drawnBelow(parts.timings.spreadMs, parts.random)
   putChange(parts, transaction, group.key, { want: 'add', name, delayMs })
   putKnock(parts, transaction, kept, name, admittedBy(kept))
+}
+
+/** Whether the request is by the named device, and for the current link of this group. */
+function isSignedBy(
+  parts: MessengerParts,
+  { link }: DoorPart,
+  { name, deviceKey }: Asking,
+  request: Uint8Array,
+): boolean {
+  const knock = verifiedKnock(parts, request)
+  if (knock === undefined || link === undefined || !isOfLink(knock, link.secret)) return false
+  return knock.name === name && hasKey([knock.deviceKey], deviceKey)
 }
 
 function admittedBy({ door }: WithDoor): Pick<KnockPart, 'admitted'> {

@@ -10,6 +10,7 @@ import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, groupsOf, hasKey, keepGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
 import { followRegistration, unseenSequence } from '../records/pending-changes.js'
+import { forgetRemovals } from '../records/removed-senders.js'
 import { conversationOf } from '../records/views.js'
 import {
   conversationsMax,
@@ -92,6 +93,14 @@ async function follow(
     // What it says to us alone is answered when it says something. A new text of a deleted stranger is a new request.
     return facts.kind === 'pair' ? wake(transaction, key) : decline(parts, transaction, key)
   }
+  const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
+  const isBlocked = transaction.find('contacts', inviter)?.isBlocked
+  if (isOut && isBlocked && facts.kind === 'group' && !isAsked) {
+    // The group is kept apart from its former conversation, so that nothing of it is shown there.
+    dropGroup(transaction, key)
+    keepGroup(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
+    return decline(parts, transaction, key)
+  }
   const conversation = joinedConversation(parts, transaction, facts, inviter, isWelcome)
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') wantHeld(parts, transaction, conversation.key)
@@ -99,6 +108,7 @@ async function follow(
   else if (conversation.kind === 'pair')
     await supersede(parts, transaction, conversation, key, facts.creatorName)
   const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
+  forgetRemovals(transaction, group)
   // A device that comes to a group that its name is in already has not seen what was said before.
   const isOfName = facts.kind === 'pair' || hasOtherDevices(parts, facts)
   const isLater = facts.epoch > 1 && (inviter === parts.name || (isOfName && !isAsked))

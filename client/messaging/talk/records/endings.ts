@@ -74,19 +74,24 @@ export function lifetimeSince(
   return lifetime !== undefined && sentAtMs >= lifetime.setAtMs ? lifetime : undefined
 }
 
-/** We hear only now that texts go which were written since then: so they do everywhere else. */
+/**
+ * Applies a lifetime to messages that were read or written while its announcement waited in our mailbox. Earlier messages
+ * stay, whatever time the announcement claims: its sender could backdate it.
+ */
 export async function endThoseSince(
   parts: MessengerParts,
   transaction: Transaction,
   conversation: string,
   lifetime: TextLifetime,
+  announcedAtMs: number,
 ): Promise<void> {
   if (lifetime.seconds === 0) return
   for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
     const page = await transaction.page(conversation, before, pageRows)
     for (const row of page) {
       const isMeant = row.kind === 'text' && row.lifetime === undefined && !row.isDeleted
-      if (!isMeant || lifetimeSince(lifetime, row.sentAtMs) === undefined) continue
+      if (!isMeant || row.arrivedAtMs < announcedAtMs) continue
+      if (lifetimeSince(lifetime, row.sentAtMs) === undefined) continue
       const after = { ...row, lifetime }
       const endsAtMs = await endOfKnown(parts, transaction, after)
       if (endsAtMs === undefined) transaction.put('history', after)
@@ -94,7 +99,7 @@ export async function endThoseSince(
     }
     const last = page.at(-1)
     before = last?.place ?? 0
-    isMore = page.length === pageRows && (last?.arrivedAtMs ?? 0) >= lifetime.setAtMs
+    isMore = page.length === pageRows && (last?.arrivedAtMs ?? 0) >= announcedAtMs
   }
 }
 

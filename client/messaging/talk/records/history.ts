@@ -109,6 +109,7 @@ export interface Said {
   readonly upload?: Upload | undefined
   readonly deliveries?: Readonly<Record<string, Delivery>>
   readonly isDoubtful?: boolean
+  readonly isAfterRemoval?: boolean
   /** It comes by an edit. */
   readonly versions?: readonly TextVersion[]
   readonly lifetime?: TextLifetime | undefined
@@ -289,7 +290,7 @@ export async function rowsOf(
 export function messageOf(row: HistoryRow): Message {
   const { key, conversation, kind, direction, sender, text, note, names, deliveries } = row
   const { sentAtMs, arrivedAtMs, place = 0, isDoubtful = false, replyTo, file, isDeleted } = row
-  const { upload, isBrought } = row
+  const { upload, isBrought, isAfterRemoval } = row
   const reactions = shownReactions(row.reactions)
   const edited = editedOf(row)
   return {
@@ -311,6 +312,7 @@ export function messageOf(row: HistoryRow): Message {
     arrivedAtMs,
     place,
     isDoubtful,
+    ...(isAfterRemoval && { isAfterRemoval }),
     ...(isBrought && { isBrought }),
     ...(edited && { edited }),
     ...(reactions.length > 0 && { reactions }),

@@ -17,7 +17,7 @@ export function conversationOf(
   const changes = reading.list('wishes').filter((change) => change.group === group?.key)
   const isComing = (name: string) => changes.some((one) => one.want === 'add' && one.name === name)
   const knocks = (standing === 'open' ? (door?.knocks ?? []) : [])
-    .filter(({ state }) => state === 'waiting')
+    .filter(({ state, name }) => state === 'waiting' && !reading.find('contacts', name)?.isBlocked)
     .map(({ name, atMs }) => ({ name, atMs, isComing: isComing(name) }))
   return {
     key,

@@ -74,7 +74,7 @@ export type NoteKind =
   /** We came in by a link, and have no other chat with any member. */
   | 'unknown-members'
   | 'key-changed'
-  /** Texts stay for so many seconds from now on, as its text says; 0: for good. Without names nobody knows who has set it. */
+  /** Texts stay for so many seconds from now on, as its text says; 0: for good. Without names the sender has only reported it. */
   | 'lifetime'
   /** Instead of a text that its writer has deleted: no row says it, but `isDeleted`. */
   | 'deleted'
@@ -145,6 +145,8 @@ export interface HistoryRow extends Row {
   readonly deliveries?: Readonly<Record<string, Delivery>>
   /** It came while the sender's key was changed and not accepted. */
   readonly isDoubtful?: boolean
+  /** It arrived shortly after its sender's device was removed. */
+  readonly isAfterRemoval?: boolean
   readonly reactions?: Reactions
   /** Of an edited text: what it was, and last what it is. */
   readonly versions?: readonly TextVersion[]
@@ -246,6 +248,8 @@ export interface KnockPart {
   readonly atMs: number
   /** unchecked: whether the name has this device is not known yet; declined: the user does not want to see it. */
   readonly state: 'unchecked' | 'waiting' | 'declined'
+  /** The signed `Knock`, if the requester sent it to us. We forward it to the other members. */
+  readonly request?: Uint8Array
   /** The rule by which this device is adding it. */
   readonly admitted?: GroupEntry
   readonly attempts: number
@@ -443,6 +447,8 @@ export interface ContactRow extends Row {
   readonly devices: readonly Uint8Array[]
   /** Since when the name has these devices, as far as we saw it change. */
   readonly devicesSinceMs?: number
+  /** When devices (hex) were recently taken off the registration (`../records/removed-senders.ts`). */
+  readonly unlistedAtMs?: Readonly<Record<string, number>>
   readonly firstSeenMs: number
   /** Mixnet addresses by device key (hex), for direct mode. */
   readonly addresses: Readonly<Record<string, { address: string; untilMs: number }>>

@@ -12,6 +12,7 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { HistoryRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { expectText } from '../user-input.js'
+import { isEditable } from './open-poll.js'
 import { expectNotBlocked } from './strangers.js'
 
 /** @throws ClientError `unknown-name`: there is no such text; `refused`: nothing can be said in its conversation */
@@ -86,6 +87,9 @@ export function edit(parts: MessengerParts, key: string, text: string): Promise<
     const row = await expectOwnText(parts, transaction, key)
     expectText(text, { file: row.file })
     if (text === row.text) return row
+    if (!isEditable(row.text, text)) {
+      throw new ClientError('refused', 'A poll cannot be edited. Send a new one instead.')
+    }
     const { conversation, sender: writer, id, sentAtMs, replyTo, file, lifetime, endsAtMs } = row
     const names = readersOf(parts, transaction, row)
     // Later than all that is known here, whatever the clocks say.

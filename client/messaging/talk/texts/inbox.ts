@@ -18,9 +18,10 @@ import { takeRejoinRequest } from '../groups/rejoin-requests.js'
 import { takeRemovalNotice } from '../groups/removals.js'
 import { askOwnDevices } from '../groups/unknown-groups.js'
 import { takeWelcome } from '../groups/welcomes.js'
-import { openGroup } from '../records/group-states.js'
+import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
 import { arrivalOf, putNote } from '../records/history.js'
 import { putChange } from '../records/pending-changes.js'
+import { recordRemoval } from '../records/removed-senders.js'
 import { seenMax, waitingMax, waitingOfGroupMax } from '../state/limits.js'
 import {
   canRepeat,
@@ -170,7 +171,7 @@ async function takePrivate(
       await takeApplication(parts, transaction, row, received, post.arrivedAtMs)
       return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'commit':
-      await takeUnproven(parts, transaction, row, received, post.message)
+      await takeUnproven(parts, transaction, row, received, post)
       if (received.isSelfRemoved) return
       return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'future-epoch':
@@ -203,13 +204,20 @@ async function takeUnproven(
   transaction: Transaction,
   row: GroupRow,
   received: Commit,
-  message: Uint8Array,
+  { message, arrivedAtMs }: Post,
 ): Promise<void> {
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
   const unproven = withLater(earlier, await unprovenOf(parts, transaction, row, message, isHeld))
   if (!isHeld) await takeCommit(parts, transaction, row, received)
-  if (transaction.find('groups', row.key) !== undefined) transaction.put('unproven', unproven)
+  const after = transaction.find('groups', row.key)
+  if (after === undefined) return
+  transaction.put('unproven', unproven)
+  // A device that was offline reads the commit late. The removal counts from its arrival in the mailbox.
+  const removed = received.removed.filter(
+    (one) => !hasKey(leavesOf(after, one.name), one.deviceKey),
+  )
+  recordRemoval(transaction, row.key, removed, arrivedAtMs)
 }
 
 // ---------------------------------------------------------------- what cannot be read yet

@@ -39,10 +39,12 @@ import { keepAfterMessage, leavesOf, namesOf } from '../records/group-states.js'
 import { putDelivery, putNote } from '../records/history.js'
 import { forgetAdditionsOf, othersBefore, putChange } from '../records/pending-changes.js'
 import { noteReacting } from '../records/reacting-devices.js'
+import { recordRemoval } from '../records/removed-senders.js'
 import { conversationOf } from '../records/views.js'
 import { type MessengerParts, textKey } from '../state/messenger-parts.js'
 import type { ConversationRow, GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
+import { checkAuthority, checkUnreadable } from './authority.js'
 import { takeClearing } from './delete-conversation.js'
 import { takeHistoryStep } from './history-transfers.js'
 import { takeDeletion, takeReaction } from './incoming-amendments.js'
@@ -63,9 +65,15 @@ export async function takeApplication(
   arrivedAtMs: number,
 ): Promise<void> {
   const { sender } = received
-  const isConfirmed = row.isConfirmed || sender.name !== parts.name
+  const content = contentOf(received.content)
+  const verdict =
+    typeof content === 'string'
+      ? checkUnreadable(parts, transaction, { group: row, sender, arrivedAtMs })
+      : checkAuthority(parts, transaction, { group: row, sender, content, arrivedAtMs })
+  const isAccepted = verdict === 'accepted'
+  const isConfirmed = row.isConfirmed || (isAccepted && sender.name !== parts.name)
   const group = keepAfterMessage(parts, transaction, received.group, { ...row, isConfirmed })
-  settleInvitations(transaction, group.key, sender)
+  if (isAccepted) settleInvitations(transaction, group.key, sender)
   const unreadable = (sentence: string) => {
     const { conversation } = group
     transaction.tell({ kind: 'warning', code: 'unreadable', sentence, conversation })
@@ -75,34 +83,35 @@ export async function takeApplication(
       `A message from '${sender.name}' is hidden: it was sent from an unknown device.`,
     )
   }
-  const content = contentOf(received.content)
+  if (verdict === 'refused') return
   if (typeof content === 'string') {
     takeRefused(parts, transaction, group, received)
     return unreadable(
       `'${sender.name}' sent something that this version of Rookery cannot show: ${content}`,
     )
   }
+  const conversation = transaction.find('conversations', group.conversation)
+  const isByEarlierVersion = hasEarlierVersion(received.group, sender.leafIndex)
+  const audience = namesOf({ members: received.audience })
+  const scene = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
+  if (!isAccepted) {
+    if (conversation === undefined || content.kind !== 'text') return
+    return takeText(parts, transaction, { ...scene, conversation, isAfterRemoval: true }, content)
+  }
   learnProgram(transaction, received, content)
   const { contactWord } = content.kind === 'text' ? content : {}
   if (contactWord) learnWord(parts, transaction, sender.name, contactWord)
   const isAsked = knowsTextStates(received.group, sender.leafIndex)
   if (content.kind === 'decision') {
-    if (sender.name !== parts.name) return
     const take = content.decision === 'cleared' ? takeClearing : takeDecision
     return take(parts, transaction, group.conversation, content)
   }
   if (content.kind === 'history') {
-    if (sender.name !== parts.name) return
     return takeHistoryStep(parts, transaction, group, sender.deviceKey, content)
   }
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
   if (content.kind === 'profile') return takeProfile(parts, transaction, group, sender, content)
-  // What a member said before it was removed is still read; what it says afterwards it cannot encrypt.
-  const conversation = transaction.find('conversations', group.conversation)
-  const isByEarlierVersion = hasEarlierVersion(received.group, sender.leafIndex)
-  const audience = namesOf({ members: received.audience })
-  const scene = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
   if (conversation !== undefined) {
     await apply(parts, transaction, { ...scene, conversation }, content)
   } else if (content.kind === 'text' || content.kind === 'edit') {
@@ -289,11 +298,11 @@ async function takeTextState(
 async function takeAddress(
   parts: MessengerParts,
   transaction: Transaction,
-  { group, conversation, sender }: Scene,
+  { group, sender }: Scene,
   { address, expiresAtMs }: Extract<Content, { kind: 'direct-address' }>,
 ): Promise<void> {
   const contact = transaction.find('contacts', sender.name)
-  if (contact === undefined || conversation.kind !== 'pair' || sender.name === parts.name) return
+  if (contact === undefined || sender.name === parts.name) return
   const addresses: Record<string, { address: string; untilMs: number }> = {}
   // Of devices that are members: what is kept does not grow.
   for (const deviceKey of leavesOf(group, sender.name)) {
@@ -331,7 +340,6 @@ async function takeGroupNote(
 ): Promise<void> {
   const { group, conversation, sender } = scene
   putNoteOf(parts, transaction, scene, content)
-  if (conversation.kind === 'pair') return
   const changed = afterNote(parts, conversation, sender.name, content)
   transaction.put('conversations', changed)
   transaction.tell({
@@ -341,6 +349,8 @@ async function takeGroupNote(
   if (content.note !== 'left' || sender.name === parts.name) return
   // MLS lets only others remove a member: each of us would, one after the other, until one has.
   const gone = leavesOf(group, sender.name)
+  const devices = gone.map((deviceKey) => ({ deviceKey }))
+  recordRemoval(transaction, group.key, devices, scene.arrivedAtMs)
   const delayMs = othersBefore(group, '', gone) * parts.timings.turnMs
   forgetAdditionsOf(transaction, group.key, sender.name)
   putChange(parts, transaction, group.key, { want: 'remove', name: sender.name, delayMs })

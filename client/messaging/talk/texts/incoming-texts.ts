@@ -11,7 +11,8 @@ import { withVersion } from '../records/text-versions.js'
 import { type MessengerParts, textKey } from '../state/messenger-parts.js'
 import type { Delivery, HistoryRow, TextVersion } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
-import { hold, owe } from './receipts.js'
+import { isEditable } from './open-poll.js'
+import { hold, owe, refuse } from './receipts.js'
 import { comeOf, keeping, type Scene } from './scene.js'
 import { learnLifetime } from './set-lifetime.js'
 import { takeUp } from './strangers.js'
@@ -32,7 +33,11 @@ export async function takeText(
   const key = textKey(conversation.key, sender.name, textId)
   const version = { id, text, atMs: isEdit ? content.editedAtMs : content.sentAtMs }
   const before = await transaction.get('history', key)
+  if (before !== undefined && scene.isAfterRemoval) return
   const amended = before && withVersion(before, version)
+  if (amended && !isEditable(before.text, text)) {
+    return takeEditedPoll(parts, transaction, scene, before, content)
+  }
   // Whoever has the edit needs no text any more.
   const comes = (isEdit ? [textId, id] : [id]).map((one) => comeOf(conversation.key, scene, one))
   const isDeleted = before === undefined && (await earlyAmendments(transaction, key)).isDeleted
@@ -59,12 +64,27 @@ export async function takeText(
   // A copy that was still on its way when the user deleted the conversation.
   if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)
-  // Perhaps it is somebody else, who must not have texts of others disappear.
-  if (!(contact && isChanged(contact)))
-    learnLifetime(parts, transaction, conversation.key, content.lifetime)
+  // The sender may be an impostor, who must not make messages of others disappear.
+  if (!scene.isAfterRemoval && !(contact && isChanged(contact)) && content.lifetime) {
+    await learnLifetime(parts, transaction, scene, content.lifetime, 'reported')
+  }
   // The user has answered on another device, and so accepted whoever began this.
-  if (isOwn) takeUp(parts, transaction, conversation.key)
+  if (isOwn && !scene.isAfterRemoval) takeUp(parts, transaction, conversation.key)
   await putNewText(parts, transaction, scene, content, isEdit ? version : undefined)
+}
+
+/** Refuses the edit of a poll. If the edit has overtaken the original, the original replaces it. */
+function takeEditedPoll(
+  parts: MessengerParts,
+  transaction: Transaction,
+  scene: Scene,
+  { versions: _, ...before }: HistoryRow,
+  content: TextContent | EditContent,
+): void {
+  if (content.kind === 'text') putAmended(transaction, { ...before, text: content.text })
+  if (scene.sender.name === parts.name) return
+  const answer = content.kind === 'text' ? owe : refuse
+  answer(parts, transaction, comeOf(scene.conversation.key, scene, content.id))
 }
 
 /** Until now only another device of ours has said what was written. @returns undefined: that is not so, or more was said since */
@@ -98,7 +118,7 @@ function marked(transaction: Transaction, { sender }: Scene, row: HistoryRow): H
 async function putNewText(
   parts: MessengerParts,
   transaction: Transaction,
-  { audience, conversation, sender, arrivedAtMs }: Scene,
+  { audience, conversation, sender, arrivedAtMs, isAfterRemoval }: Scene,
   content: TextContent | EditContent,
   edit: TextVersion | undefined,
 ): Promise<void> {
@@ -114,7 +134,8 @@ async function putNewText(
   // It is gone where it was written.
   if (endsAtMs !== undefined && endsAtMs <= parts.timeMs()) {
     const place = placeOf(sentAtMs, arrivedAtMs, 0)
-    await noteAnswered(parts, transaction, { conversation: conversation.key, place, sentAtMs })
+    const answer = { conversation: conversation.key, place, sentAtMs }
+    if (!isAfterRemoval) await noteAnswered(parts, transaction, answer)
     return keepAmendments(transaction, key, { isDeleted: true })
   }
   const deliveries: Record<string, Delivery> = {}
@@ -136,6 +157,7 @@ async function putNewText(
     ...(edit && { versions: [edit] }),
     ...(isOwn && { deliveries }),
     ...(contact && isChanged(contact) && { isDoubtful: true }),
+    ...(isAfterRemoval && { isAfterRemoval }),
   })
-  if (isOwn) await noteAnswered(parts, transaction, row)
+  if (isOwn && !isAfterRemoval) await noteAnswered(parts, transaction, row)
 }

@@ -16,6 +16,8 @@ export interface Scene {
   /** Names that can read it, in order. */
   readonly audience: readonly string[]
   readonly arrivedAtMs: number
+  /** The sender's device has just been removed (`authority.ts`). */
+  readonly isAfterRemoval?: boolean
 }
 
 export function comeOf(

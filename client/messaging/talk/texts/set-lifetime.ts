@@ -58,7 +58,7 @@ export async function setLifetime(
       await writingTimeMs(parts, transaction, key),
       isKnown ? before.setAtMs + 1 : 0,
     )
-    adopt(parts, transaction, row, { seconds, setAtMs }, parts.name)
+    adopt(parts, transaction, row, { seconds, setAtMs }, parts.name, 'set')
     // Where nobody was ever reached, the first text says it.
     if (row.groups.length === 0) return
     const amends = {
@@ -73,25 +73,28 @@ export async function setLifetime(
   })
 }
 
-/** @param who has set it; undefined: somebody, some time ago */
+/** `set`: the sender says that it has set the lifetime. `reported`: the sender only passes it on. */
+type Source = 'set' | 'reported'
+
 function adopt(
   parts: MessengerParts,
   transaction: Transaction,
   row: ConversationRow,
   lifetime: TextLifetime,
-  who: string | undefined,
+  sender: string,
+  source: Source,
 ): void {
   const { lifetimeBy: _, ...others } = row
-  const after = { ...others, lifetime, ...(who !== undefined && { lifetimeBy: who }) }
+  const after = { ...others, lifetime, ...(source === 'set' && { lifetimeBy: sender }) }
   transaction.put('conversations', after)
-  // That they stay is no news where they always did.
-  if (who !== undefined || lifetime.seconds !== (row.lifetime?.seconds ?? 0)) {
+  // A report that changes nothing needs no note.
+  if (source === 'set' || lifetime.seconds !== (row.lifetime?.seconds ?? 0)) {
     putNote(parts, transaction, {
       conversation: row.key,
       note: 'lifetime',
       text: `${lifetime.seconds}`,
-      sender: who ?? parts.name,
-      ...(who !== undefined && { names: [who] }),
+      sender,
+      ...(source === 'set' && { names: [sender] }),
     })
   }
   const conversation = conversationOf(transaction, after, parts.name)
@@ -109,37 +112,30 @@ export async function takeLifetime(
   // Perhaps it is somebody else. It comes again until it is confirmed.
   if (contact && isChanged(contact)) return
   if (!admit(parts, transaction, scene, id, '')) return
-  await learnLifetime(
-    parts,
-    transaction,
-    scene.conversation.key,
-    lifetime,
-    isKnown ? undefined : sender.name,
-  )
+  await learnLifetime(parts, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
 }
 
-/** @param who as in `adopt` */
 export async function learnLifetime(
   parts: MessengerParts,
   transaction: Transaction,
-  key: string,
-  lifetime: TextLifetime | undefined,
-  who?: string,
+  { conversation: { key }, sender, arrivedAtMs }: Scene,
+  lifetime: TextLifetime,
+  source: Source,
 ): Promise<void> {
   const row = transaction.find('conversations', key)
-  if (row === undefined || lifetime === undefined) return
+  if (row === undefined) return
   const { setAtMs, seconds } = row.lifetime ?? {}
-  // A text was faster than the word of who has set it.
+  // A message that reported the lifetime has overtaken its announcement.
   const isNamed =
     setAtMs === lifetime.setAtMs &&
     seconds === lifetime.seconds &&
-    who !== undefined &&
+    source === 'set' &&
     row.lifetimeBy === undefined
   const isImpossible = row.lifetime !== undefined && isFromFuture(parts, row.lifetime.setAtMs)
   const isNext = isImpossible && !isFromFuture(parts, lifetime.setAtMs)
   if (!isNamed && !isNext && !isLater(lifetime, row.lifetime)) return
-  adopt(parts, transaction, row, lifetime, who)
-  await endThoseSince(parts, transaction, key, lifetime)
+  adopt(parts, transaction, row, lifetime, sender.name, source)
+  await endThoseSince(parts, transaction, key, lifetime, arrivedAtMs)
 }
 
 /** Whoever comes into a conversation writes his first text as the others do. */

@@ -21,6 +21,7 @@ import {
   requestTextsMax,
 } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
+import { stepAsking } from '../state/step-asking.js'
 import type { ConversationRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { forgetHeld, isHolding, wantHeld, wantLater } from './receipts.js'
@@ -127,7 +128,8 @@ async function forget(parts: MessengerParts, transaction: Transaction, key: stri
  * @throws ClientError `unknown-name` for who is no contact
  */
 export function block(parts: MessengerParts, name: string): Promise<Contact> {
-  return parts.transactions.step(async (transaction) => {
+  return stepAsking(parts, async (transaction) => {
+    if (isInOurGroups(transaction, name)) pinContact(parts, transaction, name)
     const atMs = parts.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
     await tell(parts, transaction, pairKey(name), 'blocked', name, atMs)
@@ -138,6 +140,13 @@ export function block(parts: MessengerParts, name: string): Promise<Contact> {
     for (const { key } of requests) await forget(parts, transaction, key)
     return contact
   })
+}
+
+/** Whether the name is a member of one of our groups, or asks to join one. Such a name may never have been looked up. */
+function isInOurGroups(reading: Reading, name: string): boolean {
+  const members = reading.list('groups').flatMap((group) => group.members)
+  const requesters = reading.list('conversations').flatMap(({ door }) => door?.knocks ?? [])
+  return [...members, ...requesters].some((one) => one.name === name)
 }
 
 /** What was held is asked for. @throws ClientError as `block` */

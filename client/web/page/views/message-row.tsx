@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { shownAtMs } from '../../../library/chats/titles.js'
-import { openPollVotes, readOpenPoll } from '../../../library/polls/open-poll.js'
 import type { EditedText, Message } from '../../../messaging/talk/events.js'
+import { openPollVotes, readOpenPoll } from '../../../messaging/talk/texts/open-poll.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { pollLinkIn } from '../links.js'
 import { words } from '../words/words.js'
@@ -126,6 +126,7 @@ export function MessageRow(props: MessageRowProps) {
           </footer>
         </div>
         {isDoubtful && <p class="doubtful">{talk.doubtful}</p>}
+        {message.isAfterRemoval && <p class="doubtful">{talk.afterRemoval}</p>}
         {isHistoryOpen.value && edited !== undefined && <EarlierTexts edited={edited} />}
         {isExplained && <Deliveries progress={progress} />}
         {hasFailed && (

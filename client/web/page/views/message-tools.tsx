@@ -1,7 +1,7 @@
 /** Small buttons beside a message. On a phone there is only the last one, which has everything. */
 import type { RefObject } from 'preact'
-import { readOpenPoll } from '../../../library/polls/open-poll.js'
 import type { Message } from '../../../messaging/talk/events.js'
+import { readOpenPoll } from '../../../messaging/talk/texts/open-poll.js'
 import { words } from '../words/words.js'
 import { Icon } from './icon.js'
 import type { MessageActions } from './use-message-actions.js'

@@ -9,7 +9,7 @@ import {
   pollDaysMax,
   questionLengthMax,
 } from '../../../../proto/limits.js'
-import { openPollText } from '../../../library/polls/open-poll.js'
+import { openPollText } from '../../../messaging/talk/texts/open-poll.js'
 import type { Session } from '../page.js'
 import { explained, pollWords } from '../words/poll-words.js'
 import { submitted } from './form.js'

@@ -1,6 +1,6 @@
 /** An open poll: what people can choose, and who has chosen what. A vote is a reaction to the text. */
 import { useRef } from 'preact/hooks'
-import { type OpenPoll, openPollVotes } from '../../../library/polls/open-poll.js'
+import { type OpenPoll, openPollVotes } from '../../../messaging/talk/texts/open-poll.js'
 import { pollWords } from '../words/poll-words.js'
 import { words } from '../words/words.js'
 import type { PollCardProps } from './poll-card.js'

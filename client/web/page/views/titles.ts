@@ -78,7 +78,7 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
       return notes.deleted(who)
     case 'lifetime': {
       const time = text === '0' ? undefined : durationText(Number(text) * 1_000)
-      return names.length === 0 ? notes.lifetimeIs(time) : notes.lifetime(who, time)
+      return names.length === 0 ? notes.lifetimeIs(time, who) : notes.lifetime(who, time)
     }
     case 'unknown-members':
       return notes.unknownMembers

@@ -238,6 +238,7 @@ export const english = {
     tooLong: (length: number, most: number) =>
       `Too long: ${length} characters, the limit is ${most}. Send it in parts.`,
     doubtful: 'This may be from someone else: the sender’s key had changed.',
+    afterRemoval: 'This came from a device that had just been removed.',
   },
   files: {
     attach: 'Attach',
@@ -364,10 +365,12 @@ export const english = {
       time === undefined
         ? `${who ?? 'You'} turned off disappearing messages.`
         : `${who ?? 'You'} set new messages to disappear after ${time}.`,
-    lifetimeIs: (time: string | undefined) =>
-      time === undefined
-        ? 'Disappearing messages are off.'
-        : `New messages disappear after ${time}.`,
+    lifetimeIs: (time: string | undefined, reporter?: Who) => {
+      const source = reporter === undefined ? '' : `, according to ${reporter}`
+      return time === undefined
+        ? `Disappearing messages are off${source}.`
+        : `New messages disappear after ${time}${source}.`
+    },
     lost: (who: Who) =>
       who === undefined
         ? 'Some messages may be missing here.'

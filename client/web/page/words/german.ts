@@ -233,6 +233,7 @@ export const german: Words = {
     tooLong: (length, most) =>
       `Zu lang: ${length} Zeichen, erlaubt sind ${most}. Teile die Nachricht auf.`,
     doubtful: 'Vielleicht von jemand anderem: Der Schlüssel des Absenders hatte sich geändert.',
+    afterRemoval: 'Das kam von einem Gerät, das gerade entfernt worden war.',
   },
   files: {
     attach: 'Anhängen',
@@ -365,10 +366,12 @@ export const german: Words = {
       time === undefined
         ? `${did(who)} verschwindende Nachrichten ausgeschaltet.`
         : `${did(who)} eingestellt, dass neue Nachrichten nach ${dative(time)} verschwinden.`,
-    lifetimeIs: (time) =>
-      time === undefined
-        ? 'Verschwindende Nachrichten sind aus.'
-        : `Neue Nachrichten verschwinden nach ${dative(time)}.`,
+    lifetimeIs: (time, reporter?) => {
+      const source = reporter === undefined ? '' : ` laut ${reporter}`
+      return time === undefined
+        ? `Verschwindende Nachrichten sind${source} aus.`
+        : `Neue Nachrichten verschwinden${source} nach ${dative(time)}.`
+    },
     lost: (who) =>
       who === undefined
         ? 'Hier fehlen vielleicht Nachrichten.'

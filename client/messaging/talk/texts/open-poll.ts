@@ -2,10 +2,10 @@
  * Open polls: an ordinary text with a question and choices, for a group or for two. People vote by reacting with the emoji of a
  * choice, and everybody sees who chose what. Earlier programs show the text, and take the reactions.
  */
-import { choicesMax } from '../../../proto/limits.js'
-import { choicesFault, questionFault } from '../../../proto/polls/poll-file.js'
-import { ClientError } from '../../core/errors.js'
-import type { Reaction } from '../../messaging/talk/events.js'
+import { choicesMax } from '../../../../proto/limits.js'
+import { choicesFault, questionFault } from '../../../../proto/polls/poll-file.js'
+import { ClientError } from '../../../core/errors.js'
+import type { Reaction } from '../events.js'
 
 /** A text that `openPollText` could have made. */
 export interface OpenPoll {
@@ -71,4 +71,9 @@ export function openPollVotes(
 
 function plain(emoji: string): string {
   return emoji.replace('\ufe0f', '')
+}
+
+/** Votes name a choice by its position, so neither a poll nor a text that would become one can be edited. */
+export function isEditable(before: string, after: string): boolean {
+  return readOpenPoll(before) === undefined && readOpenPoll(after) === undefined
 }

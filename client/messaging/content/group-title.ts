@@ -1,0 +1,12 @@
+import { groupTitleLengthMax } from '../../../proto/limits.js'
+
+const visible = /[^\s\p{Default_Ignorable_Code_Point}]/u
+
+export function hasVisibleCharacter(text: string): boolean {
+  return visible.test(text)
+}
+
+/** Whether a line of showable text can be the title of a group. */
+export function isTitle(line: string): boolean {
+  return hasVisibleCharacter(line) && line.length <= groupTitleLengthMax
+}
