@@ -348,6 +348,7 @@ function readLifetime(lifetime: JsonReader): TextLifetime {
 const noteKinds: readonly NoteKind[] = [
   ...(['created', 'joined', 'joined-later', 'added', 'removed', 'left', 'renamed'] as const),
   ...(['recreated', 'messages-lost', 'key-changed', 'lifetime', 'unknown-members'] as const),
+  ...(['promoted', 'demoted', 'rights'] as const),
 ]
 
 export function readHistory(row: JsonReader): HistoryRow {

@@ -164,7 +164,14 @@ export function noteText({ note, sender, direction, names = [], text }: Noted): 
     renamed: `${sender} renamed the group to '${text}'.`,
     recreated: `${sender} restarted this conversation${because}.`,
     lifetime: lifetimeNote(names[0], direction === 'in' ? sender : undefined, Number(text) * 1_000),
-    deleted: `${sender} deleted this message.`,
+    deleted:
+      whom === ''
+        ? `${sender} deleted this message.`
+        : `${whom} deleted this message from ${sender}.`,
+    promoted:
+      whom === sender ? `${sender} became an admin.` : `${sender} gave the admin role to ${whom}.`,
+    demoted: `${sender} took the admin role from ${whom}.`,
+    rights: `${sender} set the rights of members who are not admins: ${text.replaceAll(',', ', ') || 'none'}.`,
     'unknown-members': 'You have no other chat with anyone in this group.',
     'messages-lost': `Messages from ${sender} may be missing${because}.`,
     'key-changed': `The key of ${whom === '' ? sender : whom} has changed${reasonOf(text)}. Compare the safety number, then accept it.`,

@@ -39,6 +39,8 @@ export interface DeletionContent {
   readonly id: Uint8Array
   /** Id of the text. */
   readonly of: Uint8Array
+  /** The author of the text, if an admin deletes it. Absent: the sender. */
+  readonly writer?: string
 }
 
 export function writeEdit({ id, of, editedAtMs, ...text }: EditContent) {
@@ -51,8 +53,17 @@ export function readEdit(message: wire.EditContent.$Properties): EditContent {
   return { kind: 'edit', id: readId(message.id, 'Edit'), of, ...text, editedAtMs }
 }
 
-export function readDeletion({ id, text }: wire.DeletionContent.$Properties): DeletionContent {
-  return { kind: 'deletion', id: readId(id, 'Deletion'), of: readId(text, 'Deleted text') }
+export function readDeletion({
+  id,
+  text,
+  writer,
+}: wire.DeletionContent.$Properties): DeletionContent {
+  return {
+    kind: 'deletion',
+    id: readId(id, 'Deletion'),
+    of: readId(text, 'Deleted text'),
+    ...(writer && { writer: expectNormalName(writer) }),
+  }
 }
 
 export function writeReaction(content: ReactionContent): wire.ReactionContent.$Properties {

@@ -179,7 +179,13 @@ function toWire(content: Content): wire.Content.$Properties {
     case 'edit':
       return { edit: writeEdit(content) }
     case 'deletion':
-      return { deletion: { id: content.id, text: content.of } }
+      return {
+        deletion: {
+          id: content.id,
+          text: content.of,
+          ...(content.writer && { writer: content.writer }),
+        },
+      }
     case 'history':
       return { history: writeHistoryStep(content) }
     case 'profile':

@@ -8,8 +8,19 @@ import { RefusedError, refusedBy } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { expectAddable } from './additions.js'
 import { CertificationUnknown, type Engine } from './engine.js'
-import { decodeGroup, encodeGroup, type Group, liveState, using } from './group.js'
+import {
+  decodeGroup,
+  encodeGroup,
+  type Group,
+  type GroupState,
+  liveState,
+  memberOf,
+  membersOf,
+  using,
+} from './group.js'
+import { factsOf } from './group-facts.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
+import { encodeRoles, type RoleClaim, type Roles, rolesAfter, rolesType } from './roles.js'
 import { expectStillSound, expectUniqueKeys, leavesOf } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
@@ -20,6 +31,8 @@ export interface Change {
   readonly add?: readonly Uint8Array[]
   /** Leaf indices; not this device's own, which MLS lets only others remove. */
   readonly remove?: readonly number[]
+  /** The roles after the commit. The caller checks that this device may make it. */
+  readonly claim?: RoleClaim | undefined
 }
 
 export interface Committed {
@@ -49,11 +62,19 @@ export function commit(engine: Engine, group: Group, change: Change): Promise<Co
   return using(group, (state) => commitFrom(engine, state, change))
 }
 
-async function commitFrom(engine: Engine, state: ClientState, change: Change): Promise<Committed> {
+async function commitFrom(engine: Engine, state: GroupState, change: Change): Promise<Committed> {
   expectNewKeys(state, change)
   const context = { state: withPresentAbilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const options = { extraProposals, ratchetTreeExtension: true }
+  const roles = nextRoles(state, change)
+  const options = {
+    extraProposals,
+    ratchetTreeExtension: true,
+    ...(change.claim && { authenticatedData: encodeRoles(change.claim) }),
+    groupInfoExtensions: roles
+      ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }]
+      : [],
+  }
   let result: CreateCommitResult
   try {
     await expectAddable(engine.suite, state, extraProposals, state.privatePath.leafIndex)
@@ -68,7 +89,7 @@ async function commitFrom(engine: Engine, state: ClientState, change: Change): P
   }
   expectStillSound(state.ratchetTree, newState.ratchetTree)
   // A copy of its own, so that either can be forgotten while the other lives.
-  const next = decodeGroup(engine, encodeGroup({ mls: newState }))
+  const next = decodeGroup(engine, encodeGroup({ mls: { ...newState, roles } }))
   const leaf = leafToNodeIndex(toLeafIndex(state.privatePath.leafIndex))
   const used = await consumeRatchet(state.secretTree, leaf, 'commit', engine.suite)
   for (const secret of used.consumed) secret.fill(0)
@@ -78,6 +99,17 @@ async function commitFrom(engine: Engine, state: ClientState, change: Change): P
     current: { mls: { ...state, secretTree: used.newTree } },
     next,
   }
+}
+
+function nextRoles(state: GroupState, { add = [], remove = [], claim }: Change): Roles | undefined {
+  if (state.roles === undefined && claim === undefined) return undefined
+  const members = membersOf(state.ratchetTree)
+  const staying = members.filter(({ leafIndex }) => !remove.includes(leafIndex))
+  const added = add.map((bytes) => memberOf(0, decodeKeyPackage(bytes).leafNode))
+  const own = members.find(({ leafIndex }) => leafIndex === state.privatePath.leafIndex)
+  const isByCreator = own?.name === factsOf(state.groupContext).creatorName
+  const names = [...staying, ...added].map(({ name }) => name)
+  return rolesAfter(state.roles, { claim, isByCreator, names })
 }
 
 /**

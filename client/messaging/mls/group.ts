@@ -10,6 +10,7 @@ import { credentialName, type Engine } from './engine.js'
 import { encodeState } from './group-encoding.js'
 import { encodeGroupFacts, factsOf, factsType, type GroupFacts } from './group-facts.js'
 import { generateOwnPackage, lifetimeFrom } from './key-packages.js'
+import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
 
 /**
  * The secret state of a group. It is used once: every function that changes it gives back the next one and
@@ -17,8 +18,11 @@ import { generateOwnPackage, lifetimeFrom } from './key-packages.js'
  * from its bytes; using a spent one is a bug, and throws.
  */
 export interface Group {
-  readonly mls: ClientState
+  readonly mls: GroupState
 }
+
+/** The roles are stored with the MLS state, so that both go back together when a commit is undone. */
+export type GroupState = ClientState & { readonly roles?: Roles | undefined }
 
 export interface Member {
   readonly leafIndex: number
@@ -38,13 +42,19 @@ export interface GroupDescription extends GroupFacts {
   readonly ownLeaf: number
   /** False once this device was removed: the rest is then what it last knew. */
   readonly isActive: boolean
+  /** Undefined: the group has no admins, or this device has missed them. */
+  readonly roles: Roles | undefined
+  /** In a group with admins, the keys of devices whose leaves do not say that they enforce roles. */
+  readonly olderDevices: readonly Uint8Array[]
 }
 
 const groupVersion = 1
+/** The same, after the roles and their length (uint32, big-endian). */
+const withRolesVersion = 2
 const spent = new WeakSet<Group>()
 
 /** The state inside; of a spent group there is none. */
-export function liveState(group: Group): ClientState {
+export function liveState(group: Group): GroupState {
   if (spent.has(group)) throw new Error('This state of a group was used already.')
   return group.mls
 }
@@ -55,7 +65,7 @@ export function liveState(group: Group): ClientState {
  */
 export async function using<Outcome>(
   group: Group,
-  run: (state: ClientState) => Promise<Outcome>,
+  run: (state: GroupState) => Promise<Outcome>,
   isUnchanged: (outcome: Outcome) => boolean = () => false,
 ): Promise<Outcome> {
   const state = liveState(group)
@@ -97,11 +107,18 @@ export async function createGroup(
 
 export function describe(group: Group): GroupDescription {
   const state = liveState(group)
+  const members = membersOf(state.ratchetTree)
+  const older = members.filter(({ leafIndex }) => {
+    const node = state.ratchetTree[leafIndex * 2]
+    return node?.nodeType === 'leaf' && !node.leaf.capabilities.extensions.includes(rolesType)
+  })
   return {
     ...factsOf(state.groupContext),
     groupId: state.groupContext.groupId,
     epoch: Number(state.groupContext.epoch),
-    members: membersOf(state.ratchetTree),
+    members,
+    roles: state.roles,
+    olderDevices: state.roles ? older.map(({ deviceKey }) => deviceKey) : [],
     ownLeaf: state.privatePath.leafIndex,
     isActive: state.groupActiveState.kind === 'active',
   }
@@ -137,16 +154,24 @@ export function memberOf(leafIndex: number, leaf: LeafNode): Member {
 
 /** Secret bytes: whoever has them reads the group. They do not hold the device's private key. */
 export function encodeGroup(group: Group): Uint8Array {
-  return concatBytes(Uint8Array.of(groupVersion), encodeState(liveState(group)))
+  const state = liveState(group)
+  if (state.roles === undefined) return concatBytes(Uint8Array.of(groupVersion), encodeState(state))
+  const roles = encodeRoles(state.roles)
+  const header = Uint8Array.of(withRolesVersion, 0, 0, 0, 0)
+  new DataView(header.buffer).setUint32(1, roles.length)
+  return concatBytes(header, roles, encodeState(state))
 }
 
 /** @throws RefusedError `malformed` or `unsupported-version` for bytes that `encodeGroup` did not make */
 export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
-  if (bytes[0] !== groupVersion) {
+  const hasRoles = bytes[0] === withRolesVersion && bytes.length >= 5
+  if (bytes[0] !== groupVersion && !hasRoles) {
     throw new RefusedError('unsupported-version', 'A saved group is of another version.')
   }
+  const start = hasRoles ? 5 + new DataView(bytes.buffer, bytes.byteOffset).getUint32(1) : 1
+  const roles = hasRoles ? decodeRoles(bytes.subarray(5, start)) : undefined
   // What is decoded are views, and keys are overwritten once they are used: not in the caller's bytes.
-  const copy = Uint8Array.from(bytes.subarray(1))
+  const copy = Uint8Array.from(bytes.subarray(start))
   let decoded: ReturnType<typeof decodeGroupState>
   try {
     decoded = decodeGroupState(copy, 0)
@@ -158,7 +183,7 @@ export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
   if (state === undefined || length !== copy.length) {
     throw new RefusedError('malformed', 'A saved group is damaged.')
   }
-  return { mls: { ...state, clientConfig: engine.config } }
+  return { mls: { ...state, clientConfig: engine.config, ...(roles && { roles }) } }
 }
 
 /** The same group once more, for whoever knows that nobody uses this one again. */

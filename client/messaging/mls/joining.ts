@@ -34,6 +34,7 @@ import { CertificationUnknown, type Engine, isOwnLeaf, suiteName } from './engin
 import { type Group, type Member, memberAt } from './group.js'
 import { factsOf } from './group-facts.js'
 import { decodeKeyPackage, decodeSecrets, type OwnKeyPackage } from './key-packages.js'
+import { rolesIn } from './roles.js'
 import { expectValidTree, type IsForLater } from './tree-checks.js'
 
 export interface Joined {
@@ -120,7 +121,8 @@ async function joinWith(
     groupActiveState: { kind: 'active' },
     clientConfig: config,
   }
-  return { group: { mls }, inviter }
+  const roles = rolesIn(groupInfo.extensions)
+  return { group: { mls: roles ? { ...mls, roles } : mls }, inviter }
 }
 
 function expectOurContext(context: GroupContext): void {

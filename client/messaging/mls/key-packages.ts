@@ -14,6 +14,7 @@ import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../../proto/limi
 import { compressedKey } from './device-signatures.js'
 import { credentialName, type Engine, nameCredential, suiteName } from './engine.js'
 import { factsType } from './group-facts.js'
+import { rolesType } from './roles.js'
 
 export interface OwnKeyPackage {
   /** To be published. */
@@ -66,6 +67,7 @@ export const capabilities: Capabilities = {
     ...[factsType, lastResortType, secretOrderType, wholeTextType, textStateType],
     reactionType,
     signedRequestType,
+    rolesType,
   ],
   proposals: [],
   credentials: ['basic'],

@@ -22,7 +22,18 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { expectAddable } from './additions.js'
 import { compressedKey } from './device-signatures.js'
 import { CertificationUnknown, type Engine, keyRetention } from './engine.js'
-import { type Group, type Member, memberAt, membersOf, using, wipeTree } from './group.js'
+import {
+  type Group,
+  type GroupState,
+  type Member,
+  memberAt,
+  memberOf,
+  membersOf,
+  using,
+  wipeTree,
+} from './group.js'
+import { factsOf } from './group-facts.js'
+import { type CommitSummary, decodeClaim, rolesAfter } from './roles.js'
 import { expectStillSound, leavesOf } from './tree-checks.js'
 
 /** What anybody can see of an MLS message who has opened its envelope. */
@@ -56,6 +67,8 @@ export type Received =
       readonly isSelfRemoved: boolean
       /** It was removed and added again: a Welcome brings it back. */
       readonly isSelfRenewed: boolean
+      /** The caller checks that the committer's role allows the commit, before it saves the group. */
+      readonly summary: CommitSummary
     }
   /** To be kept until the commits before it have come; the group is as it was. */
   | { readonly kind: 'future-epoch'; readonly epoch: number }
@@ -99,7 +112,7 @@ export function encrypt(
       wireformat: 'mls_private_message',
       privateMessage,
     })
-    return { group: { mls: made.newState }, message }
+    return { group: { mls: { ...made.newState, roles: state.roles } }, message }
   })
 }
 
@@ -185,7 +198,7 @@ async function senderOf(
 
 async function receiveApplication(
   engine: Engine,
-  state: ClientState,
+  state: GroupState,
   message: PrivateMessage,
   sender: Member,
 ): Promise<Received> {
@@ -200,7 +213,7 @@ async function receiveApplication(
   for (const secret of result.consumed) secret.fill(0)
   return {
     kind: 'application',
-    group: { mls: result.newState },
+    group: { mls: { ...result.newState, roles: state.roles } },
     sender,
     audience,
     epoch: Number(message.epoch),
@@ -238,7 +251,7 @@ async function proposalsIn(
 
 async function receiveCommit(
   engine: Engine,
-  state: ClientState,
+  state: GroupState,
   message: PrivateMessage,
   sender: number,
 ): Promise<Received> {
@@ -269,11 +282,16 @@ async function receiveCommit(
     throw new Error('It changes what a commit may not change.')
   }
   const removed = removedBy(proposals, state.ratchetTree)
+  const proposed = proposals.flatMap(({ proposal }) =>
+    proposal.proposalType === 'add' ? [memberOf(0, proposal.add.keyPackage.leafNode)] : [],
+  )
+  const claim = decodeClaim(message.authenticatedData)
+  const summary: CommitSummary = { sender: committer.name, added: proposed, removed, claim }
   if (isSelfRemoved) {
     // Its secrets are not for us. ts-mls would miss a removal whose leaf goes to a new member at once.
     const mls = { ...state, groupActiveState: { kind: 'removedFromGroup' } as const }
     const isSelfRenewed = proposals.some(({ proposal }) => isAdditionOf(proposal, engine.deviceKey))
-    const facts = { committer, added: [], removed, isSelfRemoved, isSelfRenewed }
+    const facts = { committer, added: [], removed, isSelfRemoved, isSelfRenewed, summary }
     return { kind: 'commit', group: { mls }, ...facts }
   }
   const { ratchetTree } = result.newState
@@ -284,10 +302,19 @@ async function receiveCommit(
   if (leavesOf(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
   expectStillSound(state.ratchetTree, ratchetTree)
   const added = addedBy(proposals, ratchetTree)
+  const staying = membersOf(state.ratchetTree).filter(
+    (one) => !removed.some((gone) => isSameDevice(one, gone)),
+  )
+  const roles = rolesAfter(state.roles, {
+    claim,
+    isByCreator: committer.name === factsOf(state.groupContext).creatorName,
+    names: [...staying, ...proposed].map(({ name }) => name),
+  })
   wipeAfterCommit(state, result)
   return {
     kind: 'commit',
-    group: { mls: { ...result.newState, clientConfig: state.clientConfig } },
+    group: { mls: { ...result.newState, clientConfig: state.clientConfig, roles } },
+    summary,
     committer,
     added,
     removed,

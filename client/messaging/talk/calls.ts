@@ -7,6 +7,7 @@ import { isPairCurrent } from './groups/current-pair.js'
 import { changeLink, type LinkChange, linkOf } from './groups/group-link.js'
 import { conversationBy, forgetJoining, joiningOf, knock, readLink } from './groups/joining.js'
 import { letIn, turnAway } from './groups/knocks.js'
+import { changeRoles, type RoleChange } from './groups/role-changes.js'
 import { checkDeliveries } from './outgoing/outbox.js'
 import { hurryReactions } from './outgoing/outgoing-amendments.js'
 import { hurryCopies } from './outgoing/own-copies.js'
@@ -202,8 +203,17 @@ export function people(parts: MessengerParts) {
 
 export function groups(parts: MessengerParts) {
   return {
-    createGroup: async (title: string, members: readonly string[]) =>
-      grouping.makeGroup(parts, grouping.expectTitle(title), members.map(expectName)),
+    createGroup: async (
+      title: string,
+      members: readonly string[],
+      options?: grouping.GroupOptions,
+    ) => grouping.makeGroup(parts, grouping.expectTitle(title), members.map(expectName), options),
+    changeRoles: async (conversation: string, change: RoleChange) =>
+      changeRoles(parts, conversation, {
+        ...change,
+        promote: change.promote?.map(expectName),
+        demote: change.demote?.map(expectName),
+      }),
     invite: async (conversation: string, names: readonly string[]) =>
       grouping.invite(parts, conversation, names.map(expectName)),
     remove: async (conversation: string, name: string) =>

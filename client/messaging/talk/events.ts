@@ -2,6 +2,7 @@
 import type { AttachedFile } from '../content/attached-file.js'
 import type { GroupEntry } from '../content/group-door.js'
 import type { HomeState } from '../mail/mail.js'
+import type { MemberRight } from '../mls/roles.js'
 import type {
   Delivery,
   DeliveryState,
@@ -102,6 +103,18 @@ export interface Conversation {
   readonly entry?: GroupEntry
   /** Who asks to come in, the first one first. Absent: nobody. */
   readonly knocks?: readonly Knocking[]
+  /** Absent: there are no admins, and every member may do everything. */
+  readonly roles?: GroupRoles
+}
+
+/** The admins of a group, and the rights of its other members. Its lists include our own name. */
+export interface GroupRoles {
+  /** Admins remove members, change roles, manage the link, recreate the group, and delete any message. */
+  readonly admins: readonly string[]
+  /** The rights that the other members have too. */
+  readonly rights: readonly MemberRight[]
+  /** Members with a device whose client may be too old to enforce roles. */
+  readonly olderClients: readonly string[]
 }
 
 /** How the user has marked a conversation. What is absent stays as it is. */

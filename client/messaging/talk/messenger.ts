@@ -28,8 +28,10 @@ import type {
   Profile,
 } from './events.js'
 import { noteRead, rememberLastRead } from './groups/absence.js'
+import type { GroupOptions } from './groups/change-group.js'
 import type { LinkChange } from './groups/group-link.js'
 import { keySupply } from './groups/key-packages.js'
+import type { RoleChange } from './groups/role-changes.js'
 import { followAnswer } from './groups/unknown-members.js'
 import { retryNow } from './outgoing/retry-now.js'
 import type { ProfileChange } from './profiles/own-profile.js'
@@ -105,7 +107,7 @@ export interface Messenger extends BringsMessages {
    */
   edit(key: string, text: string): Promise<Message>
   /**
-   * Puts a note in the place of a text of ours, everywhere. What others have read or saved cannot be taken back, and who has an
+   * Puts a note in the place of a text of ours, or as an admin of any text, everywhere. What others have read or saved cannot be taken back, and who has an
    * earlier program keeps the text. @throws ClientError as `edit`
    */
   deleteForAll(key: string): Promise<Message>
@@ -192,16 +194,22 @@ export interface Messenger extends BringsMessages {
    * @returns the key of its conversation
    * @throws ClientError `unknown-name`, `no-mailbox`, `no-device`, `key-changed`, `invalid-input`
    */
-  createGroup(title: string, members: readonly string[]): Promise<string>
+  createGroup(title: string, members: readonly string[], options?: GroupOptions): Promise<string>
+  /**
+   * Changes the admins of a group, or the rights of its other members. The creator turns admins on with any change, also an empty
+   * one. It takes effect once the group's sequencer has placed it; `group-changed` or a warning tells.
+   * @throws ClientError `refused` (we are no admin, or none would remain), `unknown-name`, `invalid-input`, `key-changed`
+   */
+  changeRoles(conversation: string, change: RoleChange): Promise<void>
   /** Names join once the group's sequencer has placed the change; `group-changed` or a warning tells. */
   invite(conversation: string, names: readonly string[]): Promise<void>
-  /** Any member may remove any other. */
+  /** Removes a member. In a group with admins, this and the other changes throw ClientError `refused` unless our role allows them. */
   remove(conversation: string, name: string): Promise<void>
   leave(conversation: string): Promise<void>
   rename(conversation: string, title: string): Promise<void>
   /** Goes on in a new group, when the old one cannot. Asks nodes. @returns the key of its conversation */
   recreate(conversation: string, reason: string): Promise<string>
-  /** Makes a link by which people can ask to come into a group, changes who comes in by it, or ends it. Any member may. */
+  /** Makes a link by which people can ask to come into a group, changes who comes in by it, or ends it. */
   changeLink(conversation: string, change: LinkChange): Promise<void>
   /** @returns undefined: the group has no link @throws ClientError `refused` */
   link(conversation: string): Promise<string | undefined>

@@ -7,6 +7,7 @@ import { dueUnanswered, runUnanswered } from './groups/joining.js'
 import { dueKnocks, runKnocks } from './groups/knocks.js'
 import { dueDrafts, runDrafts } from './groups/new-pair.js'
 import { dueChanges, runChanges } from './groups/own-commits.js'
+import { dueSuccessions, runSuccessions } from './groups/role-changes.js'
 import { dueAddresses, runAddresses } from './outgoing/direct-mode.js'
 import { dueLetters, runLetters } from './outgoing/outbox.js'
 import { followOwnDevices } from './records/contacts.js'
@@ -35,6 +36,7 @@ const kinds: readonly Kind[] = [
   { runningMax: 8, due: dueLetters, run: runLetters },
   { runningMax: 4, due: dueDrafts, run: runDrafts },
   { runningMax: 4, due: dueChanges, run: runChanges },
+  { runningMax: 1, due: dueSuccessions, run: runSuccessions },
   { runningMax: 1, due: dueDoubts, run: runDoubts },
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },

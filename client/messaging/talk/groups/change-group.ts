@@ -1,4 +1,4 @@
-/** What a user does with groups. Any member may add and remove; who made the group and who did what is shown. */
+/** What a user does with groups. `permissions.ts` says who may do what. */
 import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'
@@ -21,6 +21,8 @@ import { tellLink } from './group-link.js'
 import { queueLeftNote } from './left-notes.js'
 import { foundGroup, gatherPackages } from './new-group.js'
 import { foundPair } from './new-pair.js'
+import { expectAllowed } from './permissions.js'
+import { firstClaim } from './role-changes.js'
 
 /** @throws ClientError `invalid-input` */
 export function expectTitle(title: string): string {
@@ -33,18 +35,26 @@ export function expectTitle(title: string): string {
   }
 }
 
+/** How a new group is run. */
+export interface GroupOptions {
+  /** The creator is its first admin. By default a group has no admins, and every member may do everything. */
+  readonly hasAdmins?: boolean | undefined
+}
+
 /** @returns the key of the conversation @throws ClientError as `gatherPackages` */
 export async function makeGroup(
   parts: MessengerParts,
   title: string,
   names: readonly string[],
+  { hasAdmins = false }: GroupOptions = {},
 ): Promise<string> {
   const others = [...new Set(names)].filter((name) => name !== parts.name)
   expectTrusted(parts.transactions, others)
   const members = await gatherPackages(parts, others, callDeadline(parts))
   return stepAsking(parts, async (transaction) => {
     expectTrusted(transaction, others)
-    const group = await foundGroup(parts, transaction, { kind: 'group', title, members })
+    const claim = hasAdmins ? firstClaim(parts.name) : undefined
+    const group = await foundGroup(parts, transaction, { kind: 'group', title, members, claim })
     putConversation(parts, transaction, group, title)
     putNote(parts, transaction, {
       conversation: group.key,
@@ -86,6 +96,7 @@ export async function invite(
 ): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const group = expectWriting(transaction, expectGroup(transaction, key))
+    expectAllowed(group, parts.name, 'invite', 'invite people')
     expectTrusted(transaction, names)
     for (const name of names) putChange(parts, transaction, group.key, { want: 'add', name })
   })
@@ -101,6 +112,7 @@ export async function removeMember(
     const group = expectWriting(transaction, expectGroup(transaction, key))
     if (name === parts.name)
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
+    expectAllowed(group, parts.name, 'manage', 'remove members')
     if (!namesOf(group).includes(name)) {
       throw new ClientError('unknown-name', `'${name}' is not in this group.`)
     }
@@ -149,6 +161,7 @@ export async function rename(parts: MessengerParts, key: string, title: string):
   await parts.transactions.step(async (transaction) => {
     const before = expectGroup(transaction, key)
     const group = expectWriting(transaction, before)
+    expectAllowed(group, parts.name, 'rename', 'rename it')
     await queueContent(parts, transaction, group, {
       kind: 'group-note',
       note: 'renamed',
@@ -185,6 +198,7 @@ export async function recreate(
   if (row === undefined || old === undefined) {
     throw new ClientError('unknown-name', 'Conversation not found.')
   }
+  expectAllowed(old, name, 'manage', 'recreate it')
   const others = namesOf(old).filter((one) => one !== name)
   expectTrusted(transactions, others)
   const members = await gatherPackages(parts, others, callDeadline(parts))
@@ -200,7 +214,12 @@ export async function recreate(
       return key
     }
     const { kind, title } = row
-    const group = await foundGroup(parts, transaction, { kind, title, members })
+    const claim = current.roles && {
+      ...firstClaim(name),
+      admins: current.roles.admins,
+      rights: current.roles.rights,
+    }
+    const group = await foundGroup(parts, transaction, { kind, title, members, claim })
     putConversation(parts, transaction, group, title)
     const next = transaction.find('conversations', group.key)
     const { lifetime, formerMembers } = before

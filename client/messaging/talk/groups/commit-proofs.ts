@@ -25,9 +25,9 @@ import type { WorkQueue } from '../state/work-queues.js'
 import type { GroupRow, LeafRow, OutboxRow, UnprovenRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { isForgotten, openOrdered } from './commit-order.js'
+import { askForSlot } from './commit-slots.js'
 import { type Commit, takeCommit, wake } from './commits-of-others.js'
 import { fallBehind } from './doubts.js'
-import { askForPlace } from './left-sequencer.js'
 import { byName } from './new-group.js'
 
 export function dueProofs(parts: MessengerParts): WorkQueue[] {
@@ -43,7 +43,7 @@ export async function runProofs(parts: MessengerParts, key: string): Promise<voi
   if (row === undefined || group === undefined) return
   const { signal } = parts
   try {
-    const ordered = await askForPlace(parts, group, row)
+    const ordered = await askForSlot(parts, group, row)
     await stepAsking(parts, (transaction) => takeAnswer(parts, transaction, row, ordered))
   } catch (error) {
     if (signal.aborted) return

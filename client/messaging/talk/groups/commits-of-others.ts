@@ -20,6 +20,7 @@ import { settleKnocks } from './knocks.js'
 import { resendToNewDevices } from './new-devices.js'
 import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
+import { followRoles, sendMissedRoles } from './role-effects.js'
 
 export type Commit = Extract<Received, { kind: 'commit' }>
 
@@ -54,6 +55,8 @@ export async function takeCommit(
     return
   }
   noteMembers(parts, transaction, received.committer.name, before, after)
+  if (received.summary.claim === undefined)
+    sendMissedRoles(parts, transaction, after, received.committer)
   replaceInvitations(transaction, before.key, received.added)
   await resendToNewDevices(parts, transaction, before, after, received.added)
   await tellNewOwnDevices(parts, transaction, after.key, received.added)
@@ -99,6 +102,7 @@ export function noteMembers(
   const added = has.filter((name) => !had.includes(name))
   const removed = had.filter((name) => !has.includes(name))
   const conversation = settleKnocks(transaction, known, after.key, { added, removed })
+  followRoles(parts, transaction, sender, before, after)
   const { key } = conversation
   const adding = { conversation: key, note: 'added', sender } as const
   const invited = added.filter((name) => !admissions.some((one) => one.name === name))

@@ -1,4 +1,4 @@
-/** The link of a group: who has it can ask members to be let in. Any member can make it, change who comes in by it, or end it. */
+/** The link of a group: who has it can ask members to be let in. Admins manage it; without admins, any member does. */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { formatGroupLink, linkNamesMax, markOf } from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
@@ -14,6 +14,7 @@ import { isFromFuture, type MessengerParts } from '../state/messenger-parts.js'
 import type { ConversationRow, DoorPart, GroupRow, LinkPart } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import type { Scene } from '../texts/scene.js'
+import { expectAllowed, may } from './permissions.js'
 
 /** What is to become of a group's link. */
 export interface LinkChange {
@@ -32,6 +33,7 @@ export async function changeLink(
   await transactions.step(async (transaction) => {
     const row = expectGroup(transaction, key)
     const group = expectWriting(transaction, row)
+    expectAllowed(group, parts.name, 'manage', 'change its link')
     const before = row.door?.link
     if (entry === 'nobody' && before === undefined) return
     const secret = before && !isNew ? before.secret : random(linkSecretBytes)
@@ -60,8 +62,11 @@ export function linkOf(parts: MessengerParts, key: string): Promise<string | und
     if (row.door?.link === undefined) return undefined
     const { secret } = row.door.link
     const group = expectWriting(transaction, row)
+    expectAllowed(group, parts.name, 'invite', 'share its link')
     const all = new Set([parts.name, row.creator, ...namesOf(group)])
-    const members = [...all].filter((name) => namesOf(group).includes(name))
+    const members = [...all].filter(
+      (name) => namesOf(group).includes(name) && may(group, name, 'invite'),
+    )
     // Others would not know what is asked of them.
     const names = await reactingNames(parts, transaction, group, members)
     if (names.length === 0) {

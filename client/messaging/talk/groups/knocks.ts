@@ -35,6 +35,7 @@ import type { WorkQueue } from '../state/work-queues.js'
 import type { ConversationRow, DoorPart, GroupRow, KnockPart } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import type { Scene } from '../texts/scene.js'
+import { expectAllowed, may } from './permissions.js'
 
 const dayMs = 86_400_000
 /** As long as a letter can be on its way. Whoever still wants to come in asks again. */
@@ -250,7 +251,7 @@ async function answer(
   const isOfName = parts.nameCache.isListed(name, knock.deviceKey)
   const isPossible = row.standing === 'open' && group && !namesOf(group).includes(name)
   if (!isOfName || !isPossible) return putKnock(parts, transaction, row, name, undefined)
-  if (comesIn(transaction, row, knock)) {
+  if (may(group, parts.name, 'invite') && comesIn(transaction, row, knock)) {
     putChange(parts, transaction, group.key, { want: 'add', name })
     return putKnock(parts, transaction, row, name, { state: 'waiting', ...admittedBy(row) })
   }
@@ -305,7 +306,7 @@ export function takeKnockOf(
     ? conversation
     : keepKnock(parts, transaction, conversation, content, 'waiting')
   if (kept === undefined || request === undefined) return
-  if (!comesIn(transaction, conversation, content)) return
+  if (!may(group, parts.name, 'invite') || !comesIn(transaction, conversation, content)) return
   // Several may know the name: the first change is enough.
   const delayMs = drawnBelow(parts.timings.spreadMs, parts.random)
   putChange(parts, transaction, group.key, { want: 'add', name, delayMs })
@@ -334,6 +335,7 @@ function admittedBy({ door }: WithDoor): Pick<KnockPart, 'admitted'> {
 export async function letIn(parts: MessengerParts, key: string, name: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const group = expectWriting(transaction, expectGroup(transaction, key))
+    expectAllowed(group, parts.name, 'invite', 'approve requests to join')
     const row = expectKnock(transaction, key, name)
     expectTrusted(transaction, [name])
     const wanted = { want: 'add', name } as const

@@ -10,6 +10,7 @@ import type { Addressee } from '../../mail/mail.js'
 import { commit } from '../../mls/committing.js'
 import { createGroup, forget } from '../../mls/group.js'
 import { type OpenedKeyPackage, openKeyPackage } from '../../mls/key-packages.js'
+import type { RoleClaim } from '../../mls/roles.js'
 import { allTakeWholeTexts } from '../../mls/versions.js'
 import { putLetters } from '../outgoing/letters.js'
 import { expectMailbox } from '../outgoing/unreachable-names.js'
@@ -150,6 +151,8 @@ export interface Founding {
   readonly members: readonly Addable[]
   /** Absent: the group is its own conversation. */
   readonly conversation?: string
+  /** Turns admins on. */
+  readonly claim?: RoleClaim | undefined
 }
 
 /** What somebody publishes cannot be used, and will not be later. @throws ClientError `invalid-input` */
@@ -173,7 +176,7 @@ function sequencerOf({ nameCache, name, homes }: MessengerParts): Uint8Array | u
 export async function foundGroup(
   parts: MessengerParts,
   transaction: Transaction,
-  { kind, title, members, conversation }: Founding,
+  { kind, title, members, conversation, claim }: Founding,
 ): Promise<GroupRow> {
   const { engine, name, random, clock } = parts
   const sequencerNodeKey = sequencerOf(parts)
@@ -189,7 +192,7 @@ export async function foundGroup(
   }
   const groupId = random(groupIdBytes)
   const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
-  const { welcome, current, next } = await commit(engine, empty, { add }).catch(asUnusable)
+  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(asUnusable)
   forget(current)
   for (const member of members) pinContact(parts, transaction, member.name)
   const key = bytesToHex(groupId)

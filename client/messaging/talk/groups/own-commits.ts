@@ -8,7 +8,6 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
-import type { Ordered } from '../../mail/mail.js'
 import { type Change, commit, copiedKeyOf } from '../../mls/committing.js'
 import { decodeGroup, encodeGroup, forget } from '../../mls/group.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
@@ -35,13 +34,16 @@ import { tellLifetime } from '../texts/set-lifetime.js'
 import { isUpToDate } from './absence.js'
 import { admissionsOf, tellAdmissions } from './admissions.js'
 import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-order.js'
+import { askForSlot, type Slot } from './commit-slots.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
-import { askForPlace, goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
+import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
 import { resendToNewDevices } from './new-devices.js'
 import { type Addable, byName, packagesOfName } from './new-group.js'
+import { isCommitAllowed } from './permissions.js'
 import { noteReturns } from './rejoin-requests.js'
+import { claimOf, isRoleChange, isRoleChangeDone, keepAllowed } from './role-changes.js'
 
 export function dueChanges(parts: MessengerParts): WorkQueue[] {
   const { transactions, timings } = parts
@@ -72,9 +74,10 @@ export async function runChanges(parts: MessengerParts, key: string): Promise<vo
   const pending = parts.transactions.find('pendings', key)
   if (pending !== undefined) return postPending(parts, pending)
   const nowMs = parts.clock.nowMs()
-  const changes = parts.transactions
+  const due = parts.transactions
     .list('wishes')
     .filter((change) => change.group === key && changeDueAtMs(parts, change) <= nowMs)
+  const changes = await withoutForbidden(parts, key, due)
   const { addable, failed } = await gather(parts, key, changes)
   if (parts.signal.aborted) return
   for (const { change, error } of failed) {
@@ -88,6 +91,19 @@ export async function runChanges(parts: MessengerParts, key: string): Promise<vo
     const refused = error instanceof RefusedError
     await putOffChanges(parts, doable, !refused && canRepeat(error), sentenceOf(error))
   }
+}
+
+/** Gives up forbidden changes before they use up key packages. `putPending` checks a succession, which needs lookups. */
+function withoutForbidden(
+  parts: MessengerParts,
+  key: string,
+  changes: readonly GroupChangeRow[],
+): Promise<readonly GroupChangeRow[]> | readonly GroupChangeRow[] {
+  const row = parts.transactions.find('groups', key)
+  if (row?.roles === undefined || changes.some(({ want }) => want === 'succeed')) return changes
+  return parts.transactions.step(async (transaction) =>
+    keepAllowed(parts, transaction, row, changes),
+  )
 }
 
 interface Gathered {
@@ -132,12 +148,17 @@ async function putPending(
   parts: MessengerParts,
   transaction: Transaction,
   key: string,
-  changes: readonly GroupChangeRow[],
-  addable: readonly Addable[],
+  wanted: readonly GroupChangeRow[],
+  gathered: readonly Addable[],
 ): Promise<void> {
   const row = transaction.find('groups', key)
   if (row === undefined || transaction.find('pendings', key) !== undefined) return
   if (isUnproven(transaction, key)) return
+  // Our role may have changed while the key packages were fetched.
+  const changes = keepAllowed(parts, transaction, row, wanted)
+  const addable = gathered.filter((one) =>
+    changes.some((change) => isWanted('add', change, one) || isWanted('renew', change, one)),
+  )
   // A device that comes in again goes out in the same commit.
   const isRenewed = (leaf: LeafRow) =>
     changes.some((change) => isWanted('renew', change, leaf)) &&
@@ -157,16 +178,25 @@ async function putPending(
     if (fault !== undefined) giveUpChangesFor(parts, transaction, changes, one, fault)
     return fault === undefined
   })
-  const isRefresh = changes.some(({ want }) => want === 'refresh')
-  for (const change of changes)
-    if (isNoCommit(change, added, remove)) transaction.remove('wishes', change.key)
-  if (remove.length === 0 && added.length === 0 && !isRefresh) return
+  const isIdle = (change: GroupChangeRow) =>
+    isRoleChange(change)
+      ? isRoleChangeDone(row, parts.name, change)
+      : isNoCommit(change, added, remove)
+  for (const change of changes.filter(isIdle)) transaction.remove('wishes', change.key)
+  if (changes.every(isIdle)) return
+  const claim = claimOf(row, parts.name, changes)
+  if (
+    !isCommitAllowed(parts, transaction, row, { sender: parts.name, added, removed: remove, claim })
+  ) {
+    throw new ClientError('invalid-input', 'The group would have no admin.')
+  }
   if (staying.length + added.length > groupDevicesMax) {
     throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
   }
   const contents: Change = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed }),
+    claim,
   }
   const made = await commit(parts.engine, group, contents)
   for (const { name } of added) pinContact(parts, transaction, name)
@@ -220,9 +250,9 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
   const row = parts.transactions.find('groups', pending.key)
   if (row === undefined) return
   const loseTrack = async (transaction: Transaction) => fallBehind(parts, transaction, row.key)
-  let ordered: Ordered
+  let ordered: Slot
   try {
-    ordered = await askForPlace(parts, row, pending)
+    ordered = await askForSlot(parts, row, pending)
   } catch (error) {
     if (parts.signal.aborted) return
     const sinceMs = silentSinceMs(parts, error, pending.silentSinceMs)
@@ -233,7 +263,8 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
   }
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // Nobody would follow us: the others have gone on from there, so long ago that the node has forgotten it.
-    if (isBehind(parts, parts.transactions, row.key)) return parts.transactions.step(loseTrack)
+    if (!ordered.isLater && isBehind(parts, parts.transactions, row.key))
+      return parts.transactions.step(loseTrack)
     await parts.transactions.step((transaction) => takeOwnCommit(parts, transaction, pending))
   } else {
     const { envelope } = ordered
@@ -256,8 +287,11 @@ async function takeOwnCommit(
   const after = keepGroup(transaction, next, { ...before, encrypted: 0 })
   forget(current)
   for (const change of transaction.list('wishes')) {
-    if (change.group === after.key && isFulfilled(change, after, pending.added))
-      transaction.remove('wishes', change.key)
+    if (change.group !== after.key) continue
+    const isDone = isRoleChange(change)
+      ? isRoleChangeDone(after, parts.name, change)
+      : isFulfilled(change, after, pending.added)
+    if (isDone) transaction.remove('wishes', change.key)
   }
   await distribute(parts, transaction, before, pending)
   const admissions = admissionsOf(transaction, after)

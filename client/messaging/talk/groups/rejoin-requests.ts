@@ -34,13 +34,14 @@ export async function takeRejoinRequest(parts: MessengerParts, message: Uint8Arr
       transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
     )
   }
-  await transactions.step((transaction) => answer(parts, transaction, request))
+  await transactions.step((transaction) => answer(parts, transaction, request, message))
 }
 
 async function answer(
   parts: MessengerParts,
   transaction: Transaction,
   request: RejoinRequest,
+  signed: Uint8Array,
 ): Promise<void> {
   const { name, deviceKey, sentAtMs } = request
   const key = bytesToHex(request.groupId)
@@ -76,7 +77,7 @@ async function answer(
   // Its state may be newer than ours: what leads there is on its way then.
   const aheadMs = request.epoch > row.epoch ? parts.timings.catchUpMs : 0
   const delayMs = request.turn * parts.timings.turnMs + aheadMs
-  putChange(parts, transaction, key, { want: 'renew', name, deviceKey, delayMs })
+  putChange(parts, transaction, key, { want: 'renew', name, deviceKey, request: signed, delayMs })
 }
 
 /** Devices that a commit has added to a group: if they were in it, whatever they asked before is done. */

@@ -1,6 +1,6 @@
 /**
- * We are out of a group: a commit has removed us, or a member says so after an absence in which that commit expired. Any
- * member can remove others, so that the word of one is enough.
+ * We are out of a group: a commit has removed us, or a member says so after an absence in which that commit expired. The
+ * word of one member is enough, if that member may remove others.
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
@@ -18,6 +18,7 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
+import { may } from './permissions.js'
 
 /** @param by the name of who removed us */
 export async function beRemoved(
@@ -89,6 +90,7 @@ export async function takeRemovalNotice(parts: MessengerParts, message: Uint8Arr
     const isAnswer = doubt?.asked.some((id) => equalBytes(id, notice.request))
     const member = group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey))
     if (group === undefined || !isAnswer || member === undefined) return
+    if (!may(group, member.name, 'manage')) return
     await beRemoved(parts, transaction, group, member.name)
   })
 }

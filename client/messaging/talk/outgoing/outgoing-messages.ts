@@ -12,6 +12,7 @@ import {
   keepAfterMessage,
   leavesOf,
   namesOf,
+  olderNames,
   openGroup,
   writingGroup,
 } from '../records/group-states.js'
@@ -104,7 +105,8 @@ function contentOf(row: HistoryRow): Content {
   }
   const { what, writer, id: of } = amends
   if (what === 'reaction') return { kind: 'reaction', id, writer, of, emoji: text, sentAtMs }
-  if (what === 'deletion') return { kind: 'deletion', id, of }
+  if (what === 'deletion')
+    return { kind: 'deletion', id, of, ...(writer !== row.sender && { writer }) }
   if (what === 'lifetime') {
     const set = { seconds: Number(text), setAtMs: sentAtMs }
     return { kind: 'lifetime', id, lifetime: set, isKnown: false }
@@ -137,7 +139,9 @@ export async function queueRow(
     return queueContent(parts, transaction, group, content, addressing)
   }
   const { names } = addressing
-  const knowing = await reactingNames(parts, transaction, group, names)
+  const older = content.kind === 'deletion' && content.writer ? olderNames(group) : []
+  const able = names.filter((name) => !older.includes(name))
+  const knowing = await reactingNames(parts, transaction, group, able)
   const others = names.filter((name) => !knowing.includes(name))
   if (knowing.length > 0) {
     await queueContent(parts, transaction, group, content, { ...addressing, names: knowing })

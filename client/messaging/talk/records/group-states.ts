@@ -55,7 +55,8 @@ function putGroup(
   state: Uint8Array,
   marks: GroupMarks,
 ): GroupRow {
-  const { groupId, epoch, creatorName, sequencerNodeKey, members, ownLeaf } = describe(group)
+  const { groupId, epoch, creatorName, sequencerNodeKey, members, ownLeaf, roles, olderDevices } =
+    describe(group)
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
   const unchecked = marks.unchecked?.filter(isIn) ?? []
@@ -70,6 +71,7 @@ function putGroup(
     sequencer: sequencerNodeKey,
     members,
     ownLeaf,
+    ...(roles && { roles, olderDevices }),
     ...(unchecked.length > 0 && { unchecked }),
   }
   transaction.put('states', { key: row.key, state })
@@ -91,6 +93,8 @@ function isSameGroup(a: GroupRow, b: GroupRow): boolean {
     a.isSuperseded === b.isSuperseded &&
     a.encrypted === b.encrypted &&
     a.ownLeaf === b.ownLeaf &&
+    JSON.stringify(a.roles) === JSON.stringify(b.roles) &&
+    areSame(a.olderDevices ?? [], b.olderDevices ?? []) &&
     areSame(a.unchecked ?? [], b.unchecked ?? []) &&
     areSame(keysOf(a), keysOf(b))
   )
@@ -171,6 +175,11 @@ export function answeringGroup(reading: Reading, conversation: string): GroupRow
 /** Names of a group's members, in order; our own among them. */
 export function namesOf(group: Pick<GroupRow, 'members'>): string[] {
   return [...new Set(group.members.map(({ name }) => name))].sort()
+}
+
+/** Returns the members of a group with admins who have a device that may not enforce roles. */
+export function olderNames({ members, olderDevices = [] }: GroupRow): string[] {
+  return namesOf({ members: members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)) })
 }
 
 export function leavesOf(group: Pick<GroupRow, 'members'>, name: string): Uint8Array[] {

@@ -11,6 +11,7 @@ export interface Wanted {
   readonly want: GroupChangeRow['want']
   readonly name: string
   readonly deviceKey?: Uint8Array
+  readonly request?: Uint8Array
   /** Others may see to it before. */
   readonly delayMs?: number
 }
@@ -25,7 +26,7 @@ export function putChange(
   group: string,
   wanted: Wanted,
 ): void {
-  const { want, name, deviceKey, delayMs = 0 } = wanted
+  const { want, name, deviceKey, request, delayMs = 0 } = wanted
   const key = `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
   if (transaction.find('wishes', key) !== undefined) return
   if (
@@ -41,6 +42,7 @@ export function putChange(
     want,
     name,
     ...(deviceKey && { deviceKey }),
+    ...(request && { request }),
     attempts: 0,
     dueAtMs: parts.clock.nowMs() + delayMs,
   })
@@ -59,7 +61,7 @@ export function giveUpChange(
   if (want === 'renew') return
   if (want === 'add' && deviceKey !== undefined && name !== parts.name) return
   const conversation = transaction.find('groups', group)?.conversation
-  const what = {
+  const what: Partial<Record<typeof want, string>> = {
     add: `'${name}' could not be added`,
     remove: `'${name}' could not be removed`,
     refresh: 'The keys of this device could not be renewed',
@@ -67,7 +69,7 @@ export function giveUpChange(
   transaction.tell({
     kind: 'warning',
     code: 'not-changed',
-    sentence: `${what[want]}: ${reason}`,
+    sentence: `${what[want] ?? 'The roles could not be changed'}: ${reason}`,
     ...(conversation !== undefined && { conversation }),
   })
 }

@@ -3,7 +3,7 @@
 import type { Conversation } from '../events.js'
 import type { ConversationRow } from '../storage/message-store.js'
 import type { Reading } from '../storage/transactions.js'
-import { leavesOf, namesOf, writingGroup } from './group-states.js'
+import { leavesOf, namesOf, olderNames, writingGroup } from './group-states.js'
 
 export function conversationOf(
   reading: Reading,
@@ -37,5 +37,12 @@ export function conversationOf(
     lifetimeMs: (lifetime?.seconds ?? 0) * 1_000,
     ...(door?.link && { entry: door.link.entry }),
     ...(knocks.length > 0 && { knocks }),
+    ...(group?.roles && {
+      roles: {
+        admins: group.roles.admins,
+        rights: group.roles.rights,
+        olderClients: olderNames(group),
+      },
+    }),
   }
 }

@@ -12,6 +12,7 @@ import type { GroupEntry } from '../../content/group-door.js'
 import type { HistoryPart } from '../../content/history-content.js'
 import type { RefusalReason } from '../../content/knock.js'
 import type { TextLifetime } from '../../content/text-lifetime.js'
+import type { Roles } from '../../mls/roles.js'
 import type { TextPage } from './bare-texts.js'
 
 /** Rows are found by key; within a shelf they have places. */
@@ -76,7 +77,12 @@ export type NoteKind =
   | 'key-changed'
   /** Texts stay for so many seconds from now on, as its text says; 0: for good. Without names the sender has only reported it. */
   | 'lifetime'
-  /** Instead of a text that its writer has deleted: no row says it, but `isDeleted`. */
+  /** Members have become admins, or are no longer admins. */
+  | 'promoted'
+  | 'demoted'
+  /** Its text lists the rights of members who are not admins, separated by commas. */
+  | 'rights'
+  /** Instead of a deleted text: no row says it, but `isDeleted`. It names the admin who deleted it, unless the writer did. */
   | 'deleted'
 
 /** Why another owner key holds a name than before, as far as that can be known. */
@@ -271,6 +277,10 @@ export interface GroupRow extends Row {
   readonly sequencer: Uint8Array
   readonly members: readonly LeafRow[]
   readonly ownLeaf: number
+  /** Absent: the group has no admins. */
+  readonly roles?: Roles
+  /** In a group with admins, the keys of devices whose clients may not enforce roles. */
+  readonly olderDevices?: readonly Uint8Array[]
   /** Keys of devices that are in it by the word of whoever invited us; `../groups/unknown-members.ts`. */
   readonly unchecked?: readonly Uint8Array[]
   /** Another member has written in it. */
@@ -332,9 +342,23 @@ export interface UnprovenRow extends Row, OrderedPart {
 /** A change that a group should see, until a commit has made it. Shelf: the group. */
 export interface GroupChangeRow extends Row {
   readonly group: string
-  /** renew: a device that has fallen behind is taken out and comes in again, by one commit. */
-  readonly want: 'add' | 'remove' | 'refresh' | 'renew'
+  /**
+   * renew: a device that has fallen behind is taken out and comes in again, by one commit. The last five change roles
+   * (`../groups/role-changes.ts`); with `allow` and `restrict`, `name` is a right.
+   */
+  readonly want:
+    | 'add'
+    | 'remove'
+    | 'refresh'
+    | 'renew'
+    | 'promote'
+    | 'demote'
+    | 'allow'
+    | 'restrict'
+    | 'succeed'
   readonly name: string
+  /** With `renew`: the device's signed `RejoinRequest`, if it has asked. */
+  readonly request?: Uint8Array
   /** Absent: every device of the name. */
   readonly deviceKey?: Uint8Array
   readonly attempts: number

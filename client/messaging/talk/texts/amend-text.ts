@@ -1,5 +1,6 @@
 /** What the user does with a text that was said: he reacts to it, edits it, or deletes it for all. */
 import { ClientError } from '../../../core/errors.js'
+import { isAdmin } from '../groups/permissions.js'
 import { owe, queueAmendment } from '../outgoing/outgoing-amendments.js'
 import { retryNow } from '../outgoing/retry-now.js'
 import { dropText, putAmendment } from '../records/amendments.js'
@@ -108,11 +109,19 @@ export function edit(parts: MessengerParts, key: string, text: string): Promise<
 
 export function deleteForAll(parts: MessengerParts, key: string): Promise<HistoryRow> {
   return parts.transactions.step(async (transaction) => {
-    const row = await expectOwnText(parts, transaction, key)
+    const row = await expectSaid(transaction, key)
     const { conversation, sender: writer, id, sentAtMs } = row
-    const names = readersOf(parts, transaction, row)
-    const after = withoutText(row)
+    const isOwn = writer === parts.name
+    const group = writingGroup(transaction, transaction.find('conversations', conversation))
+    if (!isOwn && !isAdmin(group, parts.name)) {
+      throw new ClientError('refused', 'You can only delete your own messages.')
+    }
+    const names = isOwn
+      ? readersOf(parts, transaction, row)
+      : expectOthers(parts, transaction, conversation)
+    const after = { ...withoutText(row), ...(!isOwn && { names: [parts.name] }) }
     dropText(transaction, row)
+    transaction.remove('news', key)
     putAmended(transaction, after)
     // Where nobody was ever reached, nobody has it.
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after

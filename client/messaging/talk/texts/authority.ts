@@ -7,6 +7,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { Content } from '../../content/content.js'
 import { isTitle } from '../../content/group-title.js'
 import type { Member } from '../../mls/group.js'
+import { type Action, isAdmin, may } from '../groups/permissions.js'
 import { hasKey, leavesOf } from '../records/group-states.js'
 import { removalGraceMs, removedAtMs, unlistedAtMs } from '../records/removed-senders.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -87,8 +88,20 @@ function followsRule(
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false
+  const action = actionOf(content)
+  if (action !== undefined && !may(group, sender.name, action)) return false
+  if (content.kind === 'deletion' && content.writer !== undefined)
+    return isAdmin(group, sender.name)
   if (rule.from === 'own-device') return sender.name === name
   return !(rule.from === 'unblocked' && isPair && reading.find('contacts', sender.name)?.isBlocked)
+}
+
+/** Returns the right that a content needs in a group with admins, if any. */
+function actionOf(content: Content): Action | undefined {
+  if (content.kind === 'lifetime') return 'timer'
+  if (content.kind === 'group-link') return 'manage'
+  if (content.kind !== 'group-note' || content.note === 'left') return undefined
+  return content.note === 'renamed' ? 'rename' : 'manage'
 }
 
 /** Checks the values that `decodeContent` cannot judge, or that it has to accept from older clients. */

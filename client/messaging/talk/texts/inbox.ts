@@ -14,8 +14,10 @@ import { type Commit, takeCommit } from '../groups/commits-of-others.js'
 import { takeKnockRefusal } from '../groups/joining.js'
 import { takeKnock } from '../groups/knocks.js'
 import { repeatLeftNote } from '../groups/left-notes.js'
+import { isCommitAllowed } from '../groups/permissions.js'
 import { takeRejoinRequest } from '../groups/rejoin-requests.js'
 import { takeRemovalNotice } from '../groups/removals.js'
+import { noteRefusedCommit } from '../groups/role-effects.js'
 import { askOwnDevices } from '../groups/unknown-groups.js'
 import { takeWelcome } from '../groups/welcomes.js'
 import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
@@ -171,6 +173,9 @@ async function takePrivate(
       await takeApplication(parts, transaction, row, received, post.arrivedAtMs)
       return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'commit':
+      if (!isCommitAllowed(parts, transaction, row, received.summary)) {
+        return noteRefusedCommit(parts, transaction, row, received.committer.name)
+      }
       await takeUnproven(parts, transaction, row, received, post)
       if (received.isSelfRemoved) return
       return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)

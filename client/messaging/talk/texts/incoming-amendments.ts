@@ -30,12 +30,12 @@ export async function takeReaction(
     putAmended(transaction, { ...row, reactions })
 }
 
-/** Only its writer can delete a text: ids of texts are of their sender. */
+/** Deletes a text of the sender, or of `writer`: `authority.ts` has checked that the sender is an admin then. */
 export async function takeDeletion(
   parts: MessengerParts,
   transaction: Transaction,
   scene: Scene,
-  { id, of }: DeletionContent,
+  { id, of, writer = scene.sender.name }: DeletionContent,
 ): Promise<void> {
   const { conversation, sender } = scene
   const contact = transaction.find('contacts', sender.name)
@@ -43,13 +43,15 @@ export async function takeDeletion(
   if (contact && isChanged(contact)) return
   if (!admit(parts, transaction, scene, id, '')) return
   // Nor does the text have to be said again.
-  if (sender.name !== parts.name) owe(parts, transaction, comeOf(conversation.key, scene, of))
-  const key = textKey(conversation.key, sender.name, of)
+  const isByWriter = writer === sender.name
+  if (isByWriter && writer !== parts.name)
+    owe(parts, transaction, comeOf(conversation.key, scene, of))
+  const key = textKey(conversation.key, writer, of)
   const row = await transaction.get('history', key)
   if (row === undefined) return keepAmendments(transaction, key, { isDeleted: true })
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
   // Another device of ours may have edits of it on their way.
-  if (sender.name === parts.name) dropText(transaction, row)
-  putAmended(transaction, withoutText(row))
+  if (writer === parts.name) dropText(transaction, row)
+  putAmended(transaction, { ...withoutText(row), ...(!isByWriter && { names: [sender.name] }) })
   transaction.remove('news', key)
 }

@@ -1,6 +1,7 @@
 /** A text that comes in, as it was written or as its writer has edited it since. */
 import type { EditContent, TextContent } from '../../content/content.js'
 import { harmlessFileName } from '../../content/harmless-name.js'
+import { may } from '../groups/permissions.js'
 import { markHeld } from '../outgoing/held-texts.js'
 import { isChanged } from '../records/contacts.js'
 import { earlyAmendments, keepAmendments } from '../records/early-amendments.js'
@@ -65,7 +66,8 @@ export async function takeText(
   if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)
   // The sender may be an impostor, who must not make messages of others disappear.
-  if (!scene.isAfterRemoval && !(contact && isChanged(contact)) && content.lifetime) {
+  const isTrusted = !scene.isAfterRemoval && !(contact && isChanged(contact))
+  if (content.lifetime && isTrusted && may(scene.group, sender.name, 'timer')) {
     await learnLifetime(parts, transaction, scene, content.lifetime, 'reported')
   }
   // The user has answered on another device, and so accepted whoever began this.

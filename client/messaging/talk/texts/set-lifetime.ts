@@ -10,13 +10,14 @@ import {
 } from '../../content/text-lifetime.js'
 import type { Member } from '../../mls/group.js'
 import { announcesReactions } from '../../mls/versions.js'
+import { expectAllowed } from '../groups/permissions.js'
 import { queueAmendment } from '../outgoing/outgoing-amendments.js'
 import { queueContent } from '../outgoing/outgoing-messages.js'
 import { retryNow } from '../outgoing/retry-now.js'
 import { putAmendment } from '../records/amendments.js'
 import { isChanged } from '../records/contacts.js'
 import { endThoseSince } from '../records/endings.js'
-import { hasKey, openGroup } from '../records/group-states.js'
+import { hasKey, openGroup, writingGroup } from '../records/group-states.js'
 import { putNote, writingTimeMs } from '../records/history.js'
 import { conversationOf } from '../records/views.js'
 import { isFromFuture, type MessengerParts } from '../state/messenger-parts.js'
@@ -49,6 +50,8 @@ export async function setLifetime(
       const sentence = 'You are not in this conversation, or have not accepted it.'
       throw new ClientError('refused', sentence)
     }
+    const group = writingGroup(transaction, row)
+    if (group) expectAllowed(group, parts.name, 'timer', 'set how long messages stay')
     const before = row.lifetime
     if (seconds === (before?.seconds ?? 0)) return
     const names = expectOthers(parts, transaction, key)

@@ -1,0 +1,141 @@
+/**
+ * The admins of a group, and the rights of its other members. Older clients refuse a second GroupContext extension, so roles
+ * travel in places that they ignore and that MLS still signs: the authenticated data of a commit, and the GroupInfo of a
+ * Welcome. docs/protocol/messages.md, "Admins".
+ */
+import type { Extension } from 'ts-mls'
+import { decodeExact, encode } from '../../../proto/codec.js'
+import { RefusedError } from '../../../proto/errors.js'
+import { groupDevicesMax } from '../../../proto/limits.js'
+import { expectNormalName } from '../../../proto/names/names.js'
+import * as wire from '../../../proto/wire.js'
+
+export const memberRights = ['invite', 'rename', 'timer'] as const
+
+/** Something that admins can allow the other members: to add people, to change the title, or to set how long messages stay. */
+export type MemberRight = (typeof memberRights)[number]
+
+/** The part of the roles that a commit states. */
+export interface RoleSettings {
+  /** Sorted names. */
+  readonly admins: readonly string[]
+  /** In the order of `memberRights`. */
+  readonly rights: readonly MemberRight[]
+}
+
+export interface Roles extends RoleSettings {
+  /** All members, in the order in which they joined. Each device derives it from the commits. */
+  readonly seniority: readonly string[]
+}
+
+/** The authenticated data of a commit. */
+export interface RoleClaim extends RoleSettings {
+  /** This commit turns admins on. */
+  readonly isFirst: boolean
+  /** Signed `RejoinRequest`s of the devices that the commit removes and adds again. */
+  readonly requests: readonly Uint8Array[]
+}
+
+/** The facts by which a commit is judged. Unlike the rest of a received commit, they are complete for a removed device too. */
+export interface CommitSummary {
+  /** The committer's name. */
+  readonly sender: string
+  readonly added: readonly Device[]
+  readonly removed: readonly Device[]
+  readonly claim: RoleClaim | 'malformed' | undefined
+}
+
+export interface Device {
+  readonly name: string
+  readonly deviceKey: Uint8Array
+}
+
+/** Names a capability of a leaf, and the extension of a GroupInfo that holds the roles. */
+export const rolesType = 0xf531
+
+const rolesBytesMax = 32_768
+
+export function encodeRoles(roles: Roles | RoleClaim): Uint8Array {
+  return encode(wire.GroupRoles, {
+    admins: [...roles.admins],
+    rights: roles.rights.reduce((bits, right) => bits | (1 << memberRights.indexOf(right)), 0),
+    ...('seniority' in roles
+      ? { seniority: [...roles.seniority] }
+      : { requests: [...roles.requests], ...(roles.isFirst && { isFirst: true }) }),
+  })
+}
+
+/** @throws RefusedError */
+export function decodeRoles(bytes: Uint8Array): Roles {
+  const { settings, message } = decode(bytes)
+  return { ...settings, seniority: readNames(message.seniority) }
+}
+
+/** Returns undefined for the empty data of a client that knows no roles. */
+export function decodeClaim(bytes: Uint8Array): RoleClaim | 'malformed' | undefined {
+  if (bytes.length === 0) return undefined
+  try {
+    const { settings, message } = decode(bytes)
+    return { ...settings, isFirst: message.isFirst ?? false, requests: message.requests ?? [] }
+  } catch (error) {
+    if (error instanceof RefusedError) return 'malformed'
+    throw error
+  }
+}
+
+function decode(bytes: Uint8Array): {
+  settings: RoleSettings
+  message: wire.GroupRoles.$Properties
+} {
+  const message = decodeExact(wire.GroupRoles, bytes, rolesBytesMax, 'Roles')
+  const bits = message.rights ?? 0
+  const admins = readNames(message.admins).sort()
+  if (admins.length === 0 || bits >= 1 << memberRights.length) {
+    throw new RefusedError('malformed', 'Roles: no admin, or an unknown right.')
+  }
+  const rights = memberRights.filter((_, i) => (bits & (1 << i)) !== 0)
+  return { settings: { admins, rights }, message }
+}
+
+function readNames(names: readonly string[] | null | undefined): string[] {
+  const unique = [...new Set(names ?? [])]
+  if (unique.length > groupDevicesMax) throw new RefusedError('oversized', 'Roles: too many names.')
+  return unique.map(expectNormalName)
+}
+
+/** Returns the roles in the extensions of a Welcome's GroupInfo, if any. @throws RefusedError */
+export function rolesIn(extensions: readonly Extension[]): Roles | undefined {
+  const found = extensions.find(({ extensionType }) => extensionType === rolesType)
+  return found && decodeRoles(found.extensionData)
+}
+
+export interface RoleTransition {
+  readonly claim: RoleClaim | 'malformed' | undefined
+  /** Only the creator of a group can turn admins on. */
+  readonly isByCreator: boolean
+  /** The names of the members who stay, by leaf, and then of those who are added, in the order of the proposals. */
+  readonly names: readonly string[]
+}
+
+/** Returns the roles after a commit. It does not check that the committer was allowed to change them. */
+export function rolesAfter(
+  before: Roles | undefined,
+  { claim, isByCreator, names }: RoleTransition,
+): Roles | undefined {
+  const claimed = claim === 'malformed' ? undefined : claim
+  const first = claimed?.isFirst && isByCreator ? claimed : undefined
+  const settings = before === undefined ? first : (claimed ?? before)
+  const isMember = (name: string): boolean => names.includes(name)
+  if (settings === undefined || (before === undefined && !settings.admins.some(isMember))) {
+    return undefined
+  }
+  return {
+    admins: settings.admins.filter(isMember),
+    rights: settings.rights,
+    seniority: [...new Set([...(before?.seniority ?? []).filter(isMember), ...names])],
+  }
+}
+
+export function areSameSettings(a: RoleSettings, b: RoleSettings): boolean {
+  return a.admins.join() === b.admins.join() && a.rights.join() === b.rights.join()
+}

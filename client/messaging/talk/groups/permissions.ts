@@ -1,0 +1,105 @@
+/**
+ * What members may do in a group with admins. All members must judge a commit alike, or the group would split. So the rules
+ * for commits use only the group's agreed state and the commit itself. The one exception is the succession of admins, which
+ * depends only on what the admins themselves have done.
+ */
+import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../../proto/errors.js'
+import { ClientError } from '../../../core/errors.js'
+import { decodeRejoinRequest } from '../../content/rejoin-request.js'
+import {
+  areSameSettings,
+  type CommitSummary,
+  type Device,
+  type MemberRight,
+} from '../../mls/roles.js'
+import { hasKey } from '../records/group-states.js'
+import { removedAtMs } from '../records/removed-senders.js'
+import type { MessengerParts } from '../state/messenger-parts.js'
+import type { GroupRow } from '../storage/message-store.js'
+import type { Reading } from '../storage/transactions.js'
+
+/** `manage` is never open to other members: to remove people, change roles, change the link, or recreate the group. */
+export type Action = MemberRight | 'manage'
+
+export function isAdmin(group: Pick<GroupRow, 'roles'> | undefined, name: string): boolean {
+  return group?.roles?.admins.includes(name) ?? false
+}
+
+/** In a group without admins, every member may do everything. */
+export function may(group: Pick<GroupRow, 'roles'>, name: string, action: Action): boolean {
+  if (group.roles === undefined || isAdmin(group, name)) return true
+  return action !== 'manage' && group.roles.rights.includes(action)
+}
+
+/** @param what completes the sentence "Only admins of this group can …" @throws ClientError `refused` */
+export function expectAllowed(group: GroupRow, name: string, action: Action, what: string): void {
+  if (!may(group, name, action)) {
+    throw new ClientError('refused', `Only admins of this group can ${what}.`)
+  }
+}
+
+/** @param group before the commit @throws NotAsked */
+export function isCommitAllowed(
+  parts: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  { sender, added, removed, claim }: CommitSummary,
+): boolean {
+  const { roles, members } = group
+  if (roles === undefined) return true
+  if (claim === 'malformed') return false
+  const staying = [...members.filter((leaf) => !includes(removed, leaf)), ...added]
+  const admins = claim?.admins ?? roles.admins
+  if (!staying.some(({ name }) => admins.includes(name))) return false
+  if (isAdmin(group, sender)) return true
+  if (claim !== undefined && !areSameSettings(claim, roles)) {
+    const isTakeover = areSameSettings(claim, { admins: [sender], rights: roles.rights })
+    if (!isTakeover || added.length + removed.length > 0) return false
+    const isUnlisted = ({ name, deviceKey }: Device) => !parts.nameCache.isListed(name, deviceKey)
+    return successorOf(reading, group, isUnlisted) === sender
+  }
+  // Without its request, a member could lock a device out by adding it again and withholding the Welcome.
+  const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(parts, group, bytes))
+  const isRenewed = (device: Device): boolean =>
+    [added, removed, requesters].every((devices) => includes(devices, device))
+  // A device under the name of another member could be a fake, and would have that member's role.
+  const isInvited = ({ name }: Device): boolean =>
+    may(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
+  return (
+    removed.every((device) => device.name === sender || isRenewed(device)) &&
+    added.every((device) => device.name === sender || isRenewed(device) || isInvited(device))
+  )
+}
+
+/**
+ * Returns the member who takes over, if every admin has left or has no listed device in the group. That is the longest-standing
+ * member whose client knows roles.
+ */
+export function successorOf(
+  reading: Reading,
+  group: GroupRow,
+  isUnlisted: (device: Device) => boolean,
+): string | undefined {
+  const present = group.members.filter((leaf) => removedAtMs(reading, group, leaf) === undefined)
+  if (present.some((leaf) => isAdmin(group, leaf.name) && !isUnlisted(leaf))) return undefined
+  const able = present.filter(({ deviceKey }) => !hasKey(group.olderDevices ?? [], deviceKey))
+  return group.roles?.seniority.find(
+    (name) => !isAdmin(group, name) && able.some((leaf) => leaf.name === name),
+  )
+}
+
+function includes(devices: readonly Device[], { name, deviceKey }: Device): boolean {
+  return devices.some((one) => one.name === name && equalBytes(one.deviceKey, deviceKey))
+}
+
+/** Returns the device that has signed this request to be added to the group again, or nothing. */
+function requesterOf(parts: MessengerParts, group: GroupRow, bytes: Uint8Array): Device[] {
+  try {
+    const request = decodeRejoinRequest(parts.federationId, parts.engine.signatures, bytes)
+    return bytesToHex(request.groupId) === group.key ? [request] : []
+  } catch (error) {
+    if (error instanceof RefusedError) return []
+    throw error
+  }
+}

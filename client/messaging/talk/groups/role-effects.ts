@@ -1,0 +1,95 @@
+/** What a device does after a commit in a group with admins, or after a commit that was not allowed there. */
+import type { Member } from '../../mls/group.js'
+import { memberRights } from '../../mls/roles.js'
+import { hasKey, namesOf } from '../records/group-states.js'
+import { putNote } from '../records/history.js'
+import { followRegistration, putChange } from '../records/pending-changes.js'
+import { removedAtMs } from '../records/removed-senders.js'
+import { changesOfGroupMax } from '../state/limits.js'
+import type { MessengerParts } from '../state/messenger-parts.js'
+import type { GroupRow } from '../storage/message-store.js'
+import type { Transaction } from '../storage/transactions.js'
+import { isAdmin } from './permissions.js'
+
+/** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
+export function followRoles(
+  parts: MessengerParts,
+  transaction: Transaction,
+  sender: string,
+  before: GroupRow,
+  after: GroupRow,
+): void {
+  const { roles, conversation } = after
+  if (roles === undefined) return
+  const changed = namesOf(after).filter((name) => isAdmin(before, name) !== isAdmin(after, name))
+  for (const note of ['promoted', 'demoted'] as const) {
+    const names = changed.filter((name) => isAdmin(after, name) === (note === 'promoted'))
+    if (names.length > 0) putNote(parts, transaction, { conversation, note, sender, names })
+  }
+  const text = roles.rights.join()
+  if (text !== (before.roles?.rights ?? memberRights).join()) {
+    putNote(parts, transaction, { conversation, note: 'rights', sender, text })
+  }
+  if (!changed.includes(parts.name) || !isAdmin(after, parts.name)) return
+  for (const member of after.members) {
+    if (removedAtMs(transaction, after, member) === undefined) continue
+    putChange(parts, transaction, after.key, { want: 'remove', name: member.name })
+  }
+  for (const name of namesOf(after)) {
+    const contact = transaction.find('contacts', name)
+    if (contact !== undefined) followRegistration(parts, transaction, contact)
+  }
+}
+
+/**
+ * Handles a commit without a claim. If its device can enforce roles, it has missed them: an older client added it, or it has
+ * been updated since. An admin adds it again, because the Welcome carries the roles.
+ */
+export function sendMissedRoles(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  committer: Member,
+): void {
+  if (!hasKey(group.olderDevices ?? [], committer.deviceKey))
+    renew(parts, transaction, group, [committer])
+}
+
+/**
+ * Handles a commit that we have refused. Older clients follow it, and so leave our branch of the group. An admin advances the
+ * epoch past theirs and then adds them again: they accept a Welcome only for a later epoch than their own.
+ */
+export function noteRefusedCommit(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  sender: string,
+): void {
+  const { conversation, olderDevices = [] } = group
+  const sentence = `'${sender}' tried a change of this group that only admins can make. It was ignored.`
+  transaction.tell({ kind: 'warning', code: 'not-changed', sentence, conversation })
+  if (olderDevices.length === 0 || !isAdmin(group, parts.name)) return
+  putChange(parts, transaction, group.key, { want: 'refresh', name: parts.name })
+  renew(
+    parts,
+    transaction,
+    group,
+    group.members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)),
+  )
+}
+
+function renew(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  devices: readonly Member[],
+): void {
+  if (!isAdmin(group, parts.name)) return
+  const waiting = transaction.list('wishes').filter((change) => change.group === group.key)
+  // Half of the queue stays free for the admin's own changes. The other devices ask by themselves when they fall behind.
+  const free = Math.max(0, changesOfGroupMax / 2 - waiting.length)
+  for (const { name, deviceKey } of devices.slice(0, free)) {
+    const delayMs = parts.timings.turnMs
+    putChange(parts, transaction, group.key, { want: 'renew', name, deviceKey, delayMs })
+  }
+}
