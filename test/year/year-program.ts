@@ -1,0 +1,30 @@
+/** Runs `npm run year` in a process of its own, because it replaces the clock. */
+import { execFile } from 'node:child_process'
+import process from 'node:process'
+import { fileURLToPath } from 'node:url'
+import type { Test } from 'tap'
+
+const program = fileURLToPath(new URL('../../tools/year/main.js', import.meta.url))
+
+export function year(options: string): Promise<{ status: number | null; said: string }> {
+  return new Promise((resolve) => {
+    const child = execFile(
+      process.execPath,
+      [program, ...options.split(' ')],
+      (_, stdout, stderr) => resolve({ status: child.exitCode, said: `${stderr}${stdout}` }),
+    )
+  })
+}
+
+/** Adds a test for each scenario, which runs it on both stores. */
+export function testScenarios(t: Test, scenarios: readonly string[]): void {
+  for (const scenario of scenarios) {
+    t.test(`the scenario ${scenario}`, async (t) => {
+      const { status, said } = await year(`--scenario ${scenario}`)
+      for (const store of ['sqlite', 'page']) {
+        t.match(said, new RegExp(`^${scenario} holds on ${store}$`, 'm'))
+      }
+      t.equal(status, 0, said)
+    })
+  }
+}
