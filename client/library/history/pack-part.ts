@@ -136,6 +136,8 @@ async function asItGoes(
   { upload: _, editDeliveries: __, isBrought: ___, ...row }: HistoryRow,
 ): Promise<HistoryRow | undefined> {
   // When this device came.
+  // An older client refuses a whole part that has a note of an unknown kind.
+  if (row.note === 'promoted' || row.note === 'demoted' || row.note === 'rights') return undefined
   if (row.note === 'joined-later' && row.names?.includes(name)) return undefined
   const { deliveries } = row
   const isWaiting = Object.values(deliveries ?? {}).some(({ state }) => state === 'waiting')

@@ -36,7 +36,6 @@ const kinds: readonly Kind[] = [
   { runningMax: 8, due: dueLetters, run: runLetters },
   { runningMax: 4, due: dueDrafts, run: runDrafts },
   { runningMax: 4, due: dueChanges, run: runChanges },
-  { runningMax: 1, due: dueSuccessions, run: runSuccessions },
   { runningMax: 1, due: dueDoubts, run: runDoubts },
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },
@@ -67,8 +66,11 @@ export function openWorkers(parts: MessengerParts, tell: (event: MessengerEvent)
   const waiting = queuesOf({ runningMax: 4, due: dueWaiting, run: runWaiting })
   const proofs = queuesOf({ runningMax: 4, due: dueProofs, run: runProofs })
   const knocks = queuesOf({ runningMax: 2, due: dueKnocks, run: runKnocks })
-  const queues = [waiting, proofs, knocks, ...kinds.map(queuesOf)]
-  queues.push(new WorkQueues({ ...common, runningMax: 2, ...contactChecks(parts) }))
+  const successions = queuesOf({ runningMax: 1, due: dueSuccessions, run: runSuccessions })
+  const queues = [waiting, proofs, knocks, successions, ...kinds.map(queuesOf)]
+  // The answer that an admin's name is retired changes no row, so nothing else would wake that queue.
+  const checks = contactChecks(parts, () => successions.poke())
+  queues.push(new WorkQueues({ ...common, runningMax: 2, ...checks }))
   return {
     poke: () => {
       for (const one of queues) one.poke()
@@ -92,7 +94,7 @@ export function openWorkers(parts: MessengerParts, tell: (event: MessengerEvent)
  * Looks our own registration and those of contacts up from time to time. Each has a moment of its own, so that nodes do
  * not see which names are asked for together.
  */
-function contactChecks(parts: MessengerParts) {
+function contactChecks(parts: MessengerParts, onChecked: () => void) {
   const { clock, timings, transactions, nameCache, name: ownName, random } = parts
   /** By the clock that never jumps. */
   const dueMs = new Map<string, number>([[ownName, 0]])
@@ -117,6 +119,7 @@ function contactChecks(parts: MessengerParts) {
         // It is asked again next time. Whoever needs it sooner asks too.
         if (!parts.signal.aborted) canRepeat(error)
       }
+      onChecked()
       const halfMs = timings.contactCheckMs / 2
       dueMs.set(name, clock.elapsedMs() + halfMs + drawnBelow(halfMs, random))
     },

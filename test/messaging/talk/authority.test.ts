@@ -6,16 +6,12 @@ import { removalGraceMs } from '../../../client/messaging/talk/records/removed-s
 import { openPollText } from '../../../client/messaging/talk/texts/open-poll.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { shown, takeOver } from './hostile.js'
+import { closeAtEnd, shown, takeOver } from './hostile.js'
 import { type Device, federationId, one, person, register, type World, world } from './people.js'
 import { three } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
-
-function closeAtEnd(test: { teardown(run: () => unknown): void }, ...devices: Device[]): void {
-  test.teardown(() => Promise.all(devices.map(({ messenger }) => messenger.close())))
-}
 
 function text({ random, clock }: World, words: string) {
   return { kind: 'text', id: random(16), text: words, sentAtMs: clock.nowMs() } as const

@@ -1,4 +1,4 @@
-/** The messenger of 2cf1d87, for devices of people who have not updated. */
+/** The messengers of released versions, for devices of people who have not updated. */
 import { randomUUID } from 'node:crypto'
 import { createReadStream, existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
@@ -8,13 +8,16 @@ import type { openMessenger } from '../../../client/messaging/talk/messenger.js'
 import { repositoryFile } from '../../support/vectors.js'
 import { Device, register, type World } from './people.js'
 
-/** Below node_modules, the earlier code finds the packages that are installed here, so these tests need no registry. */
-const unpacked = repositoryFile('node_modules/.cache/rookery-2cf1d87/')
+type Version = '2cf1d87' | 'f24a687'
 
-export async function earlierMessenger(): Promise<typeof openMessenger> {
+export async function earlierMessenger(
+  version: Version = '2cf1d87',
+): Promise<typeof openMessenger> {
+  // Below node_modules, the earlier code finds the packages that are installed here, so these tests need no registry.
+  const unpacked = repositoryFile(`node_modules/.cache/rookery-${version}/`)
   const complete = new URL('complete', unpacked)
   if (!existsSync(complete)) {
-    await unpack()
+    await unpack(version, unpacked)
     writeFileSync(complete, '')
   }
   const file = new URL('package/dist/client/messaging/talk/messenger.js', unpacked)
@@ -22,16 +25,17 @@ export async function earlierMessenger(): Promise<typeof openMessenger> {
 }
 
 /** Each file appears whole, because another test process may be unpacking or importing at the same time. */
-async function unpack(): Promise<void> {
-  const archive = createReadStream(repositoryFile('test/fixtures/rookery-2cf1d87.tgz'))
+async function unpack(version: Version, unpacked: URL): Promise<void> {
+  const archive = createReadStream(repositoryFile(`test/fixtures/rookery-${version}.tgz`))
   const temporary = new URL(randomUUID(), unpacked)
   for await (const entry of archive.pipe(createGunzip()).pipe(tar.extract())) {
     const content = await buffer(entry)
-    if (!/^package\/(package\.json|dist\/(client|proto)\/.*\.js)$/.test(entry.header.name)) continue
+    if (!/^package\/(package\.json|dist\/(client|proto|packages)\/.*\.js)$/.test(entry.header.name))
+      continue
     const file = new URL(entry.header.name, unpacked)
     mkdirSync(new URL('.', file), { recursive: true })
     // protobufjs has one global table of schemas, in which the earlier schema must not replace the current one.
-    writeFileSync(temporary, String(content).replaceAll('roots["rookery"]', 'roots["2cf1d87"]'))
+    writeFileSync(temporary, String(content).replaceAll('roots["rookery"]', `roots["${version}"]`))
     renameSync(temporary, file)
   }
 }

@@ -3,7 +3,7 @@ import { type Content, encodeContent } from '../../../client/messaging/content/c
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { seal } from '../../../client/messaging/envelope/envelope.js'
 import { openEngine } from '../../../client/messaging/mls/engine.js'
-import { decodeGroup } from '../../../client/messaging/mls/group.js'
+import { decodeGroup, encodeGroup } from '../../../client/messaging/mls/group.js'
 import { encrypt } from '../../../client/messaging/mls/messages.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { type Device, federationId } from './people.js'
@@ -21,13 +21,7 @@ export async function takeOver(device: Device, conversation: string): Promise<Fo
   const key = (await device.memory.get('conversations', conversation))?.groups[0] ?? ''
   const row = await device.memory.get('states', key)
   if (row === undefined) throw new Error(`${device.name} has no keys for ${conversation}.`)
-  const engine = await openEngine({
-    name: device.name,
-    signer: device.signer,
-    signatures: portableSignatures,
-    random,
-    isCertified: () => true,
-  })
+  const engine = await engineOf(device)
   let group = decodeGroup(engine, row.state)
   return async (victim, content, storedAtMs = clock.nowMs()) => {
     const encrypted = await encrypt(engine, group, encodeContent(content))
@@ -44,6 +38,42 @@ export async function takeOver(device: Device, conversation: string): Promise<Fo
     await deliver({ messageId: random(16), envelope, storedAtMs })
     await clock.pass(1_000)
   }
+}
+
+/**
+ * Restarts a device as a client that ignores roles: its stored state says that it is an admin. Its commits are signed, and reach
+ * the sequencer, like any others.
+ */
+export async function pretendAdmin(device: Device, key: string): Promise<void> {
+  await device.messenger.close()
+  const engine = await engineOf(device)
+  const [row, stored] = [
+    await device.memory.get('groups', key),
+    await device.memory.get('states', key),
+  ]
+  if (row?.roles === undefined || stored === undefined) throw new Error('The group has no admins.')
+  const roles = { ...row.roles, admins: [...row.roles.admins, device.name].sort() }
+  const state = encodeGroup({ mls: { ...decodeGroup(engine, stored.state).mls, roles } })
+  await device.memory.commit([
+    { table: 'groups', put: { ...row, roles } },
+    { table: 'states', put: { key, state } },
+  ])
+  await device.open()
+}
+
+function engineOf({ name, signer, world }: Device) {
+  const { random } = world
+  return openEngine({
+    name,
+    signer,
+    signatures: portableSignatures,
+    random,
+    isCertified: () => true,
+  })
+}
+
+export function closeAtEnd(t: { teardown(run: () => unknown): void }, ...devices: Device[]): void {
+  t.teardown(() => Promise.all(devices.map(({ messenger }) => messenger.close())))
 }
 
 /** Returns everything that the user sees of a conversation. */

@@ -55,8 +55,7 @@ export async function takeCommit(
     return
   }
   noteMembers(parts, transaction, received.committer.name, before, after)
-  if (received.summary.claim === undefined)
-    sendMissedRoles(parts, transaction, after, received.committer)
+  sendMissedRoles(parts, transaction, after, received)
   replaceInvitations(transaction, before.key, received.added)
   await resendToNewDevices(parts, transaction, before, after, received.added)
   await tellNewOwnDevices(parts, transaction, after.key, received.added)

@@ -289,7 +289,7 @@ async function takeOwnCommit(
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
-      ? isRoleChangeDone(after, parts.name, change)
+      ? after.roles === undefined || isRoleChangeDone(after, parts.name, change)
       : isFulfilled(change, after, pending.added)
     if (isDone) transaction.remove('wishes', change.key)
   }

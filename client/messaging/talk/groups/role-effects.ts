@@ -1,5 +1,6 @@
 /** What a device does after a commit in a group with admins, or after a commit that was not allowed there. */
 import type { Member } from '../../mls/group.js'
+import type { Received } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'
 import { hasKey, namesOf } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -10,6 +11,8 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { isAdmin } from './permissions.js'
+
+type Commit = Extract<Received, { kind: 'commit' }>
 
 /** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
 export function followRoles(
@@ -42,17 +45,18 @@ export function followRoles(
 }
 
 /**
- * Handles a commit without a claim. If its device can enforce roles, it has missed them: an older client added it, or it has
- * been updated since. An admin adds it again, because the Welcome carries the roles.
+ * Handles a commit without a claim. Its sender does not know the roles, and neither do the devices that it has added. An admin
+ * adds those again that can enforce roles, because her Welcome carries them.
  */
 export function sendMissedRoles(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
-  committer: Member,
+  { committer, added, summary }: Commit,
 ): void {
-  if (!hasKey(group.olderDevices ?? [], committer.deviceKey))
-    renew(parts, transaction, group, [committer])
+  if (summary.claim !== undefined) return
+  const isAble = ({ deviceKey }: Member): boolean => !hasKey(group.olderDevices ?? [], deviceKey)
+  renew(parts, transaction, group, [committer, ...added].filter(isAble))
 }
 
 /**
@@ -63,18 +67,19 @@ export function noteRefusedCommit(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
-  sender: string,
+  { committer, summary }: Commit,
 ): void {
   const { conversation, olderDevices = [] } = group
-  const sentence = `'${sender}' tried a change of this group that only admins can make. It was ignored.`
+  const sentence = `'${committer.name}' tried a change of this group that only admins can make. It was ignored.`
   transaction.tell({ kind: 'warning', code: 'not-changed', sentence, conversation })
-  if (olderDevices.length === 0 || !isAdmin(group, parts.name)) return
+  const unaware = [...olderDevices, ...(summary.claim === undefined ? [committer.deviceKey] : [])]
+  if (unaware.length === 0 || !isAdmin(group, parts.name)) return
   putChange(parts, transaction, group.key, { want: 'refresh', name: parts.name })
   renew(
     parts,
     transaction,
     group,
-    group.members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)),
+    group.members.filter(({ deviceKey }) => hasKey(unaware, deviceKey)),
   )
 }
 

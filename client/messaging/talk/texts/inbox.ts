@@ -174,7 +174,7 @@ async function takePrivate(
       return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'commit':
       if (!isCommitAllowed(parts, transaction, row, received.summary)) {
-        return noteRefusedCommit(parts, transaction, row, received.committer.name)
+        return noteRefusedCommit(parts, transaction, row, received)
       }
       await takeUnproven(parts, transaction, row, received, post)
       if (received.isSelfRemoved) return

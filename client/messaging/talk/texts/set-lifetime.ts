@@ -138,7 +138,9 @@ export async function learnLifetime(
   const isNext = isImpossible && !isFromFuture(parts, lifetime.setAtMs)
   if (!isNamed && !isNext && !isLater(lifetime, row.lifetime)) return
   adopt(parts, transaction, row, lifetime, sender.name, source)
-  await endThoseSince(parts, transaction, key, lifetime, arrivedAtMs)
+  // Our own devices send their copies late on purpose, and are trusted to give the right time.
+  const announcedAtMs = sender.name === parts.name ? lifetime.setAtMs : arrivedAtMs
+  await endThoseSince(parts, transaction, key, lifetime, announcedAtMs)
 }
 
 /** Whoever comes into a conversation writes his first text as the others do. */
