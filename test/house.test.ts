@@ -267,6 +267,7 @@ t.test('the top level holds only what it should', async (t) => {
       'README.md',
       'CHANGELOG.md',
       'CONTRIBUTING.md',
+      'SECURITY.md',
       'LICENSE',
     ],
     ...['tsconfig.json', 'biome.json', '.npmrc', '.gitignore', '.ci', '.github'],
