@@ -7,7 +7,6 @@ import {
   removeHome,
   restoreHome,
 } from '../../client/library/browser.js'
-import { scryptCost } from '../support/cheap-home.js'
 
 let rookery: Rookery | undefined
 
@@ -16,7 +15,7 @@ function opened(): Rookery {
   return rookery
 }
 
-const secret = { passphrase: 'horse', scryptCost }
+const secret = { passphrase: 'horse', scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 } }
 
 const pageApi = {
   /** @returns the name that speaks, or the code of the error */
