@@ -10,11 +10,15 @@ import {
 } from '../../../proto/requests/requests.js'
 import type { CleanUp } from './directory.js'
 
-/** After this a request is repeated, with the same bytes. */
-const repeatMs = 4_000
+/**
+ * A request is repeated, with the same bytes, when no answer to any request has come for this long. While answers come, it is
+ * only waiting in a queue, and repeats would lengthen that queue until challenges expire.
+ */
+const silenceMs = 4_000
 
 export class MixnetCaller {
   readonly #carrier: Answerer
+  #answers = 0
   readonly #waiting: Map<string, (body: ResponseBody) => void>
 
   private constructor(carrier: Answerer, waiting: Map<string, (body: ResponseBody) => void>) {
@@ -47,12 +51,22 @@ export class MixnetCaller {
       this.#waiting.set(id.toString('hex'), resolve)
     })
     const send = () => this.#carrier.send(address, frame, 4)
-    const repeat = setInterval(() => send().catch(() => undefined), repeatMs)
+    let repeat: NodeJS.Timeout | undefined
+    const repeatAfter = (delayMs: number): void => {
+      const answers = this.#answers
+      repeat = setTimeout(() => {
+        const isSilent = this.#answers === answers
+        if (isSilent) send().catch(() => undefined)
+        repeatAfter(isSilent ? 2 * delayMs : delayMs)
+      }, delayMs)
+    }
+    repeatAfter(silenceMs)
     try {
       await send()
       return await (gone === undefined ? answer : Promise.race([answer, gone]))
     } finally {
-      clearInterval(repeat)
+      this.#answers += 1
+      clearTimeout(repeat)
       this.#waiting.delete(id.toString('hex'))
     }
   }
