@@ -3,7 +3,7 @@ import t from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
-import { closeAtEnd, pretendAdmin, shown, takeOver } from './hostile.js'
+import { closeAtEnd, forgeGroup, pretendAdmin, shown, takeOver } from './hostile.js'
 import { Device, one, register, type World, world } from './people.js'
 import { three } from './three-members.js'
 
@@ -189,6 +189,55 @@ t.test('contents of a member who ignores the roles are dropped', async (t) => {
   t.strictSame(await shown(bob, key), before)
   await hostile(bob, { kind: 'text', id: random(16), text: 'Hi', sentAtMs: setAtMs, lifetime })
   t.equal(bob.messenger.conversation(key)?.lifetimeMs, 0, 'a text does not set the timer either')
+  t.strictSame(
+    (await bob.memory.all('history')).filter((row) => row.lifetime),
+    [],
+  )
+})
+
+t.test('a forged Welcome gives its sender no power over existing messages', async (t) => {
+  const place = world(5110)
+  const { clock, random } = place
+  const [alice, bob, eve] = await people(t, place, 'alice', 'bob', 'eve')
+  const key = await groupOf(place, alice, bob, eve)
+  const inGroup = await bob.messenger.sendGroup(key, 'Minutes')
+  const direct = await bob.messenger.send('eve', 'Private')
+  await clock.pass(hourMs)
+  await alice.messenger.remove(key, 'eve')
+  await clock.pass(hourMs)
+  await eve.messenger.close()
+  const claim = { admins: ['eve'], rights: [], isFirst: true, requests: [] }
+  const attack = async (kind: 'pair' | 'group', groupId: Uint8Array, id: string) => {
+    const forger = await forgeGroup(eve, bob, { kind, groupId, creatorName: 'eve', claim })
+    await clock.pass(10_000)
+    await forger(bob, { kind: 'deletion', id: random(16), of: hexToBytes(id), writer: 'bob' })
+    await clock.pass(hourMs)
+  }
+
+  await attack('pair', random(32), direct.id)
+  t.strictSame(await bob.texts('@eve'), ['Private'], 'in a direct conversation')
+  await attack('group', hexToBytes(key), inGroup.id)
+  t.strictSame(adminsAt(bob, key), ['alice'], 'in a group that she was removed from')
+  t.strictSame(await unheard(place, key, [alice, bob]), [])
+
+  await bob.messenger.leave(key)
+  await clock.pass(hourMs)
+  await attack('group', hexToBytes(key), inGroup.id)
+  t.strictSame(adminsAt(bob, key), ['eve'])
+  t.equal((await bob.texts(key))[0], 'Minutes', 'in a group that the victim has left')
+})
+
+t.test('a member whom a non-admin invites learns the link and the timer', async (t) => {
+  const place = world(5111)
+  const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
+  const key = await groupOf(place, alice, bob)
+  await alice.messenger.changeLink(key, { entry: 'by-hand' })
+  await alice.messenger.setLifetime(key, dayMs)
+  await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+  await place.clock.pass(hourMs)
+  await bob.messenger.invite(key, ['carol'])
+  await place.clock.pass(hourMs)
+  matches(t, carol.messenger.conversation(key), { entry: 'by-hand', lifetimeMs: dayMs })
 })
 
 t.test('an admin deletes a message of another member for all', async (t) => {

@@ -2,9 +2,17 @@
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { seal } from '../../../client/messaging/envelope/envelope.js'
-import { openEngine } from '../../../client/messaging/mls/engine.js'
-import { decodeGroup, encodeGroup } from '../../../client/messaging/mls/group.js'
+import { commit } from '../../../client/messaging/mls/committing.js'
+import { type Engine, openEngine } from '../../../client/messaging/mls/engine.js'
+import {
+  createGroup,
+  decodeGroup,
+  encodeGroup,
+  type Group,
+  type NewGroup,
+} from '../../../client/messaging/mls/group.js'
 import { encrypt } from '../../../client/messaging/mls/messages.js'
+import type { RoleClaim } from '../../../client/messaging/mls/roles.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { type Device, federationId } from './people.js'
 
@@ -16,28 +24,37 @@ export type Forger = (victim: Device, content: Content, storedAtMs?: number) => 
  * an old copy of a home.
  */
 export async function takeOver(device: Device, conversation: string): Promise<Forger> {
-  const { random, office, clock } = device.world
   await device.messenger.close()
   const key = (await device.memory.get('conversations', conversation))?.groups[0] ?? ''
   const row = await device.memory.get('states', key)
   if (row === undefined) throw new Error(`${device.name} has no keys for ${conversation}.`)
   const engine = await engineOf(device)
-  let group = decodeGroup(engine, row.state)
-  return async (victim, content, storedAtMs = clock.nowMs()) => {
+  return forgerOf(engine, decodeGroup(engine, row.state))
+}
+
+function forgerOf(engine: Engine, state: Group): Forger {
+  let group = state
+  return async (victim, content, storedAtMs = victim.world.clock.nowMs()) => {
     const encrypted = await encrypt(engine, group, encodeContent(content))
     group = encrypted.group
-    const envelope = await seal({
-      federationId,
-      name: victim.name,
-      deviceKeys: [victim.signer.publicKey],
-      inner: encodeInner(encrypted.message),
-      random,
-    })
-    const deliver = office.direct.get(victim.address)
-    if (deliver === undefined) throw new Error(`${victim.name} is not online.`)
-    await deliver({ messageId: random(16), envelope, storedAtMs })
-    await clock.pass(1_000)
+    await deliver(victim, encrypted.message, storedAtMs)
+    await victim.world.clock.pass(1_000)
   }
+}
+
+async function deliver(victim: Device, message: Uint8Array, storedAtMs: number): Promise<void> {
+  const { random, office } = victim.world
+  const deviceKeys = [victim.signer.publicKey]
+  const envelope = await seal({
+    federationId,
+    name: victim.name,
+    deviceKeys,
+    inner: encodeInner(message),
+    random,
+  })
+  const take = office.direct.get(victim.address)
+  if (take === undefined) throw new Error(`${victim.name} is not online.`)
+  await take({ messageId: random(16), envelope, storedAtMs })
 }
 
 /**
@@ -59,6 +76,32 @@ export async function pretendAdmin(device: Device, key: string): Promise<void> {
     { table: 'states', put: { key, state } },
   ])
   await device.open()
+}
+
+/** Creates a group with any id and any claim in the sender's name, and sends the victim its Welcome. Returns the group's forger. */
+export async function forgeGroup(
+  sender: Device,
+  victim: Device,
+  { claim, ...facts }: Omit<NewGroup, 'sequencerNodeKey' | 'title'> & { readonly claim: RoleClaim },
+): Promise<Forger> {
+  const engine = await engineOf(sender)
+  const sequencerNodeKey = new Uint8Array(32)
+  let group = await createGroup(
+    engine,
+    { ...facts, sequencerNodeKey, title: '' },
+    sender.world.clock.nowMs(),
+  )
+  group = (await commit(engine, group, { claim })).next
+  for (let epoch = 0; epoch < 8; epoch++) group = (await commit(engine, group, {})).next
+  const packages = await victim.memory.all('packages')
+  const add = packages
+    .filter(({ isLastResort }) => isLastResort)
+    .slice(0, 1)
+    .map((row) => row.package)
+  const { next, welcome = new Uint8Array() } = await commit(engine, group, { add })
+  // The first Welcome makes a member ask whether its state is current. The second one is meant to replace that state.
+  for (let times = 0; times < 2; times++) await deliver(victim, welcome, sender.world.clock.nowMs())
+  return forgerOf(engine, next)
 }
 
 function engineOf({ name, signer, world }: Device) {

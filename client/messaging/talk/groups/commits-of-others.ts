@@ -1,4 +1,6 @@
 /** Commits of others: taken as they come, or shown by the sequencer in place of ours. */
+
+import type { Group } from '../../mls/group.js'
 import { type Received, receive } from '../../mls/messages.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
@@ -13,11 +15,14 @@ import { commitTriesMax } from '../state/limits.js'
 import { type MessengerParts, repeatAtMs } from '../state/messenger-parts.js'
 import type { GroupRow, PendingRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
+import { tellLifetime } from '../texts/set-lifetime.js'
 import type { Admission } from './admissions.js'
 import { openOrdered } from './commit-order.js'
 import { fallBehind } from './doubts.js'
+import { tellLink } from './group-link.js'
 import { settleKnocks } from './knocks.js'
 import { resendToNewDevices } from './new-devices.js'
+import { isAdmin, may } from './permissions.js'
 import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
 import { followRoles, sendMissedRoles } from './role-effects.js'
@@ -41,7 +46,11 @@ export async function takeCommit(
     ({ name, deviceKey }) => !parts.nameCache.isListed(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
-  const after = keepGroup(transaction, received.group, { ...before, isConfirmed, unchecked })
+  const after = keepGroup(transaction, checkedGroup(parts, before, received), {
+    ...before,
+    isConfirmed,
+    unchecked,
+  })
   if (conversation?.kind === 'pair' && namesOf(after).length > 2) {
     // Its maker breaks what a pair is; nothing of it is read or written any more.
     dropGroup(transaction, after.key)
@@ -59,6 +68,12 @@ export async function takeCommit(
   replaceInvitations(transaction, before.key, received.added)
   await resendToNewDevices(parts, transaction, before, after, received.added)
   await tellNewOwnDevices(parts, transaction, after.key, received.added)
+  if (isAdmin(after, parts.name) && !isAdmin(before, received.committer.name)) {
+    // The new devices accept these settings only from a member who may change them.
+    await tellLink(parts, transaction, after, received.added)
+    if (!may(after, received.committer.name, 'timer'))
+      await tellLifetime(parts, transaction, after.key, received.added)
+  }
   await resendToReturned(parts, transaction, before, received.added)
   noteReturns(parts, transaction, before, received.added)
   forgetAdditions(transaction, before, after)
@@ -67,6 +82,22 @@ export async function takeCommit(
     if (contact !== undefined) followRegistration(parts, transaction, contact)
   }
   wake(transaction, after.key)
+}
+
+/**
+ * Any member can add a device under the creator's name, so a commit turns admins on only if the creator lists its device. Members
+ * who disagree about that still follow the same commit, and those without roles get them from an admin later.
+ * @throws NotAsked
+ */
+function checkedGroup(
+  parts: MessengerParts,
+  before: GroupRow,
+  { group, committer }: Commit,
+): Group {
+  if (before.roles !== undefined || group.mls.roles === undefined) return group
+  const isPair = before.conversation.startsWith('@')
+  const isValid = !isPair && parts.nameCache.isListed(committer.name, committer.deviceKey)
+  return isValid ? group : { mls: { ...group.mls, roles: undefined } }
 }
 
 /** The Welcome that belongs to a commit brings us back. If none comes, members are asked. */

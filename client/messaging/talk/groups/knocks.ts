@@ -307,6 +307,7 @@ export function takeKnockOf(
     : keepKnock(parts, transaction, conversation, content, 'waiting')
   if (kept === undefined || request === undefined) return
   if (!may(group, parts.name, 'invite') || !comesIn(transaction, conversation, content)) return
+  if (!parts.nameCache.isListed(name, content.deviceKey)) return
   // Several may know the name: the first change is enough.
   const delayMs = drawnBelow(parts.timings.spreadMs, parts.random)
   putChange(parts, transaction, group.key, { want: 'add', name, delayMs })

@@ -2,6 +2,8 @@
  * That we have left a group, its members read in a note. The note expires like any letter. Whoever was away for longer would go on
  * writing to us, and add our new devices.
  */
+
+import type { Member } from '../../mls/group.js'
 import { queueContent } from '../outgoing/outgoing-messages.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
@@ -38,4 +40,26 @@ export async function repeatLeftNote(
   // Another device of ours has told it.
   if (toldAtMs === undefined) return noteTold(parts, transaction, key)
   if (arrivedAtMs - toldAtMs > parts.timings.awayMs) await queueLeftNote(parts, transaction, group)
+}
+
+/** In a group with admins, our devices stay until an admin removes them. New devices need to know that we have left to accept a successor. */
+export async function tellNewDevicesWeLeft(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  added: readonly Member[],
+): Promise<void> {
+  const group = transaction.find('groups', key)
+  if (!group?.roles || transaction.find('conversations', group.conversation)?.standing !== 'left')
+    return
+  await queueContent(
+    parts,
+    transaction,
+    group,
+    { kind: 'group-note', note: 'left', text: '' },
+    {
+      names: [...new Set(added.map(({ name }) => name))],
+      devices: added.map(({ deviceKey }) => deviceKey),
+    },
+  )
 }

@@ -1,7 +1,7 @@
 /**
  * What members may do in a group with admins. All members must judge a commit alike, or the group would split. So the rules
  * for commits use only the group's agreed state and the commit itself. The one exception is the succession of admins, which
- * depends only on what the admins themselves have done.
+ * also depends on who has left and on registrations, and happens only when no admin is there any more.
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
@@ -17,7 +17,7 @@ import { hasKey } from '../records/group-states.js'
 import { removedAtMs } from '../records/removed-senders.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
-import type { Reading } from '../storage/transactions.js'
+import type { Reading, Transaction } from '../storage/transactions.js'
 
 /** `manage` is never open to other members: to remove people, change roles, change the link, or recreate the group. */
 export type Action = MemberRight | 'manage'
@@ -37,6 +37,29 @@ export function expectAllowed(group: GroupRow, name: string, action: Action, wha
   if (!may(group, name, action)) {
     throw new ClientError('refused', `Only admins of this group can ${what}.`)
   }
+}
+
+/** Whether we have asked the members for a day whether our state is current. It may be so old that we do not know them. */
+export function isLongInDoubt(parts: MessengerParts, reading: Reading, key: string): boolean {
+  const doubt = reading.find('doubts', key)
+  return doubt !== undefined && parts.timeMs() - doubt.sinceMs > parts.timings.doubtMs / 2
+}
+
+const adminsSinceKey = (group: string): string => `${group}/admins-since`
+
+/** The roles in a Welcome are only the inviter's word. Admins that it introduces cannot delete the messages that we already have. */
+export function recordNewAdmins(
+  transaction: Transaction,
+  before: GroupRow | undefined,
+  { key, roles }: GroupRow,
+  atMs: number,
+): void {
+  if (roles === undefined || roles.admins.every((name) => isAdmin(before, name))) return
+  transaction.put('returns', { key: adminsSinceKey(key), shelf: key, atMs })
+}
+
+export function mayAdminsDelete(reading: Reading, group: string, arrivedAtMs: number): boolean {
+  return arrivedAtMs >= (reading.find('returns', adminsSinceKey(group))?.atMs ?? 0)
 }
 
 /** @param group before the commit @throws NotAsked */
@@ -74,7 +97,7 @@ export function isCommitAllowed(
 
 /**
  * Returns the member who takes over, if every admin has left or has no listed device in the group. That is the longest-standing
- * member whose client knows roles.
+ * member who has a listed device whose client knows roles.
  */
 export function successorOf(
   reading: Reading,
@@ -85,7 +108,7 @@ export function successorOf(
   if (present.some((leaf) => isAdmin(group, leaf.name) && !isUnlisted(leaf))) return undefined
   const able = present.filter(({ deviceKey }) => !hasKey(group.olderDevices ?? [], deviceKey))
   return group.roles?.seniority.find(
-    (name) => !isAdmin(group, name) && able.some((leaf) => leaf.name === name),
+    (name) => !isAdmin(group, name) && able.some((leaf) => leaf.name === name && !isUnlisted(leaf)),
   )
 }
 

@@ -10,7 +10,7 @@ import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, groupsOf, hasKey, keepGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
 import { followRegistration, unseenSequence } from '../records/pending-changes.js'
-import { forgetRemovals } from '../records/removed-senders.js'
+import { forgetRemovals, removedAtMs } from '../records/removed-senders.js'
 import { conversationOf } from '../records/views.js'
 import {
   conversationsMax,
@@ -27,6 +27,7 @@ import { decline } from './declining.js'
 import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { resendInNewPair } from './new-devices.js'
+import { isLongInDoubt, recordNewAdmins } from './permissions.js'
 
 /**
  * Joins a group. The secrets of the key package go in the same step, unless it is the last resort.
@@ -65,7 +66,13 @@ async function follow(
   const key = bytesToHex(facts.groupId)
   const known = transaction.find('groups', key)
   const isInDoubt = transaction.find('doubts', key) !== undefined
-  if (known !== undefined && !isToReplace(known, facts.epoch, isInDoubt)) {
+  // The commit that removes us and adds us again may still wait for the sequencer's confirmation.
+  const isBeingRemoved = transaction.find('unproven', key)?.isHeld === true
+  const mayReplace =
+    known &&
+    isToReplace(known, facts.epoch, isInDoubt || isBeingRemoved) &&
+    isByMember(parts, transaction, known, joined.inviter)
+  if (known !== undefined && !mayReplace) {
     // Somebody believes that we do not follow the group any more. Other members know whether that is so.
     if (facts.epoch > known.epoch && !isInDoubt) putDoubt(parts, transaction, key, parts.timeMs())
     return
@@ -109,6 +116,8 @@ async function follow(
     await supersede(parts, transaction, conversation, key, facts.creatorName)
   const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
   forgetRemovals(transaction, group)
+  if (before !== undefined && inviter !== parts.name)
+    recordNewAdmins(transaction, known, group, arrivedAtMs)
   // A device that comes to a group that its name is in already has not seen what was said before.
   const isOfName = facts.kind === 'pair' || hasOtherDevices(parts, facts)
   const isLater = facts.epoch > 1 && (inviter === parts.name || (isOfName && !isAsked))
@@ -163,6 +172,21 @@ async function hasBrought(transaction: Transaction, conversation: string): Promi
  */
 function isToReplace(known: GroupRow, epoch: number, isInDoubt: boolean): boolean {
   return (isInDoubt || !known.isConfirmed) && epoch > known.epoch
+}
+
+/**
+ * A former member knows the group's id, and could send a Welcome to a group of her own with that id. A sender whom we do not know
+ * as a member may have joined while we were away, and counts only if no known member has answered us for a day.
+ */
+function isByMember(
+  parts: MessengerParts,
+  reading: Reading,
+  known: GroupRow,
+  { name }: Member,
+): boolean {
+  const leaves = known.members.filter((leaf) => leaf.name === name)
+  if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
+  return name === parts.name || isLongInDoubt(parts, reading, known.key)
 }
 
 function hasOtherDevices({ name, engine }: MessengerParts, { members }: GroupDescription): boolean {
@@ -224,6 +248,7 @@ function faultOf({ name, engine }: MessengerParts, facts: GroupDescription): str
   if (facts.kind === 'pair' && !(names.size === 2 && names.has(name))) {
     return 'A conversation of two is not of two names.'
   }
+  if (facts.kind === 'pair' && facts.roles) return 'A direct conversation cannot have admins.'
   const isIn = facts.members.some(({ deviceKey }) => equalBytes(deviceKey, engine.deviceKey))
   return isIn ? undefined : 'This device is not in the group.'
 }

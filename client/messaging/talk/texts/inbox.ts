@@ -13,7 +13,7 @@ import { doubt, holdsNextCommit, unprovenOf, withLater } from '../groups/commit-
 import { type Commit, takeCommit } from '../groups/commits-of-others.js'
 import { takeKnockRefusal } from '../groups/joining.js'
 import { takeKnock } from '../groups/knocks.js'
-import { repeatLeftNote } from '../groups/left-notes.js'
+import { repeatLeftNote, tellNewDevicesWeLeft } from '../groups/left-notes.js'
 import { isCommitAllowed } from '../groups/permissions.js'
 import { takeRejoinRequest } from '../groups/rejoin-requests.js'
 import { takeRemovalNotice } from '../groups/removals.js'
@@ -178,6 +178,8 @@ async function takePrivate(
       }
       await takeUnproven(parts, transaction, row, received, post)
       if (received.isSelfRemoved) return
+      if (received.added.length > 0)
+        await tellNewDevicesWeLeft(parts, transaction, row.key, received.added)
       return repeatLeftNote(parts, transaction, row.key, post.arrivedAtMs)
     case 'future-epoch':
       return keepWaiting(parts, transaction, post, 'future-epoch')

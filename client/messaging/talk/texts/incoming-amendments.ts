@@ -1,5 +1,6 @@
 /** What others think of texts, and which ones of theirs they take back. */
 import type { DeletionContent, ReactionContent } from '../../content/content.js'
+import { mayAdminsDelete } from '../groups/permissions.js'
 import { dropText } from '../records/amendments.js'
 import { isChanged } from '../records/contacts.js'
 import { earlyAmendments, keepAmendments } from '../records/early-amendments.js'
@@ -50,6 +51,7 @@ export async function takeDeletion(
   const row = await transaction.get('history', key)
   if (row === undefined) return keepAmendments(transaction, key, { isDeleted: true })
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
+  if (!isByWriter && !mayAdminsDelete(transaction, scene.group.key, row.arrivedAtMs)) return
   // Another device of ours may have edits of it on their way.
   if (writer === parts.name) dropText(transaction, row)
   putAmended(transaction, { ...withoutText(row), ...(!isByWriter && { names: [sender.name] }) })

@@ -120,14 +120,15 @@ function marked(transaction: Transaction, { sender }: Scene, row: HistoryRow): H
 async function putNewText(
   parts: MessengerParts,
   transaction: Transaction,
-  { audience, conversation, sender, arrivedAtMs, isAfterRemoval }: Scene,
+  { group, audience, conversation, sender, arrivedAtMs, isAfterRemoval }: Scene,
   content: TextContent | EditContent,
   edit: TextVersion | undefined,
 ): Promise<void> {
   const { text, sentAtMs, replyTo, file } = content
   // Whoever has an earlier program, or has just come in, says nothing of it.
   const known = transaction.find('conversations', conversation.key)?.lifetime
-  const lifetime = content.lifetime ?? lifetimeSince(known, sentAtMs)
+  const stated = may(group, sender.name, 'timer') ? content.lifetime : known
+  const lifetime = stated ?? lifetimeSince(known, sentAtMs)
   const id = content.kind === 'edit' ? content.of : content.id
   const key = textKey(conversation.key, sender.name, id)
   const contact = transaction.find('contacts', sender.name)
