@@ -12,6 +12,7 @@ import {
   type CommitSummary,
   type Device,
   type MemberRight,
+  type Roles,
 } from '../../mls/roles.js'
 import { hasKey } from '../records/group-states.js'
 import { removedAtMs } from '../records/removed-senders.js'
@@ -22,7 +23,10 @@ import type { Reading, Transaction } from '../storage/transactions.js'
 /** `manage` is never open to other members: to remove people, change roles, change the link, or recreate the group. */
 export type Action = MemberRight | 'manage'
 
-export function isAdmin(group: Pick<GroupRow, 'roles'> | undefined, name: string): boolean {
+export function isAdmin(
+  group: { readonly roles?: Roles | undefined } | undefined,
+  name: string,
+): boolean {
   return group?.roles?.admins.includes(name) ?? false
 }
 

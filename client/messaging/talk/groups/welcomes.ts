@@ -27,7 +27,7 @@ import { decline } from './declining.js'
 import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { resendInNewPair } from './new-devices.js'
-import { isLongInDoubt, recordNewAdmins } from './permissions.js'
+import { isAdmin, isLongInDoubt, recordNewAdmins } from './permissions.js'
 
 /**
  * Joins a group. The secrets of the key package go in the same step, unless it is the last resort.
@@ -66,11 +66,11 @@ async function follow(
   const key = bytesToHex(facts.groupId)
   const known = transaction.find('groups', key)
   const isInDoubt = transaction.find('doubts', key) !== undefined
-  // The commit that removes us and adds us again may still wait for the sequencer's confirmation.
-  const isBeingRemoved = transaction.find('unproven', key)?.isHeld === true
+  // An admin adds a device again to give it the roles that it has missed.
+  const bringsRoles = known?.roles === undefined && isAdmin(facts, joined.inviter.name)
   const mayReplace =
     known &&
-    isToReplace(known, facts.epoch, isInDoubt || isBeingRemoved) &&
+    isToReplace(known, facts.epoch, isInDoubt || bringsRoles) &&
     isByMember(parts, transaction, known, joined.inviter)
   if (known !== undefined && !mayReplace) {
     // Somebody believes that we do not follow the group any more. Other members know whether that is so.
