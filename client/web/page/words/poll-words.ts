@@ -23,6 +23,14 @@ const english = {
   ageText: 'This keeps people from claiming many names just to vote.',
   send: 'Send poll',
   make: 'Create vote',
+  ageWarnings: {
+    'too-young': (day: string) =>
+      `Only names registered on ${day} or earlier can vote, and yours is newer.`,
+    'maybe-too-young': (day: string) =>
+      `Only names registered on ${day} or earlier can vote, and yours may be newer.`,
+  },
+  lowerAge: 'In a newer community, no one can vote unless you lower the minimum age.',
+  makeAnyway: 'Create anyway',
   making: 'Creating the vote. This takes about a minute.',
   tooFew: 'Enter a question and at least two choices.',
   twice: (choice: string) => `You entered “${choice}” twice.`,
@@ -120,6 +128,15 @@ const german: typeof english = {
   ageText: 'So kann niemand viele Namen registrieren, nur um abzustimmen.',
   send: 'Umfrage senden',
   make: 'Abstimmung erstellen',
+  ageWarnings: {
+    'too-young': (day) =>
+      `Nur Namen, die bis zum ${day} registriert wurden, können abstimmen. Deiner ist neuer.`,
+    'maybe-too-young': (day) =>
+      `Nur Namen, die bis zum ${day} registriert wurden, können abstimmen. Deiner ist vielleicht neuer.`,
+  },
+  lowerAge:
+    'In einer neueren Community kann niemand abstimmen, wenn du das Mindestalter nicht senkst.',
+  makeAnyway: 'Trotzdem erstellen',
   making: 'Die Abstimmung wird erstellt. Das dauert etwa eine Minute.',
   tooFew: 'Gib eine Frage und mindestens zwei Antworten ein.',
   twice: (choice) => `Du hast „${choice}“ zweimal eingegeben.`,
