@@ -135,6 +135,7 @@ const callsOfHomeNodes: CallsOf<HomeNodes> = {
 }
 
 const callsOfPolls: CallsOf<Polls> = {
+  checkAge: { options: optionsOf('checkingAge') },
   create: { question: text, choices: listOf(text), options: optionsOf('asking') },
   open: { link: text, ...timed },
   list: {},

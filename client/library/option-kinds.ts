@@ -66,6 +66,7 @@ const ofCalls = {
   adding: { ...changing, nodes: listOf(bytes) },
   moving: { ...leaving, to: bytes },
   asking: { ...timed, lastDayMs: count, ageDays: count },
+  checkingAge: { ...timed, ageDays: count },
   serving: { ...timed, days: count, ageDays: count },
   drawing: { ...timed, dayMs: count },
   voting: { ...timed, isNow: yesOrNo },

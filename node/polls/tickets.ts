@@ -4,7 +4,7 @@
  */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayMs, dayText } from '../../proto/basics/days.js'
+import { dayText } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import { expectBlinded, signBlinded } from '../../proto/polls/blind-signatures.js'
@@ -14,7 +14,7 @@ import {
   type NotingMembers,
   noteSigningBytes,
 } from '../../proto/polls/drawing.js'
-import { keysOf, type PollHead } from '../../proto/polls/poll-file.js'
+import { endOf, keysOf, lastEligibleDay, type PollHead } from '../../proto/polls/poll-file.js'
 import {
   type DrawBallotBody,
   drawSigningBytes,
@@ -128,13 +128,14 @@ export class Tickets {
   }
 
   /** By the day on which the poll begins: nobody gets names for a question that he has read. @throws RefusedError `too-young` */
-  #expectOldEnough({ firstDay, ageDays }: PollHead, day: number, name: string): void {
-    if (ageDays === 0) return
-    const lastDay = firstDay + day - ageDays
-    if (isOwnedSince(this.#parts.names, name, lastDay * dayMs)) return
+  #expectOldEnough(head: PollHead, day: number, name: string): void {
+    if (head.ageDays === 0) return
+    const lastDay = lastEligibleDay(head, day)
+    if (isOwnedSince(this.#parts.names, name, endOf({ lastDay }) - 1)) return
+    const [what, can] = head.kind === 'vote' ? ['poll', 'vote'] : ['pass', 'get it']
     throw new RefusedError(
       'too-young',
-      `This name is too new for this poll. Only names registered on ${dayText(lastDay)} or earlier can vote.`,
+      `This name is too new for this ${what}. Only names registered on ${dayText(lastDay)} or earlier can ${can}.`,
     )
   }
 

@@ -88,6 +88,18 @@ export function endOf({ lastDay }: Pick<PollHeadContent, 'lastDay'>): number {
   return (lastDay + 1) * dayMs
 }
 
+/**
+ * Returns the last day on which a name may have been claimed to get a ticket. A name must have the minimum age when the first day
+ * begins, so a name that reaches it during that day is too young.
+ * @param day of a pass: days since its first one
+ */
+export function lastEligibleDay(
+  { firstDay, ageDays }: Pick<PollHeadContent, 'firstDay' | 'ageDays'>,
+  day = 0,
+): number {
+  return firstDay + day - ageDays - 1
+}
+
 /** How many keys each member makes. */
 export function keysOf({ kind, firstDay, lastDay }: PollHeadContent): number {
   return kind === 'vote' ? 1 : lastDay - firstDay + 1

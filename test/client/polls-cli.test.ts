@@ -48,7 +48,12 @@ t.test('a poll is made, voted in and counted', async (t) => {
   const shown = { question: 'Where to?', choices: ['At the lake', '2027'], organiser: 'ann' }
   matches(t, json(made), { ok: true, ...shown, ageDays: 0, isOver: false })
   t.match(made.stderr, new RegExp(`until the end of ${lastDay}`))
+  t.notMatch(made.stderr, /Warning/)
   const { link, endsAt } = json(made)
+  matches(t, await ann.run('poll', 'create', 'Who?', ...choices), {
+    exitCode: 0,
+    stderr: /Warning: Only names .* yours is newer\..* --age 0.*People can vote until/s,
+  })
 
   matches(t, await ben.run('poll', 'show', '--json'), { exitCode: 0, stdout: /"polls":\[\]/ })
   matches(t, await ben.run('poll', 'show', `Look: ${link} !`), {

@@ -6,7 +6,7 @@ import { type RunningNode, startNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { forgoOpenPolls } from '../../node/polls/database.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { dayOf } from '../../proto/basics/days.js'
+import { dayOf, dayText } from '../../proto/basics/days.js'
 import { signRegistration } from '../../proto/names/registration.js'
 import { ballotId, heldSigningBytes, receiptSigningBytes } from '../../proto/polls/ballot.js'
 import { isTicketOf } from '../../proto/polls/poll-checks.js'
@@ -212,7 +212,7 @@ t.test('names must be as old as the poll wants on its first day', async (t) => {
   const young = new Voter(file, bob)
   matches(t, refusal(await young.draw(caller)), {
     code: 'too-young',
-    sentence: /on \d{4}-\d\d-\d\d or/,
+    sentence: new RegExp(`on ${dayText(file.head.firstDay - 8)} or earlier can vote`),
   })
 
   // Who retires a name and takes it back has had it all the time; somebody else has it anew.
@@ -236,6 +236,23 @@ t.test('names must be as old as the poll wants on its first day', async (t) => {
   matches(t, await caller.claim('ann', cat, { sequence: 2, previous }), { outcome: 'certified' })
   matches(t, refusal(await new Voter(file, { name: 'ann', device: cat }).draw(caller)), {
     sentence: /too new/,
+  })
+})
+
+t.test('the day in a refusal is the last one whose names can vote', async (t) => {
+  const place = await oneNode(t)
+  const { clock, caller } = place
+  const lastDay = dayOf(clock()) + 1
+  clock.advance((lastDay + 1) * dayMs - 1 - clock())
+  const ann = await named(place, 'ann')
+  clock.advance(1)
+  const bob = await named(place, 'bob')
+  clock.advance(7 * dayMs + 7_200_000)
+  const file = await pollAt(place, { ageDays: 7 })
+  expectKind(await new Voter(file, ann).draw(caller), 'draw-ballot')
+  matches(t, refusal(await new Voter(file, bob).draw(caller)), {
+    code: 'too-young',
+    sentence: new RegExp(`registered on ${dayText(lastDay)} or earlier`),
   })
 })
 

@@ -31,7 +31,8 @@ function pollCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Glo
               ...day,
               describe: 'last day to vote, such as 2027-01-31 (default: in a week)',
             })
-            .option('age', age),
+            .option('age', age)
+            .option('yes', flag('do not ask for confirmation')),
         (o) => run(load().then((m) => m.createPoll(running(o), o))),
       )
       .command(

@@ -6,7 +6,7 @@ import { dayOf, dayText } from '../../../proto/basics/days.js'
 import { systemClock } from '../../core/ports.js'
 import { deadlineIn, pause, remainingMs } from '../../core/waiting.js'
 import { canAsk, confirm } from '../confirm.js'
-import { asTyped, type ExitCode, exitCodes, UsageError } from '../exit-codes.js'
+import { asTyped, type ExitCode, exitCodes, ToldError, UsageError } from '../exit-codes.js'
 import { type HomeCalls, withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
@@ -24,15 +24,24 @@ export interface NewPoll {
   readonly until: string | undefined
   /** In days. */
   readonly age: string | undefined
+  /** Skips the confirmation after a warning. */
+  readonly yes: boolean
 }
 
 export function createPoll(
   running: Running,
-  { as, question, choice: choices, until, age }: NewPoll,
+  { as, question, choice: choices, until, age, yes }: NewPoll,
 ): Promise<ExitCode> {
   const ageDays = typedCount(age, '--age')
   if (until !== undefined) typedDayMs(until)
   return withCalls(running, { as }, async ({ ask }) => {
+    const warning = await ageWarning(ask, ageDays)
+    if (warning !== undefined) {
+      running.feedback.show(`Warning: ${warning} With --age 0, every name can vote.`)
+      if (!yes && canAsk(running) && !(await confirm(running, 'Create the poll anyway'))) {
+        throw new UsageError('The poll was not created.')
+      }
+    }
     running.feedback.doing('Getting keys from the members')
     const poll = await asTyped(() =>
       ask('polls.create', {
@@ -48,6 +57,20 @@ export function createPoll(
     running.feedback.show('Share the link with them. Anybody who has it can see the poll.')
     return exitCodes.ok
   })
+}
+
+async function ageWarning(
+  ask: HomeCalls['ask'],
+  ageDays: number | undefined,
+): Promise<string | undefined> {
+  try {
+    const options = ageDays === undefined ? {} : { ageDays }
+    return (await asTyped(() => ask('polls.checkAge', options))).warning?.sentence
+  } catch (error) {
+    // An older version that has the home open lacks this request, and can still create the poll.
+    if (error instanceof ToldError && error.message === 'Method not found') return undefined
+    throw error
+  }
 }
 
 export function listPolls(running: Running, as: string | undefined): Promise<ExitCode> {

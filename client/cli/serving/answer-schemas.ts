@@ -95,6 +95,7 @@ export const answerSchemas: Schemas = {
   "passes.check": {"type":"object","properties":{"id":{"type":"string"}},"required":["id"]},
   "passes.create": {"type":"object","properties":{"service":{"type":"string"}},"required":["service"]},
   "passes.draw": {"type":"object","properties":{"pass":{"type":"string"}},"required":["pass"]},
+  "polls.checkAge": {"anyOf":[{"type":"object","properties":{"warning":{"type":"object","properties":{"code":{"enum":["maybe-too-young","too-young"]},"lastDay":{"type":"string"},"sentence":{"type":"string"}},"required":["code","lastDay","sentence"]}},"required":["warning"]},{"type":"object"}]},
   "polls.count": {"type":"object","properties":{"file":{"type":"string"},"question":{"type":"string"},"choices":{"type":"array","items":{"type":"string"}},"votes":{"type":"array","items":{"type":"number"}},"double":{"type":"number"},"late":{"type":"number"},"members":{"type":"object","properties":{"counted":{"type":"number"},"all":{"type":"number"}},"required":["all","counted"]},"isOwnCounted":{"type":"boolean"},"federationId":{"type":"string"}},"required":["choices","double","federationId","late","members","question","votes"]},
   "polls.create": {"$ref":"#/components/schemas/poll"},
   "polls.list": {"type":"object","properties":{"polls":{"type":"array","items":{"$ref":"#/components/schemas/poll"}}},"required":["polls"]},

@@ -1,5 +1,6 @@
 /** Requests about votes, and about passes for services. */
 import { resolve } from 'node:path'
+import { dayOf, dayText } from '../../../proto/basics/days.js'
 import { ageDaysMax, choicesMax, passDaysMax } from '../../../proto/limits.js'
 import { expandedPath } from '../../files/folders.js'
 import { verifyPass } from '../../library/polls/verify-pass.js'
@@ -17,6 +18,12 @@ const day: Kind<string> = {
 const ageDays = optional(wholeNumber(0, ageDaysMax))
 
 export const pollRequests = {
+  'polls.checkAge': request({ ageDays, timeoutMs }, async (options, { rookery }) => {
+    const warning = await rookery.polls.checkAge(options)
+    if (warning === undefined) return {}
+    const { code, lastDayMs, sentence } = warning
+    return { warning: { code, lastDay: dayText(dayOf(lastDayMs)), sentence } }
+  }),
   'polls.create': request(
     { question: text, choices: texts, lastDay: optional(day), ageDays, timeoutMs },
     async ({ question, choices, lastDay, ...options }, { rookery }) => {

@@ -3,7 +3,7 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { dayOf } from '../../../proto/basics/days.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { loginKeys } from '../../../proto/names/registration.js'
+import { loginKeys, type Registration } from '../../../proto/names/registration.js'
 import {
   decodePollFile,
   decodePollHead,
@@ -95,25 +95,25 @@ export async function firstDevice(
   parts: Omit<Organising, 'rows'>,
   deadline: Deadline,
 ): Promise<Signer | undefined> {
-  const [first] = await devicesOf(parts, deadline)
+  const [first] = loginKeys(await ownRegistration(parts, deadline))
   return first && parts.keys.signer(first)
 }
 
 async function anyDevice(parts: Organising, deadline: Deadline): Promise<Signer | undefined> {
-  for (const key of await devicesOf(parts, deadline)) {
+  for (const key of loginKeys(await ownRegistration(parts, deadline))) {
     const signer = await parts.keys.signer(key)
     if (signer !== undefined) return signer
   }
   return undefined
 }
 
-/** @throws ClientError `unknown-name` */
-async function devicesOf(
+/** Looks up the newest registration of the active name. @throws ClientError `unknown-name` */
+export async function ownRegistration(
   { context, name }: Pick<Organising, 'context' | 'name'>,
   deadline: Deadline,
-): Promise<readonly Uint8Array[]> {
+): Promise<Registration> {
   const found = await lookup(context, name, deadline)
-  if (found.status === 'held') return loginKeys(found.certificate.registration)
+  if (found.status === 'held') return found.certificate.registration
   throw new ClientError('unknown-name', `'${name}' is not registered.`)
 }
 

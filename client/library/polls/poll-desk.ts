@@ -23,12 +23,21 @@ import { type Deadline, pause, remainingMs } from '../../core/waiting.js'
 import { expectShowable } from '../../messaging/content/showable.js'
 import { backoffMs } from '../../messaging/talk/state/timings.js'
 import { inOneLine } from '../../messaging/talk/texts/open-poll.js'
+import { ageWarningFor } from './age-warning.js'
 import { BallotSchedule } from './ballot-schedule.js'
 import { OpenedPolls } from './opened-polls.js'
-import { asInvalid, beginHead, draftKeyOf, type Organising } from './organising.js'
+import { asInvalid, beginHead, draftKeyOf, type Organising, ownRegistration } from './organising.js'
 import { leavingTimeMs } from './own-ballot.js'
 import type { PollRows } from './poll-rows.js'
-import type { CountedPoll, Poll, PollEvent, PollWishes, VoteOptions } from './polls.js'
+import type {
+  AgeCheckOptions,
+  AgeWarning,
+  CountedPoll,
+  Poll,
+  PollEvent,
+  PollWishes,
+  VoteOptions,
+} from './polls.js'
 import { resultOf } from './result-of.js'
 
 export interface PollDeskParts {
@@ -97,6 +106,14 @@ export class PollDesk {
   }
 
   // ---------------------------------------------------------------- calls
+
+  async checkAge(
+    { ageDays = daysDefault }: AgeCheckOptions,
+    deadline: Deadline,
+  ): Promise<AgeWarning | undefined> {
+    const newest = await ownRegistration(this.#organising(), deadline)
+    return ageWarningFor(newest, ageDays, this.#timeMs)
+  }
 
   async create(
     question: string,

@@ -109,6 +109,10 @@ export function pollsOf(parts: PollsParts): OfPolls {
 
   return {
     whileOpen,
+    async checkAge(call = {}) {
+      activeName.expectName()
+      return asked((one) => one.checkAge(call, until(call)))
+    },
     async create(question, choices, call = {}) {
       activeName.expectName()
       return asked((one) => one.create(question, choices, call, until(call)))

@@ -68,6 +68,22 @@ export interface PollWishes extends CallOptions {
   readonly ageDays?: number
 }
 
+/** The minimum age to check before a poll is created. */
+export interface AgeCheckOptions extends CallOptions {
+  /** 7 when absent, as for a new poll. */
+  readonly ageDays?: number
+}
+
+/** A minimum age that excludes the creator of a poll, and in a new community everybody. */
+export interface AgeWarning {
+  /** `maybe-too-young`: the name was changed recently, and its registration does not tell when it was claimed. */
+  readonly code: 'too-young' | 'maybe-too-young'
+  /** The start of the last day, in UTC, on which a voter's name may have been registered. */
+  readonly lastDayMs: number
+  /** The warning in English. */
+  readonly sentence: string
+}
+
 /** When a ballot leaves. */
 export interface VoteOptions extends CallOptions {
   /** The ballot leaves at once. Members can guess then whose it is, if few others vote just now. */
@@ -101,6 +117,12 @@ export interface CountedPoll {
 
 /** Votes among all who have a name. A `link` may stand in the address of a page, or among other words. */
 export interface Polls {
+  /**
+   * Checks the minimum age for a poll that would begin today. Call it before `create`: a name can create only two polls a month.
+   * @returns a warning, or undefined if the active name is old enough to vote
+   * @throws ClientError `no-name`, `unknown-name`, and the errors of a lookup
+   */
+  checkAge(options?: AgeCheckOptions): Promise<AgeWarning | undefined>
   /**
    * Opens a poll for everybody in the federation whose name is old enough. Members can read the question. Ask the same again when it
    * fails: it goes on where it was.

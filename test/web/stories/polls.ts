@@ -78,6 +78,9 @@ export async function polls(t: Test, { browser, site, register }: Stage): Promis
       await keyboard.type(choice)
     }
     await paula.page.getByLabel('Secret vote in the whole community').check()
+    await paula.button('Create vote')
+    await paula.see(/^Only names registered on .* or earlier can vote, and yours (is|may be) newer/)
+    await paula.page.getByRole('button', { name: 'Create anyway' }).waitFor()
     await paula.page.getByLabel('Minimum age of a name').selectOption('None')
     t.strictSame(await accessibilityFaults(paula.page), [], 'everybody can open a vote')
     await paula.button('Create vote')

@@ -1,6 +1,6 @@
 /** Asks others something: an open poll of this chat, or a secret vote of everybody in the community. */
 
-import { signal } from '@preact/signals'
+import { type Signal, signal, useSignal } from '@preact/signals'
 import { dayMs } from '../../../../proto/basics/days.js'
 import {
   choiceLengthMax,
@@ -9,9 +9,11 @@ import {
   pollDaysMax,
   questionLengthMax,
 } from '../../../../proto/limits.js'
+import type { AgeWarning } from '../../../library/polls/polls.js'
 import { openPollText } from '../../../messaging/talk/texts/open-poll.js'
 import type { Session } from '../page.js'
 import { explained, pollWords } from '../words/poll-words.js'
+import { language } from '../words/words.js'
 import { submitted } from './form.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
@@ -44,6 +46,7 @@ export interface NewPollProps {
 export function NewPoll({ session, conversation, writing, onClose }: NewPollProps) {
   const said = pollWords.value
   const task = useTask()
+  const ageWarning = useSignal<AgeWarning | undefined>(undefined)
   const draft =
     kept.value?.conversation === conversation
       ? kept.value
@@ -51,6 +54,7 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
   const { question, isSecret } = draft
   const change = (changed: Partial<PollDraft>) => {
     kept.value = { ...draft, ...changed }
+    ageWarning.value = undefined
   }
   const make = async (lastDay: string, ageDays: number) => {
     const choices = draft.choices.map((choice) => choice.trim()).filter((choice) => choice !== '')
@@ -59,6 +63,11 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
     if (twice !== undefined) throw new Error(said.twice(twice))
     if (isSecret) {
       const { polls } = await session.account.online()
+      // The first attempt stops at a warning. The second one, with the same age, creates the vote.
+      if (ageWarning.value === undefined) {
+        ageWarning.value = await explained(() => polls.checkAge({ ageDays }))
+        if (ageWarning.value !== undefined) return
+      }
       const wishes = { lastDayMs: Date.parse(lastDay), ageDays }
       const { link } = await explained(() => polls.create(question, choices, wishes), {
         'too-many-polls': said.tooMany,
@@ -98,11 +107,11 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
           {said.secret}
         </label>
         <p class="hint">{isSecret ? said.secretText : said.openText}</p>
-        {isSecret && <SecretWishes />}
+        {isSecret && <SecretWishes warning={ageWarning} />}
         <Problem text={task.problem} />
         {task.isRunning && <p role="status">{said.making}</p>}
         <button type="submit" class="primary" disabled={task.isRunning}>
-          {isSecret ? said.make : said.send}
+          {isSecret ? (ageWarning.value ? said.makeAnyway : said.make) : said.send}
         </button>
       </form>
     </Modal>
@@ -157,7 +166,7 @@ const isField = (one: unknown) =>
   one instanceof HTMLInputElement || one instanceof HTMLTextAreaElement
 
 /** Until when, and who. */
-function SecretWishes() {
+function SecretWishes({ warning }: { readonly warning: Signal<AgeWarning | undefined> }) {
   const said = pollWords.value
   // Days of a vote are those of UTC, everywhere.
   const dayIn = (days: number) => new Date(Date.now() + days * dayMs).toISOString().slice(0, 10)
@@ -177,7 +186,12 @@ function SecretWishes() {
         </label>
         <label>
           {said.age}
-          <select name="age">
+          <select
+            name="age"
+            onChange={() => {
+              warning.value = undefined
+            }}
+          >
             {agesDays.map((days) => (
               <option key={days} value={days} selected={days === usualDays}>
                 {days === 0 ? said.anyAge : durationText(days * dayMs)}
@@ -187,6 +201,14 @@ function SecretWishes() {
         </label>
       </div>
       <p class="hint">{said.ageText}</p>
+      <Problem text={warning.value && warningText(warning.value)} />
     </>
   )
+}
+
+function warningText({ code, lastDayMs }: AgeWarning): string {
+  const { ageWarnings, lowerAge } = pollWords.value
+  const format = { dateStyle: 'long', timeZone: 'UTC' } as const
+  const day = new Date(lastDayMs).toLocaleDateString(language.value, format)
+  return `${ageWarnings[code](day)} ${lowerAge}`
 }
