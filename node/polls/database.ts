@@ -3,8 +3,8 @@ import { type LateSchema, openLateDatabase } from '../store/late-tables.js'
 
 /**
  * Steps are never edited once released, only added to.
- * - polls: those for which this member has made keys. month: in which it did (years * 12 + months); keys: its own, one after the
- *   other; days_over: of so many days no more tickets are given; held: its word for all ballots that it
+ * - polls: those in which this member takes part. month: in which it was created (years * 12 + months); keys: its own, one after the
+ *   other, or none if it missed the creation; days_over: of so many days no more tickets are given; held: its word for all ballots that it
  *   holds, after which it takes no other.
  * - tickets: by name and day, as a hash. blinded: the only one that this member has noted for the name.
  * - ballots: by ticket_key, too, since one key counts for one choice.

@@ -5,7 +5,7 @@ import type { LateTables } from '../store/late-tables.js'
 import { daysOver } from './known-polls.js'
 
 /** So long anybody can count a poll. */
-const keptDays = 60
+export const keptDays = 60
 /** Rows of one step. */
 const rowsAtOnce = 1_000
 /** To write everything again takes longer with more ballots: no more of the time than one part in so many. */

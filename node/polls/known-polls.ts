@@ -1,4 +1,4 @@
-/** Polls for which this member has made keys, and their files. */
+/** Polls in which this member takes part, and their files. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf, dayText } from '../../proto/basics/days.js'
@@ -21,7 +21,7 @@ const filesRead = 16
 
 export interface KnownPoll {
   readonly head: PollHead
-  /** This member's. */
+  /** This member's; empty if it missed the poll's creation. */
   readonly keys: readonly PollKey[]
   /** Of so many days no more tickets are given, whatever the clock says. */
   readonly daysOver: number

@@ -1,13 +1,15 @@
 /** This member's keys for polls. They follow from the node key, so that a restart loses none, and no disk has them. */
 import { hkdfSync } from 'node:crypto'
+import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import { asciiBytes, concatBytes, equalBytes, uint32Bytes } from '../../proto/basics/bytes.js'
-import { blsKeyBytes, keyProofBytes, signatureBytes } from '../../proto/limits.js'
+import { blsKeyBytes, keyProofBytes, membersMax, signatureBytes } from '../../proto/limits.js'
 import {
   type BlindSigner,
   blindSigner,
   proveKey,
   scalarSeedBytes,
 } from '../../proto/polls/blind-signatures.js'
+import type { NotingMembers } from '../../proto/polls/drawing.js'
 import {
   keyContext,
   type PollHead,
@@ -28,38 +30,78 @@ export interface OwnKeysParts {
   readonly nodeSeed: Uint8Array
   readonly nodeKey: Signer
   readonly federationId: Uint8Array
+  readonly membersOf: (epoch: number) => NotingMembers
 }
 
-type OfPoll = Pick<PollHead, 'id'>
+type OfPoll = Pick<PollHead, 'id' | 'epoch'>
 
 export class OwnKeys {
   readonly #parts: OwnKeysParts
   readonly #signers = new RecentEntries<string, BlindSigner>(signersKept)
+  readonly #pairSecrets = new RecentEntries<string, Uint8Array>(2 * membersMax)
   readonly #nameSecret: Uint8Array
 
   constructor(parts: OwnKeysParts) {
     this.#parts = parts
-    this.#nameSecret = this.#derive('name', 32)
+    this.#nameSecret = this.#derive(parts.nodeSeed, 'name', 32)
   }
 
-  /** @param day of a pass: since its first one */
-  signer(poll: OfPoll, day: number): BlindSigner {
-    const place = `${day} ${byteKey(poll.id)}`
-    const known = this.#signers.get(place)
+  /**
+   * Returns the signer of a key that this member has published.
+   * @param day of a pass: since its first one
+   */
+  signer(poll: OfPoll, day: number, { key }: PollKey): BlindSigner {
+    const known = this.#signers.get(byteKey(key))
     if (known !== undefined) return known
-    const made = blindSigner(this.#derive('secret', scalarSeedBytes, poll.id, uint32Bytes(day)))
-    this.#signers.set(place, made)
+    const shared = this.#newSigner(poll, day)
+    // Older versions made keys without shares, and their polls may still be open.
+    const made = equalBytes(shared.publicKey, key) ? shared : this.#unsharedSigner(poll, day)
+    this.#signers.set(byteKey(key), made)
     return made
+  }
+
+  /** Returns the signer of this member's share of another member's key. */
+  share(poll: OfPoll, day: number, owner: Uint8Array): BlindSigner {
+    return blindSigner(this.#shareSeed(poll, day, { owner, peer: owner }))
   }
 
   /** The same each time. */
   publicKey(poll: OfPoll, day: number): PollKey {
-    const signer = this.signer(poll, day)
-    const seed = this.#derive('proof', scalarSeedBytes, poll.id, uint32Bytes(day))
+    const { nodeSeed, nodeKey } = this.#parts
+    const signer = this.#newSigner(poll, day)
     const key = signer.publicKey
+    const seed = this.#derive(nodeSeed, 'proof', scalarSeedBytes, poll.id, uint32Bytes(day), key)
     const proof = proveKey(signer, keyContext(poll, day), seed)
-    const signature = this.#parts.nodeKey.sign(pollKeySigningBytes(poll, day, { key, proof }))
+    const signature = nodeKey.sign(pollKeySigningBytes(poll, day, { key, proof }))
     return { key, proof, signature }
+  }
+
+  /** The secret is the sum of one share for each other member, so that all of them together can sign while this one is away. */
+  #newSigner(poll: OfPoll, day: number): BlindSigner {
+    const { members, quorum } = this.#parts.membersOf(poll.epoch)
+    const owner = this.#parts.nodeKey.publicKey
+    const [first, ...further] = members
+      .filter(({ nodeKey }) => !equalBytes(nodeKey, owner))
+      .map(({ nodeKey: peer }) => this.#shareSeed(poll, day, { owner, peer }))
+    // Fewer members than a quorum must never be able to sign for another one.
+    if (first === undefined || members.length - 1 < quorum) return this.#unsharedSigner(poll, day)
+    return blindSigner(first, ...further)
+  }
+
+  #unsharedSigner({ id }: OfPoll, day: number): BlindSigner {
+    const { nodeSeed } = this.#parts
+    return blindSigner(this.#derive(nodeSeed, 'secret', scalarSeedBytes, id, uint32Bytes(day)))
+  }
+
+  /** Only this member and `peer` can compute it. `owner` is the one of the two whose key it is a share of. */
+  #shareSeed(
+    { id }: OfPoll,
+    day: number,
+    { owner, peer }: { readonly owner: Uint8Array; readonly peer: Uint8Array },
+  ): Uint8Array {
+    const secret = this.#pairSecrets.get(byteKey(peer)) ?? pairSecret(this.#parts.nodeSeed, peer)
+    this.#pairSecrets.set(byteKey(peer), secret)
+    return this.#derive(secret, 'share', scalarSeedBytes, id, uint32Bytes(day), owner)
   }
 
   /** What stands for a name on disk: names can be tried, so a secret goes with them. 32 bytes. */
@@ -67,11 +109,27 @@ export class OwnKeys {
     return sha256OfParts(this.#nameSecret, id, asciiBytes(name))
   }
 
-  #derive(use: string, length: number, ...about: readonly Uint8Array[]): Uint8Array {
-    const { nodeSeed, federationId } = this.#parts
+  #derive(
+    secret: Uint8Array,
+    use: string,
+    length: number,
+    ...about: readonly Uint8Array[]
+  ): Uint8Array {
+    const { federationId } = this.#parts
     const parts = [asciiBytes(`rookery poll ${use}`), federationId, ...about]
     const info = concatBytes(...parts.flatMap((part) => [uint32Bytes(part.length), part]))
-    return new Uint8Array(hkdfSync('sha256', nodeSeed, new Uint8Array(), info, length))
+    return new Uint8Array(hkdfSync('sha256', secret, new Uint8Array(), info, length))
+  }
+}
+
+/** Computes X25519 between two Ed25519 node keys. */
+function pairSecret(nodeSeed: Uint8Array, peer: Uint8Array): Uint8Array {
+  const own = ed25519.utils.toMontgomerySecret(nodeSeed)
+  try {
+    return x25519.getSharedSecret(own, ed25519.utils.toMontgomery(peer))
+  } catch {
+    // Only a faulty member has an invalid or low-order key, and it could publish its share anyway.
+    return new Uint8Array(32)
   }
 }
 

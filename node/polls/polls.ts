@@ -7,13 +7,12 @@ import { setImmediate as othersFirst } from 'node:timers/promises'
 import { loadSignerCheck } from '../../client/native/signer-check.js'
 import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf, dayText } from '../../proto/basics/days.js'
+import { dayMs, dayOf, dayText } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { loginKeys } from '../../proto/names/registration.js'
 import { type CheckSigners, verifyingPollFile } from '../../proto/polls/poll-checks.js'
 import {
-  endOf,
   keysOf,
   type PollFile,
   type PollHead,
@@ -36,7 +35,7 @@ import { LateTables } from '../store/late-tables.js'
 import { startSweeping } from '../sweeping.js'
 import { Ballots } from './ballots.js'
 import { pollAheadDaysMax, pollSchema } from './database.js'
-import { Ended } from './ended.js'
+import { Ended, keptDays } from './ended.js'
 import { KnownPolls, noBallot, pollOver } from './known-polls.js'
 import type { CertifiedNames } from './name-age.js'
 import { areSameKeys, joinKeys, OwnKeys } from './own-keys.js'
@@ -86,7 +85,8 @@ export class Polls {
     const { id: federationId, nodeKey } = federation
     const tables = new LateTables(parts.path, pollSchema)
     const polls = new KnownPolls(tables)
-    const keys = new OwnKeys({ federationId, nodeKey, nodeSeed })
+    const membersOf = (epoch: number) => this.#manifestOf(epoch)
+    const keys = new OwnKeys({ federationId, nodeKey, nodeSeed, membersOf })
     this.#parts = parts
     this.#tables = tables
     this.#known = polls
@@ -98,7 +98,7 @@ export class Polls {
       nodeKey,
       names,
       signatures,
-      membersOf: (epoch) => this.#manifestOf(epoch),
+      membersOf,
     })
     this.#ballots = new Ballots({
       tables,
@@ -127,8 +127,15 @@ export class Polls {
   async open({ head, signature, day }: OpenPollBody, nowMs: number): Promise<readonly PollKey[]> {
     if (day >= keysOf(head)) throw new RefusedError('malformed', 'This date does not exist.')
     const earlier = this.#known.byId(head.id)
+    if (earlier?.keys.length === 0) throw anotherFile()
     if (earlier !== undefined) return earlier.keys.slice(day)
     this.#expectMember(head)
+    if (head.epoch < this.#parts.federation.current.epoch - 1) {
+      throw new RefusedError(
+        'old-epoch',
+        'The members have changed since this poll was created. Create it again.',
+      )
+    }
     this.#expectOrganiser(head)
     verifyPollHead({ head, signature }, this.#parts.signatures)
     this.#expectNew(head, nowMs)
@@ -140,20 +147,12 @@ export class Polls {
     // Meanwhile the same request may have come again, or another one.
     if (this.#known.byId(head.id) !== undefined) return keys.slice(day)
     this.#expectFewPolls(head, nowMs)
-    this.#tables.run(
-      'INSERT INTO polls VALUES (?, ?, ?, ?, ?, ?, 0, NULL, NULL, NULL)',
-      head.id,
-      head.bytes,
-      head.organiser,
-      monthOf(nowMs),
-      head.lastDay,
-      joinKeys(keys),
-    )
+    this.#insert(head, keys, nowMs)
     return keys.slice(day)
   }
 
-  /** @throws RefusedError `wrong-federation`, `old-epoch`, `unknown-epoch`, `no-ballot` */
-  #expectMember({ federationId, epoch }: PollHead): void {
+  /** Returns this node's index in the poll's epoch. @throws RefusedError `wrong-federation`, `unknown-epoch`, `no-ballot` */
+  #expectMember({ federationId, epoch }: PollHead): number {
     const { federation } = this.#parts
     if (!equalBytes(federationId, federation.id)) {
       throw new RefusedError('wrong-federation', 'This poll belongs to another community.')
@@ -165,13 +164,8 @@ export class Polls {
         `This poll is for epoch ${epoch}, but this node is in epoch ${current}.`,
       )
     }
-    if (epoch < current - 1) {
-      throw new RefusedError(
-        'old-epoch',
-        'The members have changed since this poll was created. Create it again.',
-      )
-    }
-    if (this.#placeIn(this.#manifestOf(epoch)) !== undefined) return
+    const place = this.#placeIn(this.#manifestOf(epoch))
+    if (place !== undefined) return place
     throw noBallot('This node is not a member and does not support polls.')
   }
 
@@ -196,6 +190,11 @@ export class Polls {
     }
     if (!this.#tables.areThere) return
     this.#expectFewPolls(head, nowMs)
+    this.#expectNotRestored(head)
+  }
+
+  /** @throws RefusedError `no-ballot` */
+  #expectNotRestored({ firstDay }: PollHead): void {
     const first = firstDayHere(this.#tables)
     if (firstDay >= first) return
     throw noBallot(
@@ -216,33 +215,52 @@ export class Polls {
         `You have reached the limit of ${pollsOfMonthMax} polls and passes a month. Wait for next month, or ask somebody else to create it.`,
       )
     }
+    this.#expectSpace()
+  }
+
+  /** @throws RefusedError `no-ballot` */
+  #expectSpace(): void {
     if (this.#tables.count('SELECT count(*) AS count FROM polls') < pollsMax) return
     throw noBallot('This node has no space for more polls. Try again when some of them are over.')
   }
 
+  #insert(head: PollHead, keys: readonly PollKey[], createdAtMs: number): void {
+    this.#tables.run(
+      'INSERT INTO polls VALUES (?, ?, ?, ?, ?, ?, 0, NULL, NULL, NULL)',
+      head.id,
+      head.bytes,
+      head.organiser,
+      monthOf(createdAtMs),
+      head.lastDay,
+      joinKeys(keys),
+    )
+  }
+
   /**
-   * Keeps the first file of a poll, for whoever has its link.
-   * @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`, `malformed`
+   * Keeps the first file of a poll, for as long as the poll can be counted. A member that missed the poll's creation joins it this
+   * way, without a key: the keys in the file prove that a quorum has checked the organiser and the limits.
+   * @throws RefusedError `no-ballot`, `poll-over`, `unknown-epoch`, `wrong-federation`, `bad-signature`, `malformed`
    */
   async keep(file: PollFile, nowMs: number): Promise<void> {
     const { head, members } = file
     const poll = this.#known.byId(head.id)
-    if (poll === undefined) {
-      throw noBallot('This node has no key for this poll. Ask for one first.')
-    }
-    if (poll.fileHash !== undefined) {
+    if (poll?.fileHash !== undefined) {
       if (equalBytes(poll.fileHash, file.hash)) return
       throw anotherFile()
     }
-    if (nowMs >= endOf(head)) throw pollOver(head)
-    const manifest = this.#manifestOf(head.epoch)
-    const place = this.#placeIn(manifest)
+    if (dayOf(nowMs) > head.lastDay + keptDays) throw pollOver(head)
+    const place = this.#expectMember(head)
     const own = members.find(({ member }) => member === place)
-    if (own === undefined || !areSameKeys(own.keys, poll.keys)) {
+    if (own !== undefined && !areSameKeys(own.keys, poll?.keys ?? [])) {
       throw noBallot('This node does not take part in this poll.')
     }
-    const steps = verifyingPollFile(file, manifest, this.#parts.signatures)
+    if (poll === undefined && this.#tables.areThere) {
+      this.#expectNotRestored(head)
+      this.#expectSpace()
+    }
+    const steps = verifyingPollFile(file, this.#manifestOf(head.epoch), this.#parts.signatures)
     while (!steps.next().done) await othersFirst()
+    if (this.#known.byId(head.id) === undefined) this.#insert(head, [], head.firstDay * dayMs)
     if (!this.#known.keepFile(file)) throw anotherFile()
   }
 

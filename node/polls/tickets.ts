@@ -7,7 +7,7 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayText } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
-import { expectBlinded, signBlinded } from '../../proto/polls/blind-signatures.js'
+import { type BlindSigner, expectBlinded, signBlinded } from '../../proto/polls/blind-signatures.js'
 import {
   type Draw,
   isNoted,
@@ -22,7 +22,7 @@ import {
 } from '../../proto/requests/polls.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { LateTables } from '../store/late-tables.js'
-import { daysOver, type KnownPolls, noBallot, pollOver } from './known-polls.js'
+import { daysOver, type KnownPoll, type KnownPolls, noBallot, pollOver } from './known-polls.js'
 import { type CertifiedNames, isOwnedSince } from './name-age.js'
 import type { OwnKeys } from './own-keys.js'
 
@@ -55,7 +55,7 @@ export class Tickets {
   draw(body: DrawBallotBody, nowMs: number): Uint8Array {
     const { tables, keys, nodeKey, signatures } = this.#parts
     const { pollId, day, name, blinded } = body
-    const head = this.#expectOpen(body, nowMs)
+    const { head } = this.#expectOpen(body, nowMs)
     this.#expectFirstDevice(body)
     if (!signatures.verifyP256(body.device, drawSigningBytes(body), body.signature)) {
       throw new RefusedError('bad-signature', 'The device has not signed this request.')
@@ -86,16 +86,31 @@ export class Tickets {
    * @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`, `malformed`
    */
   sign(body: SignTicketBody, nowMs: number): Uint8Array {
-    const { keys, signatures, membersOf } = this.#parts
-    const head = this.#expectOpen(body, nowMs)
-    if (!isNoted(body, body.notes, membersOf(head.epoch), signatures)) {
+    const { signatures, membersOf } = this.#parts
+    const poll = this.#expectOpen(body, nowMs)
+    if (!isNoted(body, body.notes, membersOf(poll.head.epoch), signatures)) {
       throw new RefusedError('bad-signature', 'Too few members have noted this ballot.')
     }
-    return signBlinded(keys.signer(head, body.day), body.blinded)
+    return signBlinded(this.#signerFor(poll, body), body.blinded)
+  }
+
+  /** Returns this member's key, or its share of an absent member's. @throws RefusedError `no-ballot`, `malformed` */
+  #signerFor({ head, keys: own }: KnownPoll, { day, absentMember }: SignTicketBody): BlindSigner {
+    const { keys, nodeKey, membersOf } = this.#parts
+    if (absentMember === undefined) {
+      const key = own[day]
+      if (key === undefined) throw noBallot('This node has no key for this poll.')
+      return keys.signer(head, day, key)
+    }
+    const owner = membersOf(head.epoch).members[absentMember]?.nodeKey
+    if (owner === undefined || equalBytes(owner, nodeKey.publicKey)) {
+      throw new RefusedError('malformed', 'The absent member must be another member of this poll.')
+    }
+    return keys.share(head, day, owner)
   }
 
   /** @throws RefusedError `no-ballot`, `poll-over`, `malformed` */
-  #expectOpen({ pollId, day }: Draw, nowMs: number): PollHead {
+  #expectOpen({ pollId, day }: Draw, nowMs: number): KnownPoll {
     const poll = this.#parts.polls.byId(pollId)
     if (poll === undefined) {
       throw noBallot('This node does not take part in this poll.')
@@ -107,7 +122,7 @@ export class Tickets {
       const date = dayText(head.firstDay + day)
       throw new RefusedError('poll-over', `Passes for ${date} are no longer available.`)
     }
-    return head
+    return poll
   }
 
   /** @throws RefusedError `unknown-name`, `other-device` */

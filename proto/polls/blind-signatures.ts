@@ -26,9 +26,9 @@ export interface BlindSigner {
   readonly publicKey: Uint8Array
 }
 
-/** @param seed 48 secret bytes */
-export function blindSigner(seed: Uint8Array): BlindSigner {
-  const secret = scalarOf(seed)
+/** Returns the signer whose secret is the sum of one share for each seed. @param seeds 48 secret bytes each */
+export function blindSigner(...seeds: readonly [Uint8Array, ...Uint8Array[]]): BlindSigner {
+  const secret = seeds.reduce((sum, seed) => Fr.add(sum, scalarOf(seed)), 0n)
   return { secret, publicKey: keys.BASE.multiply(secret).toBytes() }
 }
 
@@ -124,13 +124,29 @@ export function isAnswerOf(publicKey: Uint8Array, point: Uint8Array, answer: Uin
  * @throws RefusedError `malformed`
  */
 export function unblind(answers: readonly Uint8Array[], { factor }: Blinded): Uint8Array {
+  return sumOf(answers)
+    .multiply(Fr.inv(numberOf(factor)))
+    .toBytes()
+}
+
+/** Adds the answers of all shares of a secret, which gives the secret's own answer. Returns undefined if one is not a point. */
+export function combineAnswers(answers: readonly Uint8Array[]): Uint8Array | undefined {
+  try {
+    return sumOf(answers).toBytes()
+  } catch (error) {
+    if (error instanceof RefusedError) return undefined
+    throw error
+  }
+}
+
+function sumOf(answers: readonly Uint8Array[]): SignaturePoint {
   const points = answers.map(signaturePoint)
   const sum = points.reduce<SignaturePoint>((before, point) => {
     if (point === undefined) throw new RefusedError('malformed', 'This is no signed point.')
     return before.add(point)
   }, signatures.ZERO)
   if (sum.is0()) throw new RefusedError('malformed', 'These answers cancel each other.')
-  return sum.multiply(Fr.inv(numberOf(factor))).toBytes()
+  return sum
 }
 
 // ---------------------------------------------------------------- checking

@@ -100,6 +100,11 @@ export function lastEligibleDay(
   return firstDay + day - ageDays - 1
 }
 
+/** Returns whether a member has keys in the file. A member that missed the poll's creation has none. */
+export function hasKeysIn({ members }: Pick<PollFile, 'members'>, member: number): boolean {
+  return members.some((one) => one.member === member)
+}
+
 /** How many keys each member makes. */
 export function keysOf({ kind, firstDay, lastDay }: PollHeadContent): number {
   return kind === 'vote' ? 1 : lastDay - firstDay + 1

@@ -66,6 +66,8 @@ export interface SignTicketBody extends Draw {
   readonly kind: 'sign-ticket'
   /** By rising member. */
   readonly notes: readonly DrawNote[]
+  /** Asks for a signature with the receiver's share of this member's key, instead of its own key. */
+  readonly absentMember?: number
 }
 
 export interface CastBallotBody {
@@ -193,7 +195,13 @@ function readSignTicket(one: wire.SignTicketRequest.$Properties): SignTicketBody
     return { member: member ?? 0, signature: readSignature(signature) }
   })
   expectRising(notes, ({ member }) => uint32Bytes(member), notesMax, 'Notes of a ticket')
-  return { kind: 'sign-ticket', ...readDraw(one), notes }
+  const absentMember = one.absentMember ?? undefined
+  return {
+    kind: 'sign-ticket',
+    ...readDraw(one),
+    notes,
+    ...(absentMember !== undefined && { absentMember }),
+  }
 }
 
 function readDraw({ pollId, day, name, blinded }: wire.SignTicketRequest.$Properties): Draw {

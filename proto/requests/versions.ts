@@ -9,6 +9,8 @@ export const ringVersion = 3
 export const contactWordsVersion = 4
 /** The same of one that takes part in polls. */
 export const pollVersion = 5
+/** The node also signs tickets with its share of an absent member's key. */
+export const keySharesVersion = 6
 /** What a client offers. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -16,4 +18,5 @@ export const helloVersions: readonly number[] = [
   ringVersion,
   contactWordsVersion,
   pollVersion,
+  keySharesVersion,
 ]

@@ -67,7 +67,7 @@ t.test('a node of an earlier version has no shelf, and both are asked once', asy
     t.equal((await answers.introduce('earlier', deadline)).hasShelf, false)
     t.equal((await answers.introduce('present', deadline)).hasShelf, true)
   }
-  matches(t, asked, [{ versions: [1, 2, 3, 4, 5] }, { versions: [1, 2, 3, 4, 5] }])
+  matches(t, asked, [{ versions: [1, 2, 3, 4, 5, 6] }, { versions: [1, 2, 3, 4, 5, 6] }])
   t.equal(asked.length, 2, 'no Hello more than before')
 })
 

@@ -17,6 +17,7 @@ import { formatPollLink } from '../../proto/invites/poll-link.js'
 import { blind } from '../../proto/polls/blind-signatures.js'
 import type { ResponseBody } from '../../proto/requests/responses.js'
 import { pollVersion } from '../../proto/requests/versions.js'
+import { untilAllKnowEachOther } from '../client/four-members.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -155,6 +156,38 @@ t.test('a member may be away, and a computer sleep again and again', async (t) =
     votes: [1, 1],
     members: { counted: 3, all: 4 },
   })
+})
+
+t.test('one member misses the creation, and another one is gone afterwards', async (t) => {
+  const { clock, nodes, start, enter } = await votersWorld(t, { nodeShareMs: 5_000 })
+  const ann = await enter('ann')
+  await nodes[3]?.close()
+  const { link } = await ann.rookery.polls.create(question, choices, forAll)
+  await ann.rookery.polls.vote(link, 0, { isNow: true })
+  await ownIs(ann, link, 'cast', clock)
+  await ann.rookery.close()
+  await untilAllKnowEachOther([...nodes.slice(0, 3), await start(3)])
+  const bob = await enter('bob')
+  await nodes[0]?.close()
+  await bob.rookery.polls.vote(link, 1, { isNow: true })
+  t.strictSame(await ownIs(bob, link, 'cast', clock), { state: 'cast', choice: 1, holders: 3 })
+  clock.leap(8 * dayMs)
+  const { count, file } = await bob.rookery.polls.count(link, { timeoutMs: 60_000 })
+  matches(t, count, { votes: [1, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
+  matches(t, await countPollFile(file), { votes: [1, 1] })
+})
+
+t.test('an older member that missed the creation and cannot join is no suspect', async (t) => {
+  const sentence = 'This node does not take part in this poll.'
+  const older: Twist = (truth) =>
+    ['open-poll', 'keep-poll', 'draw-ballot', 'cast-ballot'].includes(truth.kind)
+      ? { kind: 'refusal', code: 'no-ballot', sentence, retry: false, retryAfterMs: 0 }
+      : truth
+  const { enter } = await votersWorld(t, { twists: { 3: older } })
+  const ann = await enter('ann')
+  const { link } = await ann.rookery.polls.create(question, choices, forAll)
+  const { own } = await ann.rookery.polls.vote(link, 0, { isNow: true })
+  t.strictSame(own, { state: 'cast', choice: 0, holders: 3 })
 })
 
 t.test('a member that signs something else is left out, and the voter hears of it', async (t) => {

@@ -54,11 +54,11 @@ t.test('Hello, Presence and Challenge', async (t) => {
   const caller = new Caller(node, clock)
 
   const hello = expectKind(
-    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6] }),
+    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7] }),
     'hello',
   )
   matches(t, hello, {
-    version: 5,
+    version: 6,
     more: false,
     timeMs: clock(),
     limits: { requestBytesMax, sessionSeconds: 86_400 },
@@ -67,7 +67,7 @@ t.test('Hello, Presence and Challenge', async (t) => {
   const known = await caller.ask({ kind: 'hello', versions: [1], knownEpoch: 0 })
   matches(t, known, { version: 1, manifests: [] }, 'a client of an earlier version')
   t.strictSame(expectKind(known, 'hello').manifests, [])
-  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [6] })), {
+  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [7] })), {
     code: 'unsupported-version',
     retry: false,
   })

@@ -311,6 +311,15 @@ export const requests: Record<string, RequestBody> = {
     blinded: ballot.ticket.signature,
     notes: [0, 1, 3].map((member) => ({ member, signature: signed.login })),
   },
+  'sign a ticket for an absent member': {
+    kind: 'sign-ticket',
+    pollId: poll.file.head.id,
+    day: 0,
+    name: 'alice',
+    blinded: ballot.ticket.signature,
+    notes: [1, 2, 3].map((member) => ({ member, signature: signed.login })),
+    absentMember: 0,
+  },
   'cast a ballot': { kind: 'cast-ballot', fileHash: poll.file.hash, ballot },
   'read ballots': {
     kind: 'read-ballots',

@@ -11,6 +11,7 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import {
   contactWordsVersion,
   helloVersions,
+  keySharesVersion,
   pollVersion,
   type RequestBody,
   type ResponseBody,
@@ -48,6 +49,8 @@ export interface IntroducedNode {
   readonly knowsWords: boolean
   /** Whether it knows the requests about polls and passes. */
   readonly knowsPolls: boolean
+  /** Whether it signs tickets with its share of an absent member's key. */
+  readonly hasKeyShares: boolean
 }
 
 type HelloBody = Extract<RequestBody, { kind: 'hello' }>
@@ -195,6 +198,7 @@ export class VerifiedAnswers {
       hasRings: version >= ringVersion,
       knowsWords: version >= contactWordsVersion,
       knowsPolls: version >= pollVersion,
+      hasKeyShares: version >= keySharesVersion,
     }
     this.#learned.nodes.noteAnswer(address)
     this.#learned.clocks.note(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)

@@ -1,5 +1,6 @@
 /** Asks many members the same at once, and tells of each what came of it. */
 import type { Manifest } from '../../../proto/members/manifest.js'
+import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../errors.js'
 import { meetMembers, meetThrough } from '../nodes/discover-members.js'
 import type { Federation } from '../nodes/federation.js'
@@ -58,6 +59,22 @@ export async function askMembers<Answer>(
     await meetThrough(federation, address, federation.soon(deadline), () => false)
   }
   return outcomes
+}
+
+/** Asks a member about a poll. If the member missed the poll's file, sends it the file and asks again. */
+export async function askWithFile<Answer>(
+  federation: Federation,
+  { address, file }: { readonly address: string; readonly file: PollFile },
+  deadline: Deadline,
+  ask: () => Promise<Answer>,
+): Promise<Answer> {
+  try {
+    return await ask()
+  } catch (error) {
+    if (!(error instanceof ClientError) || error.details.refusal?.code !== 'no-ballot') throw error
+    await federation.ask(address, { kind: 'keep-poll', file }, deadline)
+    return ask()
+  }
 }
 
 function isOver({ code }: ClientError): boolean {

@@ -8,7 +8,7 @@ import { ClientError, misbehaviour } from '../errors.js'
 import type { Federation } from '../nodes/federation.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
-import { askMembers } from './ask-members.js'
+import { askMembers, askWithFile } from './ask-members.js'
 
 /** A member's word that it holds the ballot. */
 export interface Receipt {
@@ -38,7 +38,7 @@ export async function castBallot(
   const client = await context.openFresh(deadline)
   try {
     const { federation } = client
-    const members = file.members.flatMap(({ member }) => {
+    const members = manifest.members.flatMap((_, member) => {
       return receipts.some((one) => one.member === member) ? [] : [member]
     })
     const ask = (node: IntroducedNode, share: Deadline) =>
@@ -67,16 +67,9 @@ async function castAt(
   { file, ballot }: Pick<Casting, 'file' | 'ballot'>,
   deadline: Deadline,
 ): Promise<Uint8Array> {
-  const cast = async () => {
-    const request = { kind: 'cast-ballot', fileHash: file.hash, ballot } as const
-    return (await federation.ask(address, request, deadline)).body.receipt
-  }
-  const receipt = await cast().catch(async (error: unknown) => {
-    if (!(error instanceof ClientError) || error.details.refusal?.code !== 'no-ballot') throw error
-    // It was away when the poll was made, perhaps.
-    await federation.ask(address, { kind: 'keep-poll', file }, deadline)
-    return cast()
-  })
+  const request = { kind: 'cast-ballot', fileHash: file.hash, ballot } as const
+  const cast = () => federation.ask(address, request, deadline)
+  const { receipt } = (await askWithFile(federation, { address, file }, deadline, cast)).body
   const signed = receiptSigningBytes(file, ballotId(ballot))
   if (portableSignatures.verifyEd25519(presence.nodeKey, signed, receipt)) return receipt
   throw misbehaviour(address, 'answer', 'its receipt for a ballot is not valid.')

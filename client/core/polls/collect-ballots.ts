@@ -7,7 +7,7 @@ import { ballotIdsReadMax, ballotsReadMax } from '../../../proto/limits.js'
 import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import { isBallotOf } from '../../../proto/polls/poll-checks.js'
-import type { PollFile } from '../../../proto/polls/poll-file.js'
+import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
 import { isSignedList, type PollResult, type SignedList } from '../../../proto/polls/result-file.js'
 import type { PollRequestBody } from '../../../proto/requests/polls.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
@@ -17,7 +17,7 @@ import type { Federation } from '../nodes/federation.js'
 import type { Answer, IntroducedNode } from '../nodes/verified-answers.js'
 import { shuffled } from '../shuffled.js'
 import { type Deadline, pause, remainingMs, sooner } from '../waiting.js'
-import { askMembers, type Outcome } from './ask-members.js'
+import { askMembers, askWithFile, type Outcome } from './ask-members.js'
 import { breathing } from './breathing.js'
 import type { CountChecks } from './count-result.js'
 
@@ -43,16 +43,7 @@ export async function collectBallots(
 ): Promise<Collected> {
   const { federation, random } = context
   const manifest = manifestOf(federation.chain, file.head.epoch)
-  const listed = await askMembers(
-    federation,
-    manifest,
-    {
-      members: file.members.map(({ member }) => member),
-      shareOf: halfOf,
-      ask: (node, share, member) => listAt(context, { node, member, file, manifest }, share),
-    },
-    deadline,
-  )
+  const listed = await collectLists(context, file, manifest, deadline)
   const errors = errorsIn(listed)
   const lists = listed.flatMap(({ answer }) => answer ?? [])
   const ballots = new Map<string, Ballot>()
@@ -84,6 +75,27 @@ export async function collectBallots(
       lists: good.toSorted((a, b) => a.member - b.member),
     },
   }
+}
+
+/** Asks the members with keys in the file for their lists, and then those that missed the poll's creation. */
+async function collectLists(
+  context: Parts,
+  file: PollFile,
+  manifest: Manifest,
+  deadline: Deadline,
+): Promise<readonly Outcome<SignedList>[]> {
+  const { federation } = context
+  const ask = (node: IntroducedNode, share: Deadline, member: number) => {
+    const list = () => listAt(context, { node, member, file, manifest }, share)
+    return askWithFile(federation, { address: node.address, file }, share, list)
+  }
+  const members = file.members.map(({ member }) => member)
+  const first = await askMembers(federation, manifest, { members, shareOf: halfOf, ask }, deadline)
+  const late = [...manifest.members.keys()].filter((member) => !hasKeysIn(file, member))
+  // These members may be gone for good, so they get much time only if the count needs them.
+  const isNeeded = first.length - errorsIn(first).length < manifest.quorum
+  const question = { members: late, ask, ...(isNeeded && { shareOf: halfOf }) }
+  return [...first, ...(await askMembers(federation, manifest, question, deadline))]
 }
 
 function errorsIn(outcomes: readonly Outcome<unknown>[]): ClientError[] {

@@ -3,23 +3,25 @@ import type { Manifest } from '../../../proto/members/manifest.js'
 import { type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
 import {
   blind,
+  combineAnswers,
   isAnswerOf,
   scalarSeedBytes,
   unblind,
 } from '../../../proto/polls/blind-signatures.js'
 import { type DrawNote, noteSigningBytes } from '../../../proto/polls/drawing.js'
 import { isTicketOf } from '../../../proto/polls/poll-checks.js'
-import type { PollFile } from '../../../proto/polls/poll-file.js'
-import { drawSigningBytes } from '../../../proto/requests/polls.js'
+import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
+import { drawSigningBytes, type SignTicketBody } from '../../../proto/requests/polls.js'
 import type { Refusal } from '../../../proto/requests/requests.js'
 import { ed25519Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
+import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
 import type { Deadline } from '../waiting.js'
-import { askMembers, isFinalRefusal, type Outcome } from './ask-members.js'
+import { askMembers, askWithFile, isFinalRefusal, type Outcome } from './ask-members.js'
 
 /** Secret. It is kept before any member is asked: they never note another one. */
 export interface Draw {
@@ -88,7 +90,9 @@ export async function goOnDrawing(
     ? draw
     : await collectNotes(context, manifest, drawing, deadline)
   if (!isNoted(noted, manifest)) return noted
-  return collectAnswers(context, manifest, { ...drawing, draw: noted }, deadline)
+  const answered = await collectAnswers(context, manifest, { ...drawing, draw: noted }, deadline)
+  if (isDrawn(answered, manifest)) return answered
+  return collectShares(context, manifest, { ...drawing, draw: answered }, deadline)
 }
 
 function isNoted({ notes }: Draw, { quorum }: Pick<Manifest, 'quorum'>): boolean {
@@ -110,8 +114,14 @@ async function collectNotes(
     federation,
     manifest,
     {
-      members: membersWithout(file, draw.notes),
-      ask: async ({ address }, share) => (await federation.ask(address, request, share)).body.note,
+      members: manifest.members.flatMap((_, member) => {
+        return draw.notes.some((one) => one.member === member) ? [] : [member]
+      }),
+      async ask({ address }, share, member) {
+        const note = async () => (await federation.ask(address, request, share)).body.note
+        if (hasKeysIn(file, member)) return note()
+        return askWithFile(federation, { address, file }, share, note)
+      },
     },
     deadline,
   )
@@ -120,25 +130,25 @@ async function collectNotes(
     return nodeKey !== undefined && portableSignatures.verifyEd25519(nodeKey, signed, note)
   })
   const notes = good.map(({ member, answer }) => ({ member, signature: answer }))
-  return { ...draw, notes: [...draw.notes, ...notes], refusals }
+  // A member without a key signs no ticket, so it cannot mark one. Older versions refuse everybody there.
+  const ofSigners = refusals.filter(({ member }) => hasKeysIn(file, member))
+  return { ...draw, notes: [...draw.notes, ...notes], refusals: ofSigners }
+}
+
+function signRequest({ file, draw, name }: Drawing, { quorum }: Manifest): SignTicketBody {
+  const { day, point: blinded } = draw
+  const notes = draw.notes.slice(0, quorum).sort((a, b) => a.member - b.member)
+  return { kind: 'sign-ticket', pollId: file.head.id, day, name, blinded, notes }
 }
 
 async function collectAnswers(
   { federation }: Pick<Context, 'federation'>,
   manifest: Manifest,
-  { file, draw, name }: Drawing,
+  drawing: Drawing,
   deadline: Deadline,
 ): Promise<Draw> {
-  const { day, point: blinded } = draw
-  const notes = draw.notes.slice(0, manifest.quorum).sort((a, b) => a.member - b.member)
-  const request = {
-    kind: 'sign-ticket',
-    pollId: file.head.id,
-    day,
-    name,
-    blinded,
-    notes,
-  } as const
+  const { file, draw } = drawing
+  const request = signRequest(drawing, manifest)
   const asked = await askMembers(
     federation,
     manifest,
@@ -149,12 +159,45 @@ async function collectAnswers(
     },
     deadline,
   )
-  const { good, refusals } = sorted(asked, draw, (member, answer) => {
-    const key = file.members.find((one) => one.member === member)?.keys[day]?.key
-    return key !== undefined && isAnswerOf(key, blinded, answer)
+  const { good, refusals } = sorted(asked, draw, (member, signed) => {
+    return isGoodAnswer(drawing, { member, signed })
   })
   const answers = good.map(({ member, answer }) => ({ member, signed: answer }))
   return { ...draw, answers: [...draw.answers, ...answers], refusals }
+}
+
+/**
+ * Gets the answer of the only signer that is missing from all other members, each of which has a share of its key. The result is
+ * the answer that the signer itself would give. docs/protocol/polls.md, "A member that is away".
+ */
+async function collectShares(
+  { federation }: Pick<Context, 'federation'>,
+  manifest: Manifest,
+  drawing: Drawing,
+  deadline: Deadline,
+): Promise<Draw> {
+  const { file, draw } = drawing
+  const [absentMember, ...further] = membersWithout(file, draw.answers)
+  if (absentMember === undefined || further.length > 0) return draw
+  const members = [...manifest.members.keys()].filter((member) => member !== absentMember)
+  if (members.length < manifest.quorum) return draw
+  const request = { ...signRequest(drawing, manifest), absentMember }
+  const ask = async ({ address, hasKeyShares }: IntroducedNode, share: Deadline) => {
+    if (!hasKeyShares) return undefined
+    const sign = () => federation.ask(address, request, share)
+    return (await askWithFile(federation, { address, file }, share, sign)).body.signed
+  }
+  const asked = await askMembers(federation, manifest, { members, ask }, deadline)
+  const shares = asked.flatMap(({ answer }) => answer ?? [])
+  const signed = shares.length === members.length ? combineAnswers(shares) : undefined
+  if (signed === undefined) return draw
+  const answer = { member: absentMember, signed }
+  return isGoodAnswer(drawing, answer) ? { ...draw, answers: [...draw.answers, answer] } : draw
+}
+
+function isGoodAnswer({ file, draw }: Drawing, { member, signed }: DrawAnswer): boolean {
+  const key = file.members.find((one) => one.member === member)?.keys[draw.day]?.key
+  return key !== undefined && isAnswerOf(key, draw.point, signed)
 }
 
 function membersWithout(

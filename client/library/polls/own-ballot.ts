@@ -141,10 +141,10 @@ export function nextStep(facts: PollFacts, nowMs: number): Step | undefined {
 const furtherRoundsMax = 3
 
 function castStep(
-  { file, manifest }: PollFacts,
+  { manifest }: PollFacts,
   { leavesAtMs: atMs, receipts: { length }, further = 0 }: VoteRow,
 ): Step | undefined {
   const isNeeded = length < manifest.quorum
-  const isDone = length >= file.members.length || (!isNeeded && further >= furtherRoundsMax)
+  const isDone = length >= manifest.members.length || (!isNeeded && further >= furtherRoundsMax)
   return isDone ? undefined : { kind: 'cast', isNeeded, atMs }
 }

@@ -106,8 +106,9 @@ export class Voter {
     return { member, signature: expectKind(await this.draw(caller), 'draw-ballot').note }
   }
 
-  sign(caller: Caller, notes: readonly DrawNote[]): Promise<ResponseBody> {
-    return caller.ask({ kind: 'sign-ticket', ...this.#drawOf(), notes })
+  sign(caller: Caller, notes: readonly DrawNote[], absentMember?: number): Promise<ResponseBody> {
+    const absent = absentMember === undefined ? {} : { absentMember }
+    return caller.ask({ kind: 'sign-ticket', ...this.#drawOf(), notes, ...absent })
   }
 
   /** @param callers at the members that note and sign, by their places */
