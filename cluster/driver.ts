@@ -151,6 +151,10 @@ class Loop implements Driver {
     if (!this.#queue.awaits(peer)) this.#enqueue({ kind: 'connected', peer })
   }
 
+  askStoredTimes(slot: Uint8Array): void {
+    if (this.#closing === undefined) this.#enqueue({ kind: 'ask-stored-times', slot })
+  }
+
   fail(fault: unknown): void {
     if (this.#stopped !== undefined) return
     this.#stopped = { fault }
@@ -267,6 +271,9 @@ class Loop implements Driver {
         return
       case 'connected':
         this.#member.welcome(turn, input.peer)
+        return
+      case 'ask-stored-times':
+        this.#member.askStoredTimes(input.slot, turn)
         return
       case 'reconcile':
         this.#member.reconcileAll(turn, this.#parts.overlay.peers())

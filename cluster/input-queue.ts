@@ -30,6 +30,7 @@ export type Input =
     }
   | { readonly kind: 'timer'; readonly key: Hex; readonly timer: Timer }
   | { readonly kind: 'connected'; readonly peer: NodeId }
+  | { readonly kind: 'ask-stored-times'; readonly slot: Uint8Array }
 
 /** All nodes that are no members share one part: identities cost nothing, and members must always find room. */
 const others = 'others'

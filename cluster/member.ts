@@ -260,6 +260,11 @@ export class Member {
     this.#reconciler.recheck(turn, answerMs)
   }
 
+  askStoredTimes(slot: Uint8Array, turn: Turn): void {
+    const members = this.#parts.overlay.peers().filter((peer) => this.membership.isMember(peer))
+    this.#incomingCertificates.askStoredTimes(slot, members, turn)
+  }
+
   /** Whether a peer was asked for certificates that have not come. */
   expectsCertificates(from: NodeId): boolean {
     return this.#reconciler.expects(from)

@@ -330,6 +330,8 @@ export interface Driver {
   /** A node can be reached from now on. */
   connected(peer: NodeId): void
   look(name: string): Known
+  /** Asks the other members when they stored a certificate, and lowers the stored time if enough of them had it earlier. */
+  askStoredTimes(slot: Uint8Array): void
   /** The store has failed elsewhere: owners who wait are answered with that fault. */
   fail(fault: unknown): void
   /** Takes nothing more; `idle` is called when what was taken is durable and sent, and no timer runs. */

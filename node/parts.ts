@@ -26,6 +26,7 @@ import { livingFederation, selfIn } from './membership/federation.js'
 import { createMessageService } from './messages/message-service.js'
 import { ReplyRoutes } from './mixnet/reply-routes.js'
 import { endUnlistedSessions } from './mixnet/session-ends.js'
+import { NameAges } from './names/name-ages.js'
 import { writeNymNodeLists } from './nym-api/kept-lists.js'
 import { MixnetService, type MixnetServiceParts } from './nym-api/mixnet-service.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
@@ -146,7 +147,12 @@ function buildNames(
     signatures: nodeSignatures,
     chain: () => driver.chain,
   })
-  return { federation, driver, late, nextVotingKey, verification, epochReport, presences }
+  const ages = new NameAges({
+    names: store,
+    hasOtherMembers: () => federation.current.members.length > 1,
+    askStoredTimes: (slot) => driver.askStoredTimes(slot),
+  })
+  return { federation, driver, late, nextVotingKey, verification, epochReport, presences, ages }
 }
 
 type Names = ReturnType<typeof buildNames>
@@ -229,7 +235,7 @@ type Messaging = ReturnType<typeof buildMessaging>
 /** What members do for votes that nobody can link to names. */
 function buildPolls(
   { options, data, timers, onFault }: Ground,
-  { federation }: Names,
+  { federation, ages }: Names,
   { messages }: Messaging,
 ): Polls {
   const { settings, loggers, dataDirectory } = options
@@ -240,6 +246,7 @@ function buildPolls(
     onFault,
     nodeSeed: data.nodeSeed,
     names: data.store,
+    ages,
     signatures: nodeSignatures,
     date: messages.date,
     sweepMs: settings.sweepMs,
@@ -353,6 +360,7 @@ function createFrameHandler(
     presences,
     invitations,
     polls,
+    ages,
   }: Names & Pick<HandlerParts, 'invitations' | 'polls'>,
   { routes, messages, shelf, rings, nymchat }: Messaging,
   { undecided, entrance }: Pick<HandlerParts, 'undecided'> & { entrance: () => Entrance },
@@ -374,6 +382,7 @@ function createFrameHandler(
     },
     signatures: nodeSignatures,
     names: data.store,
+    ages,
     look: (name) => driver.look(name),
     presences: () =>
       presences

@@ -5,6 +5,7 @@
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { refusedBy } from '../../proto/errors.js'
+import { manifestOf } from '../../proto/members/manifest.js'
 import {
   type Certificate,
   decodeCertificate,
@@ -20,7 +21,7 @@ import type { OpenSlots } from '../slots/open-slots.js'
 import type { SlotMessages } from '../slots/slot-messages.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
-import { Quarantine } from '../state/quarantine.js'
+import { StoredTimes } from '../state/stored-times.js'
 import type { Turn } from '../state/turn.js'
 import type { Reconciler } from './reconciler.js'
 
@@ -40,7 +41,7 @@ export interface IncomingCertificatesParts {
 export class IncomingCertificates {
   readonly #parts: IncomingCertificatesParts
   readonly #contradicted = new Set<Hex>()
-  readonly #quarantine = new Quarantine()
+  readonly #storedTimes = new StoredTimes()
 
   constructor(parts: IncomingCertificatesParts) {
     this.#parts = parts
@@ -118,21 +119,38 @@ export class IncomingCertificates {
     return known
   }
 
-  /** The quarantine of a RETIRE that was fetched late counts from when others had it. */
+  /** Asks these members when they stored a slot's certificate. */
+  askStoredTimes(slot: Uint8Array, members: readonly NodeId[], turn: Turn): void {
+    this.#storedTimes.ask(bytesToHex(slot))
+    turn.sendToEach({ kind: 'want-certificate', slot }, members)
+  }
+
+  /**
+   * A certificate that was fetched late counts from when others had it. A RETIRE is asked about at once, for its quarantine. A
+   * claim is asked about only when its age matters, since a new member fetches all of them late.
+   */
   #onStoredTime(ours: StoredCertificate, from: NodeId, storedAtMs: number, turn: Turn): void {
     const { certificate } = ours
-    if (certificate.registration.action !== 'retire') return
-    const { members } = this.#parts.membership.current
-    const member = members.findIndex(({ nodeKey }) => bytesToHex(nodeKey) === from)
-    if (member === -1) return
-    const key = bytesToHex(certificate.registration.slot)
+    const { action, slot } = certificate.registration
+    const { membership } = this.#parts
+    if (!membership.isMember(from)) return
+    const key = bytesToHex(slot)
     const isLate = storedAtMs + lateRetireMs < ours.storedAtMs
-    if (isLate && this.#quarantine.ask(key)) {
-      turn.send({ kind: 'want-certificate', slot: certificate.registration.slot })
+    if (action === 'retire' && isLate && this.#storedTimes.ask(key)) {
+      turn.send({ kind: 'want-certificate', slot })
     }
-    const faults = faultsTolerated(members.length)
-    const counts = this.#quarantine.onTime(key, member, storedAtMs, faults)
-    if (counts === undefined || counts >= ours.storedAtMs) return
-    turn.certify({ certificate, storedAtMs: counts })
+    if (!this.#storedTimes.add(key, from, storedAtMs)) return
+    // After a federation has grown, too few of its members may have seen an old claim. Those that certified it count, too.
+    const manifests = [membership.current]
+    if (action !== 'retire') manifests.push(manifestOf(membership.chain, certificate.epoch))
+    const times = manifests.map(({ members }) => {
+      const nodes = members.map(({ nodeKey }) => bytesToHex(nodeKey))
+      return this.#storedTimes.agreed(key, {
+        nodes: nodes.filter((node) => membership.isMember(node)),
+        faults: faultsTolerated(members.length),
+      })
+    })
+    const agreedMs = Math.min(...times)
+    if (agreedMs < ours.storedAtMs) turn.certify({ certificate, storedAtMs: agreedMs })
   }
 }

@@ -31,13 +31,13 @@ import type { Signatures } from '../../proto/signatures/signatures.js'
 import { monthOf } from '../limits/months.js'
 import type { Loggers } from '../loggers.js'
 import type { Federation } from '../membership/federation.js'
+import type { CertifiedNames, NameAges } from '../names/name-ages.js'
 import { LateTables } from '../store/late-tables.js'
 import { startSweeping } from '../sweeping.js'
 import { Ballots } from './ballots.js'
 import { pollAheadDaysMax, pollSchema } from './database.js'
 import { Ended, keptDays } from './ended.js'
 import { KnownPolls, noBallot, pollOver } from './known-polls.js'
-import type { CertifiedNames } from './name-age.js'
 import { areSameKeys, joinKeys, OwnKeys } from './own-keys.js'
 import { firstDayHere, Tickets } from './tickets.js'
 
@@ -53,6 +53,7 @@ export interface PollsParts {
   /** Of the node key. */
   readonly nodeSeed: Uint8Array
   readonly names: CertifiedNames
+  readonly ages: NameAges
   readonly signatures: Signatures
   readonly timers: Pick<Timers, 'after'>
   /** Milliseconds since 1970. What is over by this is removed, so it must not be a clock that was set wrong for a moment. */
@@ -97,6 +98,7 @@ export class Polls {
       keys,
       nodeKey,
       names,
+      ages: parts.ages,
       signatures,
       membersOf,
     })

@@ -21,9 +21,9 @@ import {
   type SignTicketBody,
 } from '../../proto/requests/polls.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
+import type { CertifiedNames, NameAges } from '../names/name-ages.js'
 import type { LateTables } from '../store/late-tables.js'
 import { daysOver, type KnownPoll, type KnownPolls, noBallot, pollOver } from './known-polls.js'
-import { type CertifiedNames, isOwnedSince } from './name-age.js'
 import type { OwnKeys } from './own-keys.js'
 
 export interface TicketsParts {
@@ -32,6 +32,7 @@ export interface TicketsParts {
   readonly keys: OwnKeys
   readonly nodeKey: Signer
   readonly names: CertifiedNames
+  readonly ages: NameAges
   readonly signatures: Signatures
   readonly membersOf: (epoch: number) => NotingMembers
 }
@@ -50,7 +51,7 @@ export class Tickets {
   /**
    * Notes a name's ticket, and has that on disk. The same again gets the same.
    * @returns this member's word that it knows no other
-   * @throws RefusedError `no-ballot`, `poll-over`, `unknown-name`, `other-device`, `too-young`, `has-ballot`, `bad-signature`, `malformed`
+   * @throws RefusedError `no-ballot`, `poll-over`, `unknown-name`, `other-device`, `too-young`, `not-ready`, `has-ballot`, `bad-signature`, `malformed`
    */
   draw(body: DrawBallotBody, nowMs: number): Uint8Array {
     const { tables, keys, nodeKey, signatures } = this.#parts
@@ -60,7 +61,7 @@ export class Tickets {
     if (!signatures.verifyP256(body.device, drawSigningBytes(body), body.signature)) {
       throw new RefusedError('bad-signature', 'The device has not signed this request.')
     }
-    this.#expectOldEnough(head, day, name)
+    this.#expectOldEnough(head, body, nowMs)
     const place = [pollId, day, keys.nameKey(head, name)] as const
     const [earlier] = tables.all<TicketRow>(
       'SELECT blinded FROM tickets WHERE poll = ? AND day = ? AND name = ?',
@@ -142,11 +143,11 @@ export class Tickets {
     )
   }
 
-  /** By the day on which the poll begins: nobody gets names for a question that he has read. @throws RefusedError `too-young` */
-  #expectOldEnough(head: PollHead, day: number, name: string): void {
+  /** By the day on which the poll begins: nobody gets names for a question that he has read. @throws RefusedError `too-young`, `not-ready` */
+  #expectOldEnough(head: PollHead, { day, name }: Draw, nowMs: number): void {
     if (head.ageDays === 0) return
     const lastDay = lastEligibleDay(head, day)
-    if (isOwnedSince(this.#parts.names, name, endOf({ lastDay }) - 1)) return
+    if (this.#parts.ages.isOwnedSince(name, endOf({ lastDay }) - 1, nowMs)) return
     const [what, can] = head.kind === 'vote' ? ['poll', 'vote'] : ['pass', 'get it']
     throw new RefusedError(
       'too-young',

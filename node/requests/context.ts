@@ -14,6 +14,7 @@ import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
 import type { AnswerQueue } from '../mixnet/answer-queue.js'
 import type { ReplyRoutes, Session } from '../mixnet/reply-routes.js'
+import type { NameAges } from '../names/name-ages.js'
 import type { Polls } from '../polls/polls.js'
 import type { RingService } from '../rings/ring-service.js'
 import type { NodeSettings } from '../settings.js'
@@ -39,6 +40,7 @@ export interface HandlerParts {
     newest(name: string): StoredCertificate | undefined
     certificateAt(name: string, sequence: number): StoredCertificate | undefined
   }
+  readonly ages: Pick<NameAges, 'isOwnedSince'>
   /** What the driver knows of a name. */
   readonly look: (name: string) => Known
   readonly undecided: PendingRegistrations

@@ -3,7 +3,7 @@
  * docs/protocol/names.md, "Codes".
  *
  * Limits: those of node/invitations/invitations.ts; only names that are a month old leave codes.
- * Refusals: `not-invited`, `busy`; LeaveInvitations also `no-session`.
+ * Refusals: `not-invited`, `busy`; LeaveInvitations also `no-session`, `not-home`, `not-ready`.
  */
 import { notInvited } from '../../cluster/rules/vouching.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -27,7 +27,7 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (parts, aske
   const isHome = newest?.homeNodes.some((key) => equalBytes(key, federation.nodeKey.publicKey))
   if (isHome !== true)
     throw new RefusedError('not-home', 'You can only create invitations at a home node.')
-  if (!isHeldSince(names, name, asked.nowMs - inviterAgeMs)) {
+  if (!parts.ages.isOwnedSince(name, asked.nowMs - inviterAgeMs, asked.nowMs)) {
     throw notInvited('You can invite friends when your name is 30 days old.')
   }
   return { kind: 'leave-invitations', left: invitations.leave(name, hashes, asked.nowMs) }
@@ -42,16 +42,4 @@ function expectVouching({ federation }: HandlerParts): void {
     ? 'Nobody needs an invitation here. Registration is open.'
     : 'This node is not a member.'
   throw notInvited(why)
-}
-
-/**
- * Whether a name has been in use since then, without an end. By when its registrations were signed, which nodes take for a day:
- * to a node that was made anew they have come much later.
- */
-export function isHeldSince(names: HandlerParts['names'], name: string, sinceMs: number): boolean {
-  let one = names.newest(name)?.certificate.registration
-  while (one !== undefined && one.issuedAtMs > sinceMs && one.action !== 'claim') {
-    one = names.certificateAt(name, one.sequence - 1)?.certificate.registration
-  }
-  return one !== undefined && one.issuedAtMs <= sinceMs
 }

@@ -6,7 +6,7 @@
  * mixnet.
  * Refusals: `no-ballot`; OpenPoll also `too-many-polls`, `wrong-federation`, `old-epoch`, `unknown-epoch`, `bad-signature`; KeepPoll,
  * DrawBallot, SignTicket and CastBallot `poll-over`, `bad-signature`; DrawBallot `unknown-name`, `other-device`, `too-young`,
- * `has-ballot`; ReadPoll and ReadBallots `busy`.
+ * `not-ready`, `has-ballot`; ReadPoll and ReadBallots `busy`.
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'

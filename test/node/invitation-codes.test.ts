@@ -5,17 +5,9 @@ import { join } from 'node:path'
 import t from 'tap'
 import { beginAnewOn } from '../../node/invitations/database.js'
 import { Invitations } from '../../node/invitations/invitations.js'
-import { isHeldSince } from '../../node/requests/invitations.js'
 import { dayOf } from '../../proto/basics/days.js'
 import { parseInvitationCode } from '../../proto/invites/invitation-code.js'
-import {
-  certify,
-  claimName,
-  labelBytes,
-  testFederation,
-  testSigner,
-  testTimeMs,
-} from '../support/federation.js'
+import { labelBytes, testSigner, testTimeMs } from '../support/federation.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 
 const dayMs = 86_400_000
@@ -63,28 +55,6 @@ t.test('a clock that was far ahead for a while', async (t) => {
   t.strictSame(vouch(two, bob), { day: today, number: 3 }, 'members take this one')
   vouch(two, bob, aheadMs)
   t.ok(vouch(two, labelBytes('dan')), 'the code is not lost for a year')
-})
-
-t.test('a name is as old as its owner has signed, also at a new node', async (t) => {
-  const federation = testFederation(1)
-  const changes = [
-    { action: 'claim', issuedAtMs: testTimeMs - 90 * dayMs },
-    { action: 'retire', issuedAtMs: testTimeMs - 60 * dayMs },
-    { action: 'claim', issuedAtMs: testTimeMs - 31 * dayMs },
-    { action: 'update', issuedAtMs: testTimeMs - dayMs },
-  ] as const
-  const previous = labelBytes('the one before')
-  const stored = changes.map((change, sequence) => {
-    const content = { ...change, sequence, ...(sequence > 0 && { previous }) }
-    const certificate = certify(federation, claimName(federation, 'ada', content))
-    return { certificate, storedAtMs: testTimeMs }
-  })
-  const names = {
-    newest: () => stored.at(-1),
-    certificateAt: (_name: string, sequence: number) => stored[sequence],
-  }
-  t.ok(isHeldSince(names, 'ada', testTimeMs - 30 * dayMs))
-  t.notOk(isHeldSince(names, 'ada', testTimeMs - 32 * dayMs), 'before, it was another claim')
 })
 
 t.test('nothing on disk tells which codes a name has left', async (t) => {

@@ -1,0 +1,81 @@
+/** How long a name has had its owner, by the members' clocks. docs/protocol/names.md, "The age of a name". */
+import type { StoredCertificate } from '../../cluster/ports.js'
+import { isFormerOwner } from '../../cluster/rules/validity.js'
+import { RefusedError } from '../../proto/errors.js'
+import { byteKey } from '../limits/byte-key.js'
+import { RecentEntries } from '../limits/recent-entries.js'
+
+/** How long the other members have to answer before a name counts as too young. */
+const answerMs = 3_000
+/** They may have been away, so a later request asks them again, but at most this often for a name. */
+const askAgainMs = 60_000
+const questionsMax = 1_024
+
+export interface CertifiedNames {
+  newest(name: string): StoredCertificate | undefined
+  certificateAt(name: string, sequence: number): StoredCertificate | undefined
+}
+
+/**
+ * Returns the registrations that were in force at or after `sinceMs`, the newest first. The list ends early at the current owner's
+ * claim. An owner who retires a name and takes it back has had it all the time, as for the quarantine.
+ */
+export function registrationsSince(
+  names: CertifiedNames,
+  name: string,
+  sinceMs: number,
+): readonly StoredCertificate[] {
+  const found: StoredCertificate[] = []
+  for (let one = names.newest(name); one !== undefined; ) {
+    found.push(one)
+    const { registration } = one.certificate
+    if (certifiedAtMs(one) <= sinceMs || registration.sequence === 0) break
+    one = names.certificateAt(name, registration.sequence - 1)
+    const isBack = one !== undefined && isFormerOwner(registration, one.certificate.registration)
+    if (registration.action === 'claim' && !isBack) break
+  }
+  return found
+}
+
+/** The owner chooses the signed time, and a mirror can pass on any. So it can make a name younger, but never older. */
+function certifiedAtMs({ certificate, storedAtMs }: StoredCertificate): number {
+  return Math.max(storedAtMs, certificate.registration.issuedAtMs)
+}
+
+export interface NameAgesDependencies {
+  readonly names: CertifiedNames
+  readonly hasOtherMembers: () => boolean
+  /** Asks the other members when they stored a slot's certificate. Their answers correct the time in `names`. */
+  readonly askStoredTimes: (slot: Uint8Array) => void
+}
+
+export class NameAges {
+  readonly #dependencies: NameAgesDependencies
+  readonly #questions = new RecentEntries<string, { firstMs: number; lastMs: number }>(questionsMax)
+
+  constructor(dependencies: NameAgesDependencies) {
+    this.#dependencies = dependencies
+  }
+
+  /**
+   * Returns whether the name has had its current owner since `sinceMs`.
+   * @throws RefusedError `not-ready` while the other members are asked about a claim that this node may have fetched late
+   */
+  isOwnedSince(name: string, sinceMs: number, nowMs: number): boolean {
+    const { names, hasOtherMembers, askStoredTimes } = this.#dependencies
+    const oldest = registrationsSince(names, name, sinceMs).at(-1)
+    if (oldest === undefined) return false
+    if (certifiedAtMs(oldest) <= sinceMs) return true
+    const { issuedAtMs, slot } = oldest.certificate.registration
+    if (issuedAtMs > sinceMs || !hasOtherMembers()) return false
+    const asked = this.#questions.get(byteKey(slot))
+    const firstMs = asked?.firstMs ?? nowMs
+    if (asked === undefined || Math.abs(nowMs - asked.lastMs) >= askAgainMs) {
+      this.#questions.set(byteKey(slot), { firstMs, lastMs: nowMs })
+      askStoredTimes(slot)
+    }
+    if (Math.abs(nowMs - firstMs) >= answerMs) return false
+    const sentence = 'This node is checking the age of your name. Try again in a moment.'
+    throw new RefusedError('not-ready', sentence, answerMs)
+  }
+}
