@@ -2,12 +2,13 @@
  * Vouch: a newcomer shows an invitation. LeaveInvitations: a name leaves codes for friends.
  * docs/protocol/names.md, "Codes".
  *
- * Limits: those of node/invitations/invitations.ts; only names that are a month old leave codes.
+ * Limits: those of node/invitations/invitations.ts; only names that are a month old leave codes, at one node a month.
  * Refusals: `not-invited`, `busy`; LeaveInvitations also `no-session`, `not-home`, `not-ready`.
  */
 import { notInvited } from '../../cluster/rules/vouching.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
+import { expectCountingNode } from '../invitations/counting-node.js'
 import type { Handler, HandlerParts } from './context.js'
 import { expectSession } from './context.js'
 
@@ -30,6 +31,8 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (parts, aske
   if (!parts.ages.isOwnedSince(name, asked.nowMs - inviterAgeMs, asked.nowMs)) {
     throw notInvited('You can invite friends when your name is 30 days old.')
   }
+  const { members } = federation.current
+  expectCountingNode({ names, members, nodeKey: federation.nodeKey.publicKey }, name, asked.nowMs)
   return { kind: 'leave-invitations', left: invitations.leave(name, hashes, asked.nowMs) }
 }
 

@@ -1,11 +1,13 @@
 /** Names by invitation at a node's door: codes, vouchers, and what the operator does with them. */
 
+import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { RunningNode } from '../../node/compose.js'
 import { startNode } from '../../node/compose.js'
 import { beginAnewOn } from '../../node/invitations/database.js'
+import { monthStartMs } from '../../node/limits/months.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
@@ -214,6 +216,54 @@ t.test('a name that is a month old invites three friends a month', async (t) => 
   await ask(node, 'invitations', { stop: ['Ann'] })
   matches(t, refusal(await leave(1, 50)), { sentence: /no more invitations/ })
   matches(t, node.status().invitations, { openOfMembers: 2, stopped: ['ann'] })
+})
+
+t.test('a name invites at one node a month, whatever its home nodes are', async (t) => {
+  let aheadMs = 0
+  const clock = () => Date.now() + aheadMs
+  const leapToNextMonth = () => {
+    aheadMs += monthStartMs(monthStartMs(clock()) + 32 * dayMs) + 3_600_000 - clock()
+  }
+  const several = foundSeveral(t, 3, clock)
+  const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
+  const [first, second] = nodes
+  if (!first || !second) throw new RangeError('three nodes')
+  await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
+  const owner = newOwner()
+  const homeNodes = [first.nodeKey, second.nodeKey]
+  const door = new Caller(first, clock)
+  const claimed = expectKind(await door.claim('ann', owner, { homeNodes }), 'register')
+  if (claimed.outcome !== 'certified') throw new Error(claimed.outcome)
+  await until(() => first.status().peers.every(({ state }) => state !== null), 'all are heard')
+  const invited = { change: 'policy', policy: { names: 'invited' } }
+  await ask(second, 'approve', { proposal: (await ask(first, 'propose', invited)).proposal })
+  const isReady = ({ status }: RunningNode) => status().epoch === 1 && status().settled
+  await until(() => nodes.every(isReady), 'names are by invitation')
+  const leave = async (node: RunningNode, count: number) => {
+    const caller = new Caller(node, clock)
+    await caller.session('login', 'ann', owner)
+    const hashes = Array.from({ length: count }, () => new Uint8Array(randomBytes(32)))
+    return caller.ask({ kind: 'leave-invitations', hashes })
+  }
+
+  aheadMs += 31 * dayMs
+  leapToNextMonth()
+  matches(t, await leave(first, 3), { left: 0 })
+  matches(t, refusal(await leave(second, 1)), { sentence: /Only your first home node/ })
+
+  const moved = await new Caller(second, clock).claim('ann', owner, {
+    action: 'update',
+    epoch: 1,
+    sequence: 1,
+    previous: claimed.certificate.registration.id,
+    homeNodes: [second.nodeKey],
+    // The signed time is in the last month, and must not count.
+    issuedAtMs: clock() - 7_200_000,
+  })
+  matches(t, moved, { outcome: 'certified' })
+  matches(t, refusal(await leave(second, 1)), { code: 'not-invited', sentence: /next month/ })
+  leapToNextMonth()
+  matches(t, await leave(second, 3), { left: 0 })
 })
 
 t.test(
