@@ -108,7 +108,7 @@ export function deleteForAll(parts: MessengerParts, key: string): Promise<Histor
     const { conversation, sender: writer, id, sentAtMs } = row
     const names = readersOf(parts, transaction, row)
     const after = withoutText(row)
-    dropText(transaction, row)
+    await dropText(transaction, row)
     putAmended(transaction, after)
     // Where nobody was ever reached, nobody has it.
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after

@@ -49,7 +49,7 @@ export async function takeDeletion(
   if (row === undefined) return keepAmendments(transaction, key, { isDeleted: true })
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
   // Another device of ours may have edits of it on their way.
-  if (sender.name === parts.name) dropText(transaction, row)
+  if (sender.name === parts.name) await dropText(transaction, row)
   putAmended(transaction, withoutText(row))
   transaction.remove('news', key)
 }
