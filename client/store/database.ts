@@ -3,7 +3,7 @@
  * survive a crash at any moment, and because its exclusive lock ends with the process that holds it,
  * however that ends.
  */
-import { chmodSync, closeSync, existsSync, openSync } from 'node:fs'
+import { chmodSync, closeSync, existsSync, openSync, truncateSync } from 'node:fs'
 import type Database from 'better-sqlite3'
 import { HomeError } from './errors.js'
 import { openSqlite } from './sqlite.js'
@@ -68,18 +68,33 @@ export function openDatabase(path: string): HomeDatabase {
   const database = openSqlite(path, { timeout: 0 })
   try {
     database.pragma('locking_mode = EXCLUSIVE')
+    // Under an exclusive lock SQLite keeps the journal between transactions, with the previous content of
+    // every changed page, including deleted messages. This limit makes each commit truncate the journal.
+    database.pragma('journal_size_limit = 0')
     database.pragma('journal_mode = DELETE')
     database.pragma('synchronous = FULL')
     database.pragma('secure_delete = ON')
+    // Statement journals would otherwise spill deleted pages into the system's temporary folder.
+    database.pragma('temp_store = MEMORY')
     // The lock is taken by the first write and then kept.
     database.exec('BEGIN EXCLUSIVE')
     database.exec('COMMIT')
     migrate(database, path)
+    emptyStaleJournal(path)
     return database
   } catch (error) {
     database.close()
     throw homeErrorOf(error, path)
   }
+}
+
+/**
+ * Empties the journal that a version up to 0.2.0 left behind when it was killed. The caller holds the lock and has no
+ * open transaction, so SQLite has already rolled back whatever the journal was needed for.
+ */
+function emptyStaleJournal(path: string): void {
+  const journal = `${path}-journal`
+  if (existsSync(journal)) truncateSync(journal)
 }
 
 function migrate(database: HomeDatabase, path: string): void {

@@ -25,6 +25,8 @@ const sparePages = 64
 const vacuumedPages = 128
 /** SQLite moves the log into the database when it has so many pages of 4 KiB. */
 const checkpointPages = 1_000
+/** A database that is never idle empties its log on every tenth call of `tidy`, so deleted rows leave it all the same. */
+const busyTidiesMax = 10
 
 interface Waiting {
   readonly work: () => unknown
@@ -67,6 +69,8 @@ export class MailboxDatabase {
   #isScheduled = false
   /** Whether the log may hold something. */
   #isLogged = true
+  /** Calls of `tidy` that found writes waiting, since it last tried to empty the log. */
+  #busyTidies = 0
   readonly #onIdle: (() => void)[] = []
 
   constructor(sql: Database.Database) {
@@ -123,18 +127,20 @@ export class MailboxDatabase {
 
   /**
    * Gives some free pages back to the disk, or else empties the log, which holds what was deleted until something else
-   * is written there. Does nothing while writes wait. While somebody reads the database, the log is left for the next
-   * time.
+   * is written there. Waiting writes go first, up to `busyTidiesMax`. While somebody reads the database, the log is left
+   * for the next time.
    * @returns whether there is more to do
    */
   tidy(): boolean {
-    if (this.isBusy || !this.#isLogged) return false
+    if (!this.#isLogged) return false
+    if (this.isBusy && ++this.#busyTidies < busyTidiesMax) return false
     return faulting('The mailboxes cannot be tidied', () => {
       const free = Number(this.sql.pragma('freelist_count', { simple: true }))
-      if (free > sparePages) {
+      if (free > sparePages && !this.isBusy) {
         this.sql.pragma(`incremental_vacuum(${Math.min(vacuumedPages, free - sparePages)})`)
         return true
       }
+      this.#busyTidies = 0
       this.#isLogged = !this.#log.empty()
       return false
     })
@@ -226,6 +232,9 @@ function open(path: string, migrate: (sql: Database.Database) => void): Database
     sql.pragma('foreign_keys = ON')
     sql.pragma(`wal_autocheckpoint = ${checkpointPages}`)
     migrate(sql)
+    // Statement journals would otherwise spill deleted pages into the system's temporary folder. Migrations come
+    // first, because they sort whole tables.
+    sql.pragma('temp_store = MEMORY')
     return sql
   } catch (error) {
     sql.close()

@@ -1,5 +1,5 @@
 /** Mailboxes without a node: what expires, is swept, given out and freed, and what that costs others. */
-import { statSync } from 'node:fs'
+import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import t from 'tap'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import { toWholeHours } from '../../node/mailboxes/message-traces.js'
@@ -241,6 +241,36 @@ t.test('space is really freed: the file shrinks, and no byte of an envelope is l
   t.notOk(holds('a large secret'), 'expired')
   t.ok(before < 1_000_000 && box.fileBytes() <= before, `the file has ${before} bytes`)
   t.equal(statSync(`${box.path}-wal`).size, 0, 'and the log is empty')
+})
+
+t.test('a node that is never idle still empties its log of deleted envelopes', async (t) => {
+  const box = openTestMailboxes(t)
+  const message = messageTo('ada', { envelope: Buffer.from('a secret on a busy node') })
+  await box.store(message)
+  await box.mailboxes.acknowledge('ada', phone, [message.messageId])
+  for (let sweep = 1; sweep <= 10; sweep++) {
+    t.ok(box.holds('a secret'), `waiting writes go before sweep ${sweep}`)
+    const waiting = box.database.write(() => {})
+    box.database.tidy()
+    await waiting
+  }
+  t.notOk(box.holds('a secret'))
+})
+
+t.test('the first sweep empties the log that a killed node left behind', async (t) => {
+  const box = openTestMailboxes(t)
+  const message = messageTo('ada', { envelope: Buffer.from('a secret before a crash') })
+  await box.store(message)
+  await box.mailboxes.acknowledge('ada', phone, [message.messageId])
+  const left = `${box.path}-left`
+  const ends = ['', '-wal']
+  for (const end of ends) copyFileSync(`${box.path}${end}`, `${left}${end}`)
+  const isLeft = () => ends.some((end) => readFileSync(`${left}${end}`).includes('a secret'))
+  t.ok(isLeft())
+  const database = openMailboxDatabase(left)
+  database.tidy()
+  t.notOk(isLeft())
+  database.close()
 })
 
 t.test('nobody else may read the files', async (t) => {

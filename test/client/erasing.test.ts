@@ -1,0 +1,81 @@
+/** A deleted row leaves nothing in the journal of a home's database. */
+import { randomBytes } from 'node:crypto'
+import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import Database from 'better-sqlite3'
+import t from 'tap'
+import { type HomeDatabase, openDatabase } from '../../client/store/database.js'
+
+const name = 'rookery.db'
+
+/** Stores a row that spans several pages. @returns samples from all over its content */
+function insertRow(database: HomeDatabase): Buffer[] {
+  const sealed = randomBytes(15_000)
+  database.prepare("INSERT INTO message_rows VALUES (x'01', x'02', NULL, NULL, ?)").run(sealed)
+  return Array.from({ length: 30 }, (_, i) => sealed.subarray(500 * i, 500 * i + 32))
+}
+
+function filesWith(folder: string, samples: readonly Buffer[]): string[] {
+  return readdirSync(folder).filter((file) => {
+    const content = readFileSync(join(folder, file))
+    return samples.some((sample) => content.includes(sample))
+  })
+}
+
+/** Opens a database with the settings of 0.2.0. */
+function openAsReleased(path: string): HomeDatabase {
+  openDatabase(path).close()
+  const database = new Database(path)
+  database.pragma('locking_mode = EXCLUSIVE')
+  database.pragma('journal_mode = DELETE')
+  database.pragma('secure_delete = ON')
+  return database
+}
+
+t.test('a deleted row is in no file while the home is still open', (t) => {
+  const folder = t.testdir()
+  const database = openDatabase(join(folder, name))
+  const samples = insertRow(database)
+  t.strictSame(filesWith(folder, samples), [name])
+  database.exec('DELETE FROM message_rows')
+  t.strictSame(filesWith(folder, samples), [])
+  t.throws(() => openDatabase(join(folder, name)), { code: 'locked' })
+  database.close()
+  t.strictSame(readdirSync(folder), [name])
+  t.end()
+})
+
+t.test('opening empties the journal that a killed 0.2.0 left behind', (t) => {
+  const folder = t.testdir({ running: {} })
+  const [running, killed] = [join(folder, 'running'), join(folder, 'killed')]
+  const released = openAsReleased(join(running, name))
+  const samples = insertRow(released)
+  released.exec('DELETE FROM message_rows')
+  cpSync(running, killed, { recursive: true })
+  released.close()
+  t.strictSame(filesWith(killed, samples), [`${name}-journal`])
+  const database = openDatabase(join(killed, name))
+  t.strictSame(filesWith(killed, samples), [])
+  database.close()
+  t.end()
+})
+
+t.test('the journal of an unfinished transaction is rolled back before it is emptied', (t) => {
+  const folder = t.testdir({ running: {} })
+  const [running, killed] = [join(folder, 'running'), join(folder, 'killed')]
+  const released = openAsReleased(join(running, name))
+  insertRow(released)
+  const rowsOf = (database: HomeDatabase) => database.prepare('SELECT * FROM message_rows').all()
+  const before = rowsOf(released)
+  // A small cache makes SQLite write to the database before the commit.
+  released.pragma('cache_size = 1')
+  released.exec('BEGIN; UPDATE message_rows SET sealed = zeroblob(1000000)')
+  cpSync(running, killed, { recursive: true })
+  released.close()
+  t.ok(statSync(join(killed, name)).size > 500_000, 'the database is half written')
+  const database = openDatabase(join(killed, name))
+  t.strictSame(rowsOf(database), before)
+  t.equal(statSync(join(killed, `${name}-journal`), { throwIfNoEntry: false })?.size ?? 0, 0)
+  database.close()
+  t.end()
+})
