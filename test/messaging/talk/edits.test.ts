@@ -1,5 +1,6 @@
 /** Texts that their writer edits or deletes are the same for everybody in the end, in whichever order all of that comes. */
 import t from 'tap'
+import { textVersionsMax } from '../../../client/messaging/talk/state/limits.js'
 import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { type Device, one, person, world } from './people.js'
@@ -134,6 +135,36 @@ t.test('a deleted text is a note, and does not come back', async (t) => {
   t.strictSame(carol.messenger.conversations(), [])
   await closeAll(bob, laptop, phone, carol)
 })
+
+for (const ending of ['deleted', 'deleted on another device', 'expired'] as const) {
+  t.test(`no version remains of a much edited message that is ${ending}`, async (t) => {
+    const { clock, bob, laptop, phone } = await friends(329)
+    const kept = await lastOf(laptop, '@bob')
+    await laptop.messenger.edit(kept.key, 'kept')
+    if (ending === 'expired') {
+      // The laptop learns of the timer only after its edits, which therefore have no expiry of their own.
+      await laptop.messenger.close()
+      await bob.messenger.setLifetime('@alice', 5 * hourMs)
+      await bob.messenger.close()
+      await clock.pass(1_000)
+      await laptop.open()
+    }
+    const { key } = await laptop.messenger.send('bob', 'secret 0')
+    for (let i = 1; i <= textVersionsMax + 2; i++) await laptop.messenger.edit(key, `secret ${i}`)
+    if (ending === 'expired') await bob.open()
+    await clock.pass(hourMs)
+    if (ending === 'expired') await bob.messenger.noteShown([key.replace('@bob', '@alice')])
+    else await (ending === 'deleted' ? laptop : phone).messenger.deleteForAll(key)
+    await clock.pass(8 * hourMs)
+    for (const device of [laptop, phone, bob]) {
+      const texts = (await device.memory.all('history')).map(({ text }) => text)
+      t.notMatch(texts.join(), /secret/, device.address)
+    }
+    const own = await laptop.memory.all('history')
+    t.equal(own.filter(({ text }) => text === 'kept').length, 2, 'other edits stay')
+    await closeAll(bob, laptop, phone)
+  })
+}
 
 t.test('an earlier program gets an edit as a text, and no deletion', async (t) => {
   const place = world(324)

@@ -8,12 +8,11 @@ import type { TextLifetime } from '../../content/text-lifetime.js'
 import { type MessengerParts, textKey } from '../state/messenger-parts.js'
 import type { AmendedText, Delivery, HistoryRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
+import { amendmentsShelf, editKeysOf } from './amendment-shelf.js'
 import { putEnding } from './endings.js'
 import { placeOf } from './history.js'
 
-export function amendmentsShelf(conversation: string): string {
-  return `${conversation}/amendments`
-}
+export { amendmentsShelf }
 
 export interface Amendment {
   readonly conversation: string
@@ -61,10 +60,9 @@ export function putAmendment(
 }
 
 /** Nothing of a text that was deleted is kept, nor sent: neither the text itself nor its edits. */
-export function dropText(transaction: Transaction, row: HistoryRow): void {
-  const { conversation, sender, versions = [] } = row
-  const edits = versions.map(({ id }) => textKey(conversation, sender, id))
-  for (const key of edits) if (key !== row.key) transaction.remove('history', key)
+export async function dropText(transaction: Transaction, row: HistoryRow): Promise<void> {
+  const edits = await editKeysOf(transaction, row)
+  for (const key of edits) transaction.remove('history', key)
   const all = [row.key, ...edits]
   for (const key of all) if (transaction.find('drafts', key)) transaction.remove('drafts', key)
   for (const { key, text = '' } of transaction.list('outbox'))

@@ -12,8 +12,8 @@ import { isOnline, type MessengerParts } from '../state/messenger-parts.js'
 import type { WorkQueue } from '../state/work-queues.js'
 import type { DeliveryState, EndingRow, HistoryRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
+import { editKeysOf } from './amendment-shelf.js'
 import { keepAmendments } from './early-amendments.js'
-import { versionsOf } from './text-versions.js'
 
 /** So long after it came, a text counts as read: mailboxes keep texts that nobody fetches as long. */
 export const unreadMsMax = 14 * 86_400_000
@@ -249,8 +249,7 @@ async function removeText(transaction: Transaction, key: string): Promise<void> 
   }
   if (row === undefined || row.amends !== undefined) return
   if (row.file !== undefined) transaction.removeBelow('pieces', key, Number.MAX_SAFE_INTEGER)
-  for (const { id } of versionsOf(row).slice(1)) {
-    const edit = `${row.conversation}/${row.sender}/${bytesToHex(id)}`
+  for (const edit of await editKeysOf(transaction, row)) {
     for (const table of ['history', 'endings'] as const) transaction.remove(table, edit)
   }
   // It does not come back when it is said again, nor by what others say about it.

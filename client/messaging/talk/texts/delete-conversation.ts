@@ -7,7 +7,7 @@ import type { DecisionContent } from '../../content/content.js'
 import type { ConversationMarks } from '../events.js'
 import { leaveGroup } from '../groups/change-group.js'
 import { tellOwnDevices } from '../outgoing/own-devices.js'
-import { amendmentsShelf } from '../records/amendments.js'
+import { amendmentsShelf, editKeysOf } from '../records/amendment-shelf.js'
 import { rememberDeleted } from '../records/early-amendments.js'
 import { groupsOf } from '../records/group-states.js'
 import { conversationOf } from '../records/views.js'
@@ -183,6 +183,9 @@ async function clear(
   const gone = isWhole ? rows : rows.filter((row) => saidAtMs(row) <= untilMs)
   for (const row of gone) {
     for (const table of ['history', 'news', 'endings'] as const) transaction.remove(table, row.key)
+    // An edit may be newer than `untilMs`, although its message is not.
+    if (isWhole) continue
+    for (const edit of await editKeysOf(transaction, row)) transaction.remove('history', edit)
   }
   const begin = beginOfNewest(parts, untilMs)
   rememberDeleted(transaction, [...gone, ...(await lastBefore(transaction, key, begin))])
