@@ -138,20 +138,19 @@ t.test('a deleted text is a note, and does not come back', async (t) => {
 
 for (const ending of ['deleted', 'deleted on another device', 'expired'] as const) {
   t.test(`no version remains of a much edited message that is ${ending}`, async (t) => {
-    const { clock, bob, laptop, phone } = await friends(329)
+    const { clock, office, bob, laptop, phone } = await friends(329)
     const kept = await lastOf(laptop, '@bob')
     await laptop.messenger.edit(kept.key, 'kept')
     if (ending === 'expired') {
       // The laptop learns of the timer only after its edits, which therefore have no expiry of their own.
-      await laptop.messenger.close()
+      office.dropped.add('alice')
       await bob.messenger.setLifetime('@alice', 5 * hourMs)
-      await bob.messenger.close()
-      await clock.pass(1_000)
-      await laptop.open()
+      await clock.pass(60_000)
+      office.dropped.clear()
     }
     const { key } = await laptop.messenger.send('bob', 'secret 0')
     for (let i = 1; i <= textVersionsMax + 2; i++) await laptop.messenger.edit(key, `secret ${i}`)
-    if (ending === 'expired') await bob.open()
+    if (ending === 'expired') await bob.messenger.send('alice', 'this carries the timer')
     await clock.pass(hourMs)
     if (ending === 'expired') await bob.messenger.noteShown([key.replace('@bob', '@alice')])
     else await (ending === 'deleted' ? laptop : phone).messenger.deleteForAll(key)
