@@ -3,17 +3,27 @@ import { signal } from '@preact/signals'
 import t, { type Test } from 'tap'
 import type { Chats } from '../../client/web/page/account/chats.js'
 import { settings } from '../../client/web/page/account/settings.js'
-import { notify } from '../../client/web/page/notifications.js'
+import { closeNotificationOf, notify } from '../../client/web/page/notifications.js'
 import { replaceGlobal } from './replace-global.js'
 
-const message = { conversation: '@bob', sender: 'bob', text: 'The key is under the mat.' }
+const message = {
+  key: '@bob/bob/01',
+  conversation: '@bob',
+  sender: 'bob',
+  text: 'The key is under the mat.',
+}
 
-/** Nobody looks at the page. @returns what the browser was given */
-function shownFromNow(t: Test): unknown[] {
-  const shown: unknown[] = []
+type Shown = [title: string, options: NotificationOptions]
+
+/** Nobody looks at the page. @returns the notifications that are open */
+function shownFromNow(t: Test): Shown[] {
+  const shown: Shown[] = []
   const registration = {
-    showNotification: async (...facts: unknown[]) => void shown.push(facts),
-    getNotifications: async () => [],
+    showNotification: async (...facts: Shown) => void shown.push(facts),
+    getNotifications: async ({ tag }: { tag: string }) =>
+      shown
+        .filter(([, options]) => options.tag === tag)
+        .map((one) => ({ close: () => shown.splice(shown.indexOf(one), 1) })),
   }
   const globals = {
     document: { visibilityState: 'hidden' },
@@ -50,4 +60,22 @@ t.test('with a lock, nothing of a text is in a notification', async (t) => {
   await notify(message, chats, true)
   t.equal(shown.length, 1, 'it tells that there is something')
   t.notMatch(JSON.stringify(shown), /bob|mat/)
+})
+
+t.test('a notification closes when the message that it quotes is gone', async (t) => {
+  const shown = shownFromNow(t)
+  const chats = chatsThat(false)
+  const titles = () => shown.map(([title]) => title)
+  await notify(message, chats, false)
+  await notify(
+    { ...message, key: '@eve/eve/01', conversation: '@eve', sender: 'eve' },
+    chats,
+    false,
+  )
+  await closeNotificationOf({ conversation: '@bob', key: '@bob/bob/00' })
+  t.strictSame(titles(), ['bob', 'eve'], 'another message is gone')
+  await closeNotificationOf(message)
+  t.strictSame(titles(), ['eve'])
+  await closeNotificationOf({ conversation: '@eve' })
+  t.strictSame(titles(), [])
 })

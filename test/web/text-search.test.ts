@@ -3,6 +3,7 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/talk/events.js'
+import { resultsAfter } from '../../client/web/page/account/search.js'
 import { TextSearch } from '../../client/web/page/account/text-search.js'
 
 /** An account whose chats are these texts; it counts what is read of them. */
@@ -146,4 +147,21 @@ t.test('a search goes on when another Rookery takes over', async (t) => {
   await t.rejects(other.find('boat', options()), /For good/)
   search.close()
   other.close()
+})
+
+t.test('results that are on the screen follow deletions, expiry and edits', (t) => {
+  const { put } = accountOf({})
+  const first = put('@jon', 1, 'Bridge one')
+  const results = [first, put('@jon', 2, 'Bridge two'), put('#club', 3, 'Bridge three')]
+  const after = (event: unknown) => textsOf(resultsAfter(results, event as RookeryEvent, 'bridge'))
+  const { conversation, key } = first
+  const changed = (fields: Partial<Message>) =>
+    after({ kind: 'message-changed', conversation, message: { ...first, ...fields } })
+  const others = ['Bridge two', 'Bridge three']
+  t.strictSame(after({ kind: 'message-removed', conversation, key }), others)
+  t.strictSame(changed({ kind: 'note', note: 'deleted', text: '' }), others)
+  t.strictSame(changed({ text: 'Tunnel' }), others)
+  t.strictSame(changed({ text: 'A bridge' }), ['A bridge', ...others])
+  t.strictSame(after({ kind: 'conversation-deleted', conversation }), ['Bridge three'])
+  t.end()
 })

@@ -1,15 +1,19 @@
 /** What the browser shows of texts that came while nobody looked at the page: until they are read. */
 import type { Message } from '../../messaging/talk/events.js'
 import type { Chats } from './account/chats.js'
+import type { GoneMessages } from './account/gone-messages.js'
 import { unnamedTag } from './account/rung-pages.js'
 import { settings } from './account/settings.js'
 import { hrefOf } from './links.js'
 import { saidText } from './views/said-text.js'
 import { words } from './words/words.js'
 
+/** The key of the message that each conversation's notification quotes, if this page has shown it. */
+const quotedKeys = new Map<string, string>()
+
 /** @param isLocked the browser keeps what it has shown, in the open: nothing of a locked home may be in it */
 export async function notify(
-  message: Pick<Message, 'conversation' | 'sender' | 'text' | 'file'>,
+  message: Pick<Message, 'key' | 'conversation' | 'sender' | 'text' | 'file'>,
   chats: Chats,
   isLocked: boolean,
 ): Promise<void> {
@@ -31,6 +35,7 @@ export async function notify(
     tag,
     data: isNamed ? hrefOf(conversation) : undefined,
   }
+  if (isNamed) quotedKeys.set(conversation, message.key)
   await registration?.showNotification(isNamed ? sender : notification.title, facts)
   // Somebody may have come back meanwhile.
   await takeBackRead(chats)
@@ -45,4 +50,12 @@ export async function takeBackRead(chats: Chats): Promise<void> {
     const unread = tag === unnamedTag ? chats.unread.peek() : chats.byKey.peek().get(tag)?.unread
     if (unread === 0) notification.close()
   }
+}
+
+/** Closes the notification of a conversation, unless it is known to quote a message that remains. */
+export async function closeNotificationOf({ conversation, key }: GoneMessages): Promise<void> {
+  const quoted = quotedKeys.get(conversation)
+  if (key !== undefined && quoted !== undefined && quoted !== key) return
+  const registration = await navigator.serviceWorker?.getRegistration()
+  for (const one of (await registration?.getNotifications({ tag: conversation })) ?? []) one.close()
 }

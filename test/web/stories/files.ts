@@ -158,6 +158,25 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     t.equal(await row.locator('img').count(), 0)
   })
 
+  await t.test('a deleted picture leaves the open viewer and the open search', async (t) => {
+    const { key } = await fred.sendFile('fay', await drawnPicture(fay.page, 200, 200), {
+      text: 'zebra by mistake',
+    })
+    const row = fay.page.locator('li.message', { hasText: 'zebra' })
+    await row.waitFor()
+    const search = fay.page.locator('nav.list input[type=search]')
+    await search.fill('zebra')
+    const results = fay.page.locator('nav.list .found')
+    await results.waitFor()
+    await row.getByRole('button', { name: 'Open the picture' }).click()
+    await fay.page.locator('dialog.viewer img').waitFor()
+    await fred.deleteForAll(key)
+    await row.waitFor({ state: 'detached' })
+    t.equal(await fay.page.locator('dialog.viewer').count(), 0)
+    t.equal(await results.count(), 0)
+    await search.fill('')
+  })
+
   // From here on nodes are missing, which browsers note.
   t.strictSame(faults.flat(), [], 'no page had an error')
 

@@ -1,4 +1,7 @@
-/** How people compare words, and what is enough to look for. */
+/** How people compare words, what is enough to look for, and which results remain valid. */
+import type { RookeryEvent } from '../../../library/rookery.js'
+import type { Message } from '../../../messaging/talk/events.js'
+import { goneBy } from './gone-messages.js'
 
 /** Whether it is enough to search for: one letter is in every text, and one sign may be a word. */
 export function isSearchable(typed: string): boolean {
@@ -24,4 +27,29 @@ export function folded(text: string): string {
   const plain = text.normalize('NFKD').replace(optionalMarks, '')
   // By way of capitals: ß is ss then, and the σ at the end of a word is σ.
   return plain.toUpperCase().toLowerCase().replaceAll('ς', 'σ').normalize('NFC')
+}
+
+/** Returns the words that a message must all contain to be found. */
+export function searchWords(typed: string): string[] {
+  return folded(typed)
+    .split(/\s+/)
+    .filter((word) => word !== '')
+}
+
+/** Updates search results: drops messages that are gone or no longer match, and shows edited ones as they are now. */
+export function resultsAfter(
+  results: readonly Message[],
+  event: RookeryEvent,
+  typed: string,
+): readonly Message[] {
+  const gone = goneBy(event)
+  if (gone !== undefined) {
+    return results.filter(({ conversation, key }) => {
+      return gone.key === undefined ? conversation !== gone.conversation : key !== gone.key
+    })
+  }
+  if (event.kind !== 'message-changed') return results
+  const { message } = event
+  const isMatch = searchWords(typed).every((word) => folded(message.text).includes(word))
+  return results.flatMap((one) => (one.key !== message.key ? [one] : isMatch ? [message] : []))
 }

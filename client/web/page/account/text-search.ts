@@ -6,7 +6,7 @@ import { ClientError } from '../../../core/errors.js'
 import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
 import type { Message } from '../../../messaging/talk/events.js'
 import type { Account } from './account.js'
-import { folded } from './search.js'
+import { folded, searchWords } from './search.js'
 
 /** What was found is shown this often while the search goes on. */
 const showEveryMs = 150
@@ -60,9 +60,7 @@ export class TextSearch {
    * @returns texts that have every word, the newest first
    */
   async find(typed: string, options: SearchOptions): Promise<readonly Message[]> {
-    const words = folded(typed)
-      .split(/\s+/)
-      .filter((word) => word !== '')
+    const words = searchWords(typed)
     for (;;) {
       const rookery = await this.#account.rookery()
       try {

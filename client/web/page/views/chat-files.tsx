@@ -1,6 +1,7 @@
 /** Takes up files that are dropped or pasted, and shows those that are looked at: before they leave, and after they have come. */
 import { signal, useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
+import type { OpenChat } from '../account/open-chat.js'
 import type { Session } from '../page.js'
 import { words } from '../words/words.js'
 import { later } from './later.js'
@@ -14,7 +15,8 @@ export interface ViewedPicture {
   readonly content: Blob
   /** To save it as. */
   readonly name: string
-  readonly text: string
+  /** The key of its message. */
+  readonly key: string
 }
 
 /** What somebody looks at in large. */
@@ -38,7 +40,6 @@ export function ChatFiles({ session, conversation, writing, isWritable }: ChatFi
   const [first] = files
   // Each file has a window of its own, also when more are dropped while one closes.
   const closed = useRef(0)
-  const { value: viewed } = viewedPicture
   return (
     <>
       {isAbove && <p class="drop">{words.value.files.drop}</p>}
@@ -61,16 +62,25 @@ export function ChatFiles({ session, conversation, writing, isWritable }: ChatFi
           held={held}
         />
       )}
-      {viewed !== undefined && (
-        <PictureViewer
-          picture={viewed}
-          onClose={() => {
-            viewedPicture.value = undefined
-          }}
-        />
-      )}
     </>
   )
+}
+
+function closeViewer(): void {
+  viewedPicture.value = undefined
+}
+
+/** Shows the viewed picture for as long as its message is in the open chat. */
+export function ChatViewer({ open }: { readonly open: OpenChat }) {
+  const { value: viewed } = viewedPicture
+  const message =
+    viewed && open.messages.value.find(({ key, kind }) => key === viewed.key && kind === 'text')
+  useEffect(() => {
+    if (message === undefined && viewedPicture.peek() === viewed) closeViewer()
+  }, [viewed, message])
+  useEffect(() => closeViewer, [])
+  if (viewed === undefined || message === undefined) return null
+  return <PictureViewer picture={viewed} text={message.text} onClose={closeViewer} />
 }
 
 /** @returns whether somebody holds files above the page */

@@ -2,10 +2,11 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import { shownAtMs, titleOf } from '../../../library/chats/titles.js'
+import type { RookeryEvent } from '../../../library/rookery.js'
 import type { Message } from '../../../messaging/talk/events.js'
 import type { Chat } from '../account/chats.js'
 import { isUnderWay } from '../account/old-messages.js'
-import { folded, isSearchable } from '../account/search.js'
+import { folded, isSearchable, resultsAfter } from '../account/search.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { newVersion } from '../updates.js'
@@ -254,15 +255,23 @@ function SearchResults({ session, typed, opened, onFound }: SearchResultsProps) 
   useEffect(() => {
     const ending = new AbortController()
     isRunning.value = true
+    // A running search reports messages as it read them, so what happened since is applied to each report.
+    const heard: RookeryEvent[] = []
+    const stopHearing = session.account.onEvent((event) => {
+      if (isRunning.peek()) heard.push(event)
+      found.value = resultsAfter(found.peek(), event, typed)
+    })
     const timer = setTimeout(async () => {
       const { signal } = ending
       const show = (texts: readonly Message[]) => {
-        if (!signal.aborted) found.value = texts
+        if (signal.aborted) return
+        found.value = heard.reduce((results, event) => resultsAfter(results, event, typed), texts)
       }
       show(await session.search.find(typed, { countMax: foundMax, signal, onFound: show }))
       if (!signal.aborted) isRunning.value = false
     }, searchAfterMs)
     return () => {
+      stopHearing()
       clearTimeout(timer)
       ending.abort()
     }
@@ -273,7 +282,9 @@ function SearchResults({ session, typed, opened, onFound }: SearchResultsProps) 
     const names = folded(`${titleOf(conversation)}\n${called}`)
     return names.includes(folded(typed.trim()))
   })
-  const count = found.value.length
+  // No event reports a dismissed message request.
+  const results = found.value.filter((one) => session.chats.byKey.value.has(one.conversation))
+  const count = results.length
   const summary = count === 0 ? said.none : said.title(count)
   return (
     <div class="chats">
@@ -283,7 +294,7 @@ function SearchResults({ session, typed, opened, onFound }: SearchResultsProps) 
         {!isRunning.value && count === foundMax && ` ${said.more}`}
       </p>
       <ul>
-        {found.value.map((message) => (
+        {results.map((message) => (
           <li key={message.key}>
             <button type="button" class="row found" onClick={() => onFound(message)}>
               <span class="title">{conversationTitle(session, message)}</span>

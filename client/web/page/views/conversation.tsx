@@ -6,7 +6,7 @@ import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { words } from '../words/words.js'
 import { Avatar, PersonAvatar } from './avatar.js'
-import { ChatFiles } from './chat-files.js'
+import { ChatFiles, ChatViewer } from './chat-files.js'
 import { Composer } from './composer.js'
 import type { Dialog } from './dialogs.js'
 import { Icon } from './icon.js'
@@ -108,6 +108,7 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
         writing={writing}
         isWritable={isWritable}
       />
+      <ChatViewer open={open} />
       {isWritable && (
         <Composer
           session={session}

@@ -9,12 +9,14 @@ import { useShownDialog } from './use-shown-dialog.js'
 
 interface PictureViewerProps {
   readonly picture: ViewedPicture
+  /** The caption, which may be empty. */
+  readonly text: string
   readonly onClose: () => void
 }
 
-export function PictureViewer({ picture, onClose }: PictureViewerProps) {
+export function PictureViewer({ picture, text, onClose }: PictureViewerProps) {
   const { files: said, close } = words.value
-  const { content, name, text } = picture
+  const { content, name } = picture
   const dialog = useRef<HTMLDialogElement>(null)
   const url = useObjectUrl(content)
   const closed = useShownDialog(dialog, onClose)

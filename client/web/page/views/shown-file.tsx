@@ -49,7 +49,7 @@ export function ShownPicture({ message, file, isAccepted, files, frame }: ShownP
   const open = () => {
     if (picture === undefined) return
     const saved = pictureName(name, picture.type, message.sentAtMs)
-    viewedPicture.value = { content: picture, name: saved, text: message.text }
+    viewedPicture.value = { content: picture, name: saved, key: message.key }
   }
   return (
     <>

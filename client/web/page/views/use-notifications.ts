@@ -1,7 +1,8 @@
 import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../messaging/talk/events.js'
 import type { Chat } from '../account/chats.js'
-import { notify, takeBackRead } from '../notifications.js'
+import { goneBy } from '../account/gone-messages.js'
+import { closeNotificationOf, notify, takeBackRead } from '../notifications.js'
 import type { Session } from '../page.js'
 import { goTo } from '../route.js'
 import type { NotificationClick } from '../service-worker.js'
@@ -14,9 +15,16 @@ export function useNotifications({ account, chats, isLocked }: Session): void {
       if ((await chats.standingOf(message.conversation)) !== 'open') return
       await notify(message, chats, isLocked.peek())
     }
+    // In order, so that a deletion cannot overtake the notification of its message.
+    let previous = Promise.resolve()
+    const enqueue = (work: () => Promise<void>) => {
+      previous = previous.then(work).catch(() => {})
+    }
     return account.onEvent((event) => {
+      const gone = goneBy(event)
+      if (gone !== undefined) enqueue(() => closeNotificationOf(gone))
       if (event.kind !== 'message' || event.message.direction !== 'in') return
-      if (event.message.kind === 'text') tell(event.message).catch(() => {})
+      if (event.message.kind === 'text') enqueue(() => tell(event.message))
     })
   }, [account, chats, isLocked])
   const unread = chats.unread.value
