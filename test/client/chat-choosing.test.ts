@@ -62,6 +62,18 @@ t.test('a text is changed in the editor, or left as it was', async (t) => {
   t.strictSame(ended, [''], 'what is said already is no draft')
 })
 
+t.test('a message that disappears while it is edited leaves the editor', async (t) => {
+  const mine = said(0, 'secret', { isOwn: true })
+  const { frame, type, answer, show } = draw(t, { items: [mine] })
+  answer(async () => ({ edit: mine.key, text: mine.text }))
+  await type('/edit\r')
+  await show({ items: [mine, said(1, 'another')] })
+  t.match(frame(), /> secret/)
+  await show({ items: [said(1, 'another')] })
+  t.notMatch(frame(), /secret|Editing/)
+  t.match(frame(), /The message you were editing is gone/)
+})
+
 t.test('a picture has the terminal to itself until a key is pressed', async (t) => {
   let goBack = () => {}
   const shown: Uint8Array[] = []

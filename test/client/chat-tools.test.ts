@@ -118,6 +118,22 @@ t.test('files, reactions, edits and deletions', async (t) => {
     }
   })
 
+  await t.test('a deleted message takes its picture and its earlier versions along', async (t) => {
+    await anns.submit('/file my\\ tea.png first secret')
+    const { key } = await shows(annsChat, ({ text }) => text.endsWith('first secret'))
+    await anns.submit('second secret', { edited: key })
+    const { key: chosen } = await shows(bensChat, ({ text }) => text.endsWith('second secret'))
+    await bens.submit('/versions', { chosen })
+    const { gone } = (await bens.submit('/show', { chosen })) as { readonly gone: AbortSignal }
+    const screen = () => bens.view().items.map(({ text }) => text)
+    t.match(screen().join(), /first secret/)
+    t.equal(gone.aborted, false)
+    await anns.submit('/delete', { chosen: key })
+    await shows(bensChat, (item) => item.key === chosen && item.kind === 'note')
+    t.notMatch(screen().join(), /secret/)
+    t.equal(gone.aborted, true)
+  })
+
   await t.test('a display name stands beside the registered one', async (t) => {
     await ben.profiles.set({ displayName: 'Benedikt' })
     await bens.submit('call me so')

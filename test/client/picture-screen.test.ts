@@ -57,6 +57,20 @@ t.test('iTerm2 and its like get any picture, until a key is pressed', async (t) 
   t.equal(input.listenerCount('data'), 0)
 })
 
+t.test('a picture leaves the screen when its message is gone', async (t) => {
+  const { ends, input, written } = named('kitty(0.35.2)')
+  const gone = new AbortController()
+  const showing = showPicture(ends, png, gone.signal)
+  while (!written().includes('Press any key')) await new Promise((resolve) => setImmediate(resolve))
+  gone.abort()
+  await showing
+  t.ok(written().endsWith('\u001b_Ga=d,q=2\u001b\\'), 'Kitty is told to delete it')
+  t.equal(input.listenerCount('data'), 0)
+  const late = named('kitty(0.35.2)')
+  await showPicture(late.ends, png, gone.signal)
+  t.notMatch(late.written(), /Press any key/, 'one that is gone already is not drawn')
+})
+
 t.test('Kitty gets PNG in chunks, as wide as the screen', async (t) => {
   const { ends, input, written } = named('kitty(0.35.2)')
   const showing = showPicture(ends, png)

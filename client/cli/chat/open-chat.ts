@@ -34,7 +34,7 @@ export async function openChat(options: OpenChatOptions): Promise<string> {
         sentenceOf,
         signal,
         onEnd,
-        showPicture: (picture) => showPicture({ input, output }, picture),
+        showPicture: (picture, gone) => showPicture({ input, output }, picture, gone),
         keyboard: readKeyboard(input),
         painter: createPainter((text) => output.write(text), colourDepth),
         ...(firstText !== undefined && { firstText }),

@@ -27,11 +27,16 @@ const kittyChunk = 4_096
 
 type Ends = Pick<Screen, 'input' | 'output'>
 
-/** Resolves when a key was pressed. @throws ClientError `refused`: this terminal cannot show it */
-export async function showPicture({ input, output }: Ends, content: Uint8Array): Promise<void> {
-  const answer = heard(input, (all) => lastAnswer.test(all), answerMsMax)
+/** Resolves when a key was pressed, or `gone` fires. @throws ClientError `refused`: this terminal cannot show it */
+export async function showPicture(
+  { input, output }: Ends,
+  content: Uint8Array,
+  gone?: AbortSignal,
+): Promise<void> {
+  const answer = heard(input, (all) => lastAnswer.test(all), { timeoutMs: answerMsMax })
   output.write(questions)
   const said = await answer
+  if (gone?.aborted) return
   const protocol = protocols.find(([terminal]) => terminal.test(said))?.[1]
   if (protocol === undefined) {
     throw new ClientError('refused', 'This terminal cannot show pictures. Save it with /save.')
@@ -43,7 +48,7 @@ export async function showPicture({ input, output }: Ends, content: Uint8Array):
     )
   }
   const size = { columns: output.columns || 80, rows: Math.max(1, (output.rows || 24) - 2) }
-  const key = heard(input, (all) => all !== '')
+  const key = heard(input, (all) => all !== '', { signal: gone })
   output.write(`${esc}[2J${esc}[H${drawing[protocol](content, size)}`)
   output.write(`${esc}[${size.rows + 2};1HPress any key to go back.`)
   await key
@@ -82,17 +87,18 @@ function fitting(png: Uint8Array, { columns, rows }: Size): string {
   return width * rows * 2 > height * columns ? `c=${columns}` : `r=${rows}`
 }
 
-/** What comes from a terminal until it is enough, or the time is up. */
+/** What comes from a terminal until it is enough, the time is up, or the signal fires. */
 function heard(
   input: Ends['input'],
   isEnough: (all: string) => boolean,
-  timeoutMs?: number,
+  { timeoutMs, signal }: { readonly timeoutMs?: number; readonly signal?: AbortSignal | undefined },
 ): Promise<string> {
   return new Promise((resolve) => {
     let all = ''
     const end = () => {
       clearTimeout(timer)
       input.off('data', onData)
+      signal?.removeEventListener('abort', end)
       resolve(all)
     }
     const onData = (chunk: Buffer | string) => {
@@ -101,5 +107,6 @@ function heard(
     }
     const timer = timeoutMs === undefined ? undefined : setTimeout(end, timeoutMs)
     input.on('data', onData)
+    signal?.addEventListener('abort', end)
   })
 }

@@ -32,7 +32,7 @@ export interface ScreenProps {
   /** Called once. @param text that is still in the editor @param bug what ended the chat against the user's will */
   readonly onEnd: (text: string, bug?: unknown) => void
   /** Has the terminal to itself until it resolves. @throws why it cannot be shown */
-  readonly showPicture?: (picture: Uint8Array) => Promise<void>
+  readonly showPicture?: (picture: Uint8Array, gone?: AbortSignal) => Promise<void>
 }
 
 interface State {
@@ -108,11 +108,11 @@ export function showChat(props: ScreenProps): void {
     painter.forget()
     redraw()
   }
-  const cover = async (picture: Uint8Array) => {
+  const cover: Acting['cover'] = async (picture, gone) => {
     if (props.showPicture === undefined) return
     isCovered = true
     try {
-      await props.showPicture(picture)
+      await props.showPicture(picture, gone)
     } finally {
       isCovered = false
       drawAnew()
@@ -134,7 +134,7 @@ export function showChat(props: ScreenProps): void {
   })
   const stops = [
     () => signal.removeEventListener('abort', onAbort),
-    port.onChange(redraw),
+    port.onChange(() => change(withoutGoneEdit(state, port))),
     terminal.onResize(drawAnew),
     keyboard.onKey((key) => {
       if (!isCovered) act(key)
@@ -142,6 +142,13 @@ export function showChat(props: ScreenProps): void {
   ]
   if (signal.aborted) end()
   else draw()
+}
+
+/** Empties the editor if the message that is being edited was deleted or has expired. */
+function withoutGoneEdit({ edited }: State, port: ChatPort): Partial<State> {
+  if (edited === undefined) return {}
+  if (port.view().items.some(({ key, kind }) => key === edited && kind === 'text')) return {}
+  return { edited: undefined, editor: emptyEditor, alarm: 'The message you were editing is gone.' }
 }
 
 function joined(typed: readonly Pick<Submitted, 'text'>[]): string {
@@ -225,7 +232,7 @@ interface Acting {
   drawAnew(): void
   end(bug?: unknown): void
   /** Leaves the terminal to a picture. */
-  cover(picture: Uint8Array): Promise<void>
+  cover(picture: Uint8Array, gone?: AbortSignal): Promise<void>
   /** The first is being sent, the others wait for it. */
   readonly unsent: Submitted[]
   /** Told when nothing is being sent any more. */
@@ -274,7 +281,7 @@ function createActing(
     if (wish === 'quit') end()
     if (typeof wish === 'string') return
     if ('choose' in wish) choose(wish.choose)
-    if ('picture' in wish) cover(wish.picture).catch(fail)
+    if ('picture' in wish) cover(wish.picture, wish.gone).catch(fail)
     if (!('edit' in wish)) return
     const isFree = state().editor.text === ''
     if (isFree) change({ editor: editorWith(wish.text), edited: wish.edit })

@@ -47,8 +47,8 @@ export type Wish =
   | { readonly choose: string }
   /** Puts a text into the editor, to be changed. */
   | { readonly edit: string; readonly text: string }
-  /** Shows a picture until a key is pressed. */
-  | { readonly picture: Uint8Array }
+  /** Shows a picture until a key is pressed, or until `gone` reports that its message was deleted or has expired. */
+  | { readonly picture: Uint8Array; readonly gone?: AbortSignal }
 
 /** A conversation as its screen sees it. */
 export interface ChatPort {

@@ -69,6 +69,8 @@ class OpenView implements ConversationView {
   readonly #items = new WeakMap<Message, ChatItem>()
   #notices: readonly ChatItem[] = []
   #noticed = 0
+  /** Signals for the messages that a notice or a picture on the screen depends on, by key. */
+  readonly #watched = new Map<string, AbortController>()
   /** Who asks to join, and was told of. */
   #knocking: readonly string[] = []
   /** What the other one of two calls himself. */
@@ -93,7 +95,14 @@ class OpenView implements ConversationView {
     this.#conversation = conversation
     this.#tools = openTools?.({
       messages: () => this.#inOrder(),
-      notice: (sentence) => this.notice(sentence),
+      notice: (sentence, quoted) => {
+        const notice = this.notice(sentence)
+        if (quoted === undefined) return
+        this.#whenGone(quoted).addEventListener('abort', () => {
+          this.#notices = this.#notices.filter((one) => one !== notice)
+        })
+      },
+      whenGone: (key) => this.#whenGone(key),
       warn: (sentence) => this.warn(sentence),
       onProgress: (key) => this.#moved(key),
     })
@@ -193,6 +202,18 @@ class OpenView implements ConversationView {
     return [...this.#messages.values()].sort((a, b) => a.place - b.place)
   }
 
+  #whenGone(key: string): AbortSignal {
+    const watch = this.#watched.get(key) ?? new AbortController()
+    this.#watched.set(key, watch)
+    return watch.signal
+  }
+
+  /** Takes whatever shows the content of a message off the screen. */
+  #dropContent(key: string): void {
+    this.#watched.get(key)?.abort()
+    this.#watched.delete(key)
+  }
+
   /** Its file has. */
   #moved(key: string): void {
     const message = this.#messages.get(key)
@@ -209,10 +230,12 @@ class OpenView implements ConversationView {
     if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
     if (kind === 'file-progress') this.#tools?.hear(data)
     if (kind === 'message-removed') {
+      this.#dropContent(data.key)
       this.#messages.delete(data.key)
       this.#changed()
     }
     if (kind === 'conversation-deleted' && data.conversation === this.#conversation) {
+      for (const key of this.#watched.keys()) this.#dropContent(key)
       this.#messages.clear()
       this.#changed()
     }
@@ -227,6 +250,7 @@ class OpenView implements ConversationView {
       if (kind === 'message') this.#tellOf(message)
       return
     }
+    if (message.note === 'deleted') this.#dropContent(message.key)
     // Further up, the next page brings it as it is then.
     const isInSight = this.#messages.has(message.key) || message.place > this.#oldest
     if (kind !== 'message' && !isInSight) return

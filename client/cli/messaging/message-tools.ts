@@ -29,7 +29,10 @@ export type Command = Extract<Typed, { kind: 'command' }>
 export interface ToolUser {
   /** Those that were loaded, oldest first. */
   readonly messages: () => readonly Message[]
-  notice(sentence: string): void
+  /** @param quoted the key of a message that the notice quotes: the notice is removed with it */
+  notice(sentence: string, quoted?: string): void
+  /** Returns a signal that fires when the message is deleted or expires. */
+  whenGone(key: string): AbortSignal
   warn(sentence: string): void
   /** The file of this message has moved. */
   onProgress(key: string): void
@@ -134,12 +137,13 @@ export function messageTools(
     if (!file?.type.startsWith('image/')) {
       throw new UsageError('This file is not a picture. Save it with /save.')
     }
+    const gone = user.whenGone(key)
     const content = contentOf(message)
     const picture = await Promise.race([
       content,
       pause(showingMsMax, undefined, { signal, ref: false }),
     ])
-    if (picture !== undefined) return { picture }
+    if (picture !== undefined) return { picture, gone }
     behind(key, async () => {
       await content
       return `The ${fileWords(file)} is downloaded. To see it, type /show`
@@ -178,7 +182,7 @@ export function messageTools(
   }
 
   async function versions(about: About): Promise<Wish> {
-    const { edited } = textMeant(
+    const { key, edited } = textMeant(
       about,
       (one) => one.edited !== undefined,
       'No message here was edited.',
@@ -186,15 +190,15 @@ export function messageTools(
     if (edited === undefined) throw new UsageError('This message was not edited.')
     const texts = edited.earlier.map(({ text }, i) => `${i + 1}. ${text}`)
     const none = 'Earlier versions are not on this device.'
-    user.notice(texts.length === 0 ? none : ['Earlier versions:', ...texts].join('\n'))
+    user.notice(texts.length === 0 ? none : ['Earlier versions:', ...texts].join('\n'), key)
     return 'stay'
   }
 
   const voting = chatVoting(ask)
   async function vote(typed: string, about: About): Promise<Wish> {
     const isVote = (message: Message) => pollWords(message) !== undefined
-    const { text } = textMeant(about, isVote, 'There is no secret vote in this chat.')
-    user.notice(await voting(text, typed))
+    const { key, text } = textMeant(about, isVote, 'There is no secret vote in this chat.')
+    user.notice(await voting(text, typed), key)
     return 'stay'
   }
 
