@@ -419,8 +419,9 @@ export interface OwedRow extends Row {
    * Absent: that we have them. held: that they are not shown. refused: that they cannot be. wanted: that those can be sent again, since the user has
    * accepted their sender, until they have come; wanted-later: not yet; deleted: not yet, and the user has deleted the
    * conversation since, so that later ones are a new request. reactions: our own, by their ids, to all who are in the conversation.
+   * read: a read receipt for our other devices (`../records/read-receipts.ts`).
    */
-  readonly about?: 'held' | 'refused' | 'wanted' | 'wanted-later' | 'deleted' | 'reactions'
+  readonly about?: 'held' | 'refused' | 'wanted' | 'wanted-later' | 'deleted' | 'reactions' | 'read'
   /** How often they were asked for. */
   readonly attempts?: number
 }
@@ -496,6 +497,8 @@ export interface SeenRow extends Row {
   /** Of a text that has not come yet (`../records/early-amendments.ts`). */
   readonly reactions?: Reactions
   readonly isDeleted?: boolean
+  /** When another device of ours read a message that has not arrived here yet. */
+  readonly readAtMs?: number
 }
 
 /** A message of others that was not shown yet (`../records/unread-messages.ts`). Key: that of its history row. Shelf: its conversation. */
