@@ -45,6 +45,8 @@ export class Lifetimes {
   readonly #shown = new Map<string, Shown>()
   /** What people wrote, by name and conversation. */
   readonly #answers = new Map<string, { readonly device: Device; readonly atMs: number }[]>()
+  /** When each person first read a message on any device, by name and message key. */
+  readonly #firstReadAtMs = new Map<string, number>()
   /** How many have gone. */
   gone = 0
 
@@ -137,6 +139,8 @@ export class Lifetimes {
         for (const message of news) {
           const shown = this.#shown.get(`${device.id} ${message.key}`)
           if (shown !== undefined) shown.readAtMs ??= this.#nowMs
+          const read = `${device.name} ${message.key}`
+          if (!this.#firstReadAtMs.has(read)) this.#firstReadAtMs.set(read, this.#nowMs)
         }
       }
     }
@@ -161,7 +165,10 @@ export class Lifetimes {
     const { ms = 0, writtenAtMs = 0, isOpen = false } = this.#lifetimes.get(one.head) ?? {}
     if (isOpen) return 0
     if (ms === 0) return Number.POSITIVE_INFINITY
-    return (one.isOwn ? writtenAtMs : (one.answeredAtMs ?? countsAsReadAtMs(one))) + ms
+    if (one.isOwn) return writtenAtMs + ms
+    const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
+    const hereAtMs = one.answeredAtMs ?? countsAsReadAtMs(one)
+    return Math.min(hereAtMs, readAtMs ?? hereAtMs) + ms
   }
 
   /** When it has to go; Infinity: never, or not yet. */

@@ -57,8 +57,11 @@ t.test('a text that has disappeared on one device goes from the other one, too',
   await carol.messenger.send('bob', 'a secret')
   await clock.pass(60_000)
   const shown = await phone.messenger.history('@carol')
+  // The read receipt is lost.
+  place.office.dropped.add('bob')
   await phone.messenger.noteShown(shown.map(({ key }) => key))
   await clock.pass(2 * hourMs)
+  place.office.dropped.delete('bob')
   t.notOk((await phone.texts('@carol')).includes('a secret'))
   t.ok((await laptop.texts('@carol')).includes('a secret'))
   await phone.messenger.deleteConversation('@carol')

@@ -3,6 +3,7 @@
  * whom. So copies wait like receipts, and all that wait leave together. Whoever looks at another device of ours need not
  * wait: it asks for them.
  */
+import { flushReadReceipts } from '../records/read-receipts.js'
 import { dueWithin, type MessengerParts } from '../state/messenger-parts.js'
 import { drawnBelow, longestDelayMs, randomDelayMs } from '../state/timings.js'
 import type { OutboxRow } from '../storage/message-store.js'
@@ -34,12 +35,13 @@ export function copyDueAtOf(parts: MessengerParts, { dueAtMs }: OutboxRow): numb
   return dueWithin(parts, dueAtMs, Math.max(longestDelayMs(receiptDelayMs), repeatMaxMs))
 }
 
-/** Lets them leave within so long, since the program ends or another device asks. */
+/** Lets them leave within so long, since the program ends or another device asks. Read receipts leave at once. */
 export async function hurryCopies(
   parts: MessengerParts,
   transaction: Transaction,
   withinMs: number,
 ): Promise<void> {
+  flushReadReceipts(transaction)
   const dueAtMs = parts.clock.nowMs() + drawnBelow(withinMs, parts.random)
   for (const row of waitingCopies(transaction)) {
     if (row.dueAtMs > dueAtMs) transaction.put('outbox', { ...row, dueAtMs })

@@ -1,6 +1,6 @@
 /**
  * When texts of a conversation with a lifetime go. Ours go that long after a node has them, those of others that long after
- * somebody has read them on this device. Nobody is told that, so that an unread one goes in the end, too.
+ * the user has read them on any device (`read-receipts.ts`). Their sender is not told, so an unread one goes in the end, too.
  *
  * Only the time of the nodes removes a text: this computer's clock may be wrong. Until a node has said what time it is, what seems
  * to be over is only hidden. A program that is online soon hears whether the clock was set, or the computer has slept for days.
@@ -10,10 +10,16 @@ import type { TextLifetime } from '../../content/text-lifetime.js'
 import { historyPageMax } from '../state/limits.js'
 import { isOnline, type MessengerParts } from '../state/messenger-parts.js'
 import type { WorkQueue } from '../state/work-queues.js'
-import type { DeliveryState, EndingRow, HistoryRow } from '../storage/message-store.js'
+import type {
+  ConversationRow,
+  DeliveryState,
+  EndingRow,
+  HistoryRow,
+} from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { editKeysOf } from './amendment-shelf.js'
 import { keepAmendments } from './early-amendments.js'
+import { earlyReadAtMs, keepEarlyRead, oweReadReceipt, readIdOf } from './read-receipts.js'
 
 /** So long after it came, a text counts as read: mailboxes keep texts that nobody fetches as long. */
 export const unreadMsMax = 14 * 86_400_000
@@ -151,12 +157,51 @@ export async function noteShown(parts: MessengerParts, keys: readonly string[]):
   await transactions.step(async (transaction) => {
     for (const key of some) {
       const row = await transaction.get('history', key)
-      if (row?.lifetime === undefined || row.endsAtMs === undefined) continue
-      // It did not come later than now, whatever the clock says.
-      const endsAtMs = Math.max(timeMs(), row.arrivedAtMs) + msOf(row.lifetime)
-      if (endsAtMs < row.endsAtMs) putEnding(transaction, row, endsAtMs)
+      if (row === undefined || !startTimer(transaction, row, timeMs())) continue
+      if (row.direction === 'in') oweReadReceipt(parts, transaction, row)
     }
   })
+}
+
+/** Starts the timer of a message that was read. @returns false if it has no timer, or expires sooner anyway */
+function startTimer(transaction: Transaction, row: HistoryRow, readAtMs: number): boolean {
+  if (row.lifetime === undefined || row.endsAtMs === undefined) return false
+  // It was not read before it arrived, whatever the clock says.
+  const endsAtMs = Math.max(readAtMs, row.arrivedAtMs) + msOf(row.lifetime)
+  if (endsAtMs >= row.endsAtMs) return false
+  putEnding(transaction, row, endsAtMs)
+  return true
+}
+
+/**
+ * Starts the timers of the messages that a receipt from another device of ours lists as read.
+ * @param readAtMs when the receipt reached our mailbox, since it carries no time of its own
+ */
+export async function takeReadReceipt(
+  transaction: Transaction,
+  { key: conversation, nextEndMs }: ConversationRow,
+  ids: readonly Uint8Array[],
+  readAtMs: number,
+): Promise<void> {
+  const missing = new Set(ids.map((id) => bytesToHex(id)))
+  let before = Number.MAX_SAFE_INTEGER
+  for (let isMore = nextEndMs !== undefined; isMore && missing.size > 0; ) {
+    const page = await transaction.page(conversation, before, pageRows)
+    for (const row of page) {
+      if (row.direction === 'out' || row.endsAtMs === undefined) continue
+      if (missing.delete(bytesToHex(readIdOf(row.key)))) startTimer(transaction, row, readAtMs)
+    }
+    before = page.at(-1)?.place ?? 0
+    // Older messages count as read already.
+    isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > readAtMs - unreadMsMax)
+  }
+  for (const id of missing) keepEarlyRead(transaction, id, readAtMs)
+}
+
+/** Starts the timer of a message that has just arrived, if another device of ours has read it already. */
+export async function applyEarlyRead(transaction: Transaction, row: HistoryRow): Promise<void> {
+  const readAtMs = await earlyReadAtMs(transaction, row.key)
+  if (readAtMs !== undefined) startTimer(transaction, row, readAtMs)
 }
 
 /** Whoever answers on another device of ours has read there what came before. */

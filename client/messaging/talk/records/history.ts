@@ -18,7 +18,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { bringBack, isLeftForGood } from './conversations-put-away.js'
 import { nextDelivery, type Reporter, stateOf } from './delivery-states.js'
 import { earlyAmendments } from './early-amendments.js'
-import { copyEndMs, putEnding, unreadEndMs } from './endings.js'
+import { applyEarlyRead, copyEndMs, putEnding, unreadEndMs } from './endings.js'
 import { shownReactions } from './reactions.js'
 import { lastEdit } from './text-versions.js'
 import { newsRowOf } from './unread-messages.js'
@@ -170,7 +170,10 @@ export async function putText(
   const endsAtMs = isLeaving
     ? undefined
     : (row.direction === 'in' ? unreadEndMs : copyEndMs)(parts, row)
-  if (endsAtMs !== undefined) putEnding(transaction, row, endsAtMs)
+  if (endsAtMs !== undefined) {
+    putEnding(transaction, row, endsAtMs)
+    if (row.direction === 'in') await applyEarlyRead(transaction, { ...row, endsAtMs })
+  }
   bringBack(transaction, conversation, parts.name)
   return row
 }

@@ -166,7 +166,8 @@ export function dueReceipts(parts: MessengerParts): WorkQueue[] {
     const dueSoonestMs = isFull
       ? 0
       : dueWithin(parts, dueAtMs, isWanted ? Math.max(delayMsMax, wantedMaxMs) : delayMsMax)
-    return { queue: key, dueAtMs: dueSoonestMs + loginPatienceMs }
+    // Read receipts leave when copies do, also from a command that logs in only briefly.
+    return { queue: key, dueAtMs: dueSoonestMs + (about === 'read' ? 0 : loginPatienceMs) }
   })
 }
 
