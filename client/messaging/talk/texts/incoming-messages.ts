@@ -34,7 +34,7 @@ import { takeProfile } from '../profiles/take-profile.js'
 import { noteTold, tellAgain, tellOwnDevice } from '../profiles/tell-profile.js'
 import { learnWord } from '../records/contact-words.js'
 import { keepAnswer } from '../records/early-answers.js'
-import { beginEnding } from '../records/endings.js'
+import { beginEnding, takeReadReceipt } from '../records/endings.js'
 import { keepAfterMessage, leavesOf, namesOf } from '../records/group-states.js'
 import { putDelivery, putNote } from '../records/history.js'
 import { forgetAdditionsOf, othersBefore, putChange } from '../records/pending-changes.js'
@@ -226,10 +226,12 @@ async function apply(
 async function takeReceipt(
   parts: MessengerParts,
   transaction: Transaction,
-  { group, conversation, sender }: Scene,
+  { group, conversation, sender, arrivedAtMs }: Scene,
   ids: readonly Uint8Array[],
 ): Promise<void> {
   const texts = noteTold(parts, transaction, sender, ids)
+  if (sender.name === parts.name)
+    await takeReadReceipt(transaction, conversation, texts, arrivedAtMs)
   const keys = texts.map((id) => textKey(conversation.key, parts.name, id))
   for (const key of keys) {
     if (await isStillToCome(parts, transaction, group, key)) {
