@@ -120,7 +120,7 @@ export function deleteForAll(parts: MessengerParts, key: string): Promise<Histor
       ? readersOf(parts, transaction, row)
       : expectOthers(parts, transaction, conversation)
     const after = { ...withoutText(row), ...(!isOwn && { names: [parts.name] }) }
-    dropText(transaction, row)
+    await dropText(transaction, row)
     transaction.remove('news', key)
     putAmended(transaction, after)
     // Where nobody was ever reached, nobody has it.

@@ -53,7 +53,7 @@ export async function takeDeletion(
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
   if (!isByWriter && !mayAdminsDelete(transaction, scene.group.key, row.arrivedAtMs)) return
   // Another device of ours may have edits of it on their way.
-  if (writer === parts.name) dropText(transaction, row)
+  if (writer === parts.name) await dropText(transaction, row)
   putAmended(transaction, { ...withoutText(row), ...(!isByWriter && { names: [sender.name] }) })
   transaction.remove('news', key)
 }
