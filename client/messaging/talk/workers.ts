@@ -1,6 +1,8 @@
 /** All that a messenger does by itself: one set of queues for each kind of work. */
+
 import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from './events.js'
+import { dueRemovals, runRemovals } from './groups/announced-removals.js'
 import { dueProofs, runProofs } from './groups/commit-proofs.js'
 import { dueDoubts, runDoubts } from './groups/doubts.js'
 import { dueUnanswered, runUnanswered } from './groups/joining.js'
@@ -35,6 +37,7 @@ const kinds: readonly Kind[] = [
   { runningMax: 8, due: dueLetters, run: runLetters },
   { runningMax: 4, due: dueDrafts, run: runDrafts },
   { runningMax: 4, due: dueChanges, run: runChanges },
+  { runningMax: 1, due: dueRemovals, run: runRemovals },
   { runningMax: 1, due: dueDoubts, run: runDoubts },
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },

@@ -20,3 +20,11 @@ export async function three(place: World) {
 export async function closeAll(devices: readonly Device[]): Promise<void> {
   for (const device of devices) await device.messenger.close()
 }
+
+/** Returns the system messages of a conversation, such as "alice removed carol". */
+export async function notesOf(device: Device, key: string): Promise<string[]> {
+  const history = await device.messenger.history(key, { limit: 200 })
+  return history
+    .filter(({ kind }) => kind === 'note')
+    .map(({ sender, note, names = [], text }) => `${sender} ${note} ${names} ${text}`.trim())
+}

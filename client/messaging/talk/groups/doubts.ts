@@ -118,6 +118,9 @@ export async function comeBack(
 ): Promise<void> {
   const { conversation, key, epoch } = group
   const sinceMs = transaction.find('doubts', key)?.sinceMs ?? parts.timeMs()
+  // The commits that we missed may have removed these names and added them again.
+  const { removals: _, ...rejoined } = group
+  transaction.put('groups', rejoined)
   settleDoubt(parts, transaction, key)
   loseWaiting(parts, transaction, key, conversation, epoch)
   const newest = await Promise.all(

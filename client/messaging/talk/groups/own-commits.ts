@@ -17,6 +17,7 @@ import { tellNewOwnDevices } from '../outgoing/own-devices.js'
 import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { hasKey, keepGroup, openGroup } from '../records/group-states.js'
+import { isRemoved } from '../records/membership.js'
 import { forgetAdditions, giveUpChange } from '../records/pending-changes.js'
 import { commitTriesMax } from '../state/limits.js'
 import {
@@ -34,6 +35,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
 import { isUpToDate } from './absence.js'
 import { admissionsOf, tellAdmissions } from './admissions.js'
+import { repeatAnnouncements } from './announced-removals.js'
 import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-order.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
@@ -56,11 +58,19 @@ export function dueChanges(parts: MessengerParts): WorkQueue[] {
     transactions.find('pendings', group) !== undefined ||
     isUnproven(transactions, group) ||
     !mayChange(parts, group)
-  const changes = transactions.list('wishes').filter(({ group }) => !isBusy(group))
+  const changes = possibleChanges(parts).filter(({ group }) => !isBusy(group))
   const ofChanges = changes.map((change) => {
     return { queue: change.group, dueAtMs: Math.max(readAtMs, changeDueAtMs(parts, change)) }
   })
   return soonest([...pendings, ...ofChanges])
+}
+
+/** An invitation of a name whose removal is announced waits until that removal is committed. */
+function possibleChanges({ transactions }: MessengerParts): GroupChangeRow[] {
+  return transactions.list('wishes').filter(({ group, want, name }) => {
+    const row = transactions.find('groups', group)
+    return want === 'remove' || row === undefined || !isRemoved(row, name)
+  })
 }
 
 function changeDueAtMs(parts: MessengerParts, { dueAtMs }: GroupChangeRow): number {
@@ -72,9 +82,9 @@ export async function runChanges(parts: MessengerParts, key: string): Promise<vo
   const pending = parts.transactions.find('pendings', key)
   if (pending !== undefined) return postPending(parts, pending)
   const nowMs = parts.clock.nowMs()
-  const changes = parts.transactions
-    .list('wishes')
-    .filter((change) => change.group === key && changeDueAtMs(parts, change) <= nowMs)
+  const changes = possibleChanges(parts).filter(
+    (change) => change.group === key && changeDueAtMs(parts, change) <= nowMs,
+  )
   const { addable, failed } = await gather(parts, key, changes)
   if (parts.signal.aborted) return
   for (const { change, error } of failed) {
@@ -270,6 +280,7 @@ async function takeOwnCommit(
   await resendToReturned(parts, transaction, before, pending.added)
   noteReturns(parts, transaction, before, pending.added)
   forgetAdditions(transaction, before, after)
+  await repeatAnnouncements(parts, transaction, after.key)
 }
 
 function isFulfilled(

@@ -1,8 +1,10 @@
 /** What we say: encrypted for a group, written into the history, and put into the outbox, in one step. */
+
 import { ClientError } from '../../../core/errors.js'
 import { type Content, encodeContent, type TextContent } from '../../content/content.js'
 import { textInstead } from '../../content/earlier-content.js'
 import { forEarlierVersions } from '../../content/earlier-text.js'
+import { undeliveredReasons } from '../../mail/undelivered-reasons.js'
 import type { Group } from '../../mls/group.js'
 import { encrypt } from '../../mls/messages.js'
 import { takesWholeTexts } from '../../mls/versions.js'
@@ -15,6 +17,8 @@ import {
   openGroup,
   writingGroup,
 } from '../records/group-states.js'
+import { putDelivery } from '../records/history.js'
+import { isRemoved } from '../records/membership.js'
 import { putChange } from '../records/pending-changes.js'
 import { isReacting, reactingNames } from '../records/reacting-devices.js'
 import { lastEdit } from '../records/text-versions.js'
@@ -45,8 +49,8 @@ export async function queueContent(
   content: Content,
   addressing: Addressing = {},
 ): Promise<void> {
-  const { names = namesOf(group), devices, text, isExpendable, isCopy, isAside } = addressing
-  const { timesAgain, delayMs } = addressing
+  const { devices, text, isExpendable, isCopy, isAside, timesAgain, delayMs } = addressing
+  const names = await withoutRemoved(transaction, group, addressing)
   const keysOf = (name: string) =>
     leavesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
   const opened = await openGroup(parts, transaction, group.key)
@@ -73,6 +77,23 @@ export async function queueContent(
     ...(delayMs && { delayMs }),
   }
   await putLetters(parts, transaction, mailing)
+}
+
+/** Returns the recipients without names whose removal is announced. A message that still waited for one of them fails. */
+async function withoutRemoved(
+  transaction: Transaction,
+  group: GroupRow,
+  { names = namesOf(group), text }: Addressing,
+): Promise<string[]> {
+  const current = transaction.find('groups', group.key) ?? group
+  const removed = names.filter((name) => isRemoved(current, name))
+  if (text !== undefined) {
+    for (const name of removed) {
+      const reason = undeliveredReasons.left(name)
+      await putDelivery(transaction, text, name, { state: 'failed', reason })
+    }
+  }
+  return names.filter((name) => !removed.includes(name))
 }
 
 /** Whoever gets a text of ours also gets the word for letters to us, if all programs there know it. */

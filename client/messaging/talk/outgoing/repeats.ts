@@ -10,6 +10,7 @@ import { knowsTextStates } from '../../mls/versions.js'
 import type { Reporter } from '../records/delivery-states.js'
 import { hasKey, leavesOf, openGroup, writingGroup } from '../records/group-states.js'
 import { putDelivery } from '../records/history.js'
+import { activeNames } from '../records/membership.js'
 import { timesAgainMax } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
 import type { Delivery, GroupRow, OutboxRow } from '../storage/message-store.js'
@@ -49,8 +50,8 @@ export async function resend(
     if (isDoubtful) await beginAnew(parts, transaction, group)
     return putDraft(parts, transaction, text, timesAgain)
   }
-  const isMember = group?.members.some(({ name }) => name === row.recipient)
   if (group === undefined) return
+  const isMember = activeNames(group).includes(row.recipient)
   if (isMember) return queueText(parts, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return settleUnread(transaction, row)
   const reason = undeliveredReasons.left(row.recipient)

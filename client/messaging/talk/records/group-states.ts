@@ -59,8 +59,13 @@ function putGroup(
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
   const unchecked = marks.unchecked?.filter(isIn) ?? []
+  const key = bytesToHex(groupId)
+  const before = transaction.find('groups', key)
+  // The stored row is used, because the caller's `marks` may predate an announcement in the same step.
+  const removals =
+    before?.removals?.filter(({ name }) => leavesOf({ members }, name).length > 0) ?? []
   const row: GroupRow = {
-    key: bytesToHex(groupId),
+    key,
     conversation,
     isConfirmed,
     isSuperseded,
@@ -71,10 +76,10 @@ function putGroup(
     members,
     ownLeaf,
     ...(unchecked.length > 0 && { unchecked }),
+    ...(removals.length > 0 && { removals }),
   }
   transaction.put('states', { key: row.key, state })
   // Most messages change nothing else.
-  const before = transaction.find('groups', row.key)
   if (before === undefined || !isSameGroup(before, row)) transaction.put('groups', row)
   return row
 }

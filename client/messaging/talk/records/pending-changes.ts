@@ -1,4 +1,5 @@
 /** What groups should become: rows that are worked off, one commit after the other, by `../groups/own-commits.ts`. */
+
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import { changesOfGroupMax } from '../state/limits.js'
@@ -6,6 +7,7 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ContactRow, GroupChangeRow, GroupRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { hasKey, leavesOf } from './group-states.js'
+import { isRemoved } from './membership.js'
 
 export interface Wanted {
   readonly want: GroupChangeRow['want']
@@ -18,6 +20,10 @@ export interface Wanted {
 /** Of a contact whose registration nobody here has seen: another device of ours has told of it. The first one has the number 0. */
 export const unseenSequence = -1
 
+function changeKey(group: string, { want, name, deviceKey }: Wanted): string {
+  return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
+}
+
 /** The same change twice is one. @throws ClientError `refused` when too many wait */
 export function putChange(
   parts: MessengerParts,
@@ -26,7 +32,7 @@ export function putChange(
   wanted: Wanted,
 ): void {
   const { want, name, deviceKey, delayMs = 0 } = wanted
-  const key = `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
+  const key = changeKey(group, wanted)
   if (transaction.find('wishes', key) !== undefined) return
   if (
     transaction.list('wishes').filter((change) => change.group === group).length >=
@@ -44,6 +50,11 @@ export function putChange(
     attempts: 0,
     dueAtMs: parts.clock.nowMs() + delayMs,
   })
+}
+
+/** Whether this device is going to commit the removal of a whole name, which was removed or has left. */
+export function isRemovalQueued(reading: Reading, group: string, name: string): boolean {
+  return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
 }
 
 /** Removes a change that cannot be made, and says so. @param reason a sentence */
@@ -106,7 +117,7 @@ export function followRegistration(
       })
     }
     const isMember = contact.key === parts.name || leaves.length > 0
-    if (!isMember || !isTrusted) continue
+    if (!isMember || !isTrusted || isRemoved(group, contact.key)) continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
       putChange(parts, transaction, group.key, {
         want: 'add',

@@ -75,6 +75,8 @@ export interface Timings {
   readonly renewalSpreadMs: number
   /** A node that orders the changes of a pair and has been silent for so long is taken for gone: the pair is made anew. */
   readonly goneMs: number
+  /** Other members commit an announced removal after this time, if the member who announced it has not. */
+  readonly removalTakeoverMs: number
   readonly keyPackageLifetimeMs: number
   /** Earlier versions take a last resort only so long, and refuse one that says more. */
   readonly lastResortLifetimeMs: number
@@ -118,6 +120,7 @@ export const defaultTimings: Timings = {
   doubtMs: 2 * day,
   renewalSpreadMs: 3 * hour,
   goneMs: day,
+  removalTakeoverMs: 2 * day,
   keyPackageLifetimeMs: 30 * day,
   lastResortLifetimeMs: 90 * day,
   lastResortRenewalMs: 30 * day,

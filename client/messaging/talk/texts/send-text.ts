@@ -1,4 +1,5 @@
 /** A user's texts. */
+
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import type { AttachedFile } from '../../content/attached-file.js'
@@ -8,8 +9,9 @@ import { expectWriting, queueText } from '../outgoing/outgoing-messages.js'
 import { retryNow } from '../outgoing/retry-now.js'
 import { tellProfile } from '../profiles/tell-profile.js'
 import { expectTrusted } from '../records/contacts.js'
-import { namesOf, writingGroup } from '../records/group-states.js'
+import { writingGroup } from '../records/group-states.js'
 import { putDelivery, putText, writingTimeMs } from '../records/history.js'
+import { activeNames } from '../records/membership.js'
 import { lastEdit } from '../records/text-versions.js'
 import { unsentMax } from '../state/limits.js'
 import { type MessengerParts, pairKey, textKey } from '../state/messenger-parts.js'
@@ -101,7 +103,7 @@ export function writeGroup(
       throw new ClientError('unknown-name', 'Group not found.')
     }
     const group = expectWriting(transaction, conversation)
-    const names = namesOf(group).filter((name) => name !== parts.name)
+    const names = activeNames(group).filter((name) => name !== parts.name)
     expectTrusted(transaction, names)
     const row = await putOwnText(parts, transaction, key, names, written)
     if (isBehindDrafts(transaction, group)) putDraft(parts, transaction, row)
@@ -137,7 +139,7 @@ export async function retryText(parts: MessengerParts, key: string): Promise<voi
       return putDraft(parts, transaction, row)
     }
     const group = expectWriting(transaction, conversation)
-    const members = namesOf(group)
+    const members = activeNames(group)
     const names = lost.filter((name) => members.includes(name))
     if (names.length === 0)
       throw new ClientError('refused', 'The people who did not get it have left.')

@@ -1,0 +1,138 @@
+/** A removal takes effect before its commit, which waits while the sequencer is down. */
+import t, { type Test } from 'tap'
+import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
+import { type Device, one, world } from './people.js'
+import { closeAll, notesOf, three } from './three-members.js'
+
+const [hourMs, dayMs] = [3_600_000, 86_400_000]
+
+/** Returns a group of alice, bob and carol whose sequencer does not answer. */
+async function duringOutage(t: Test, seed: number) {
+  const place = world(seed)
+  const { alice, bob, carol, key } = await three(place)
+  t.teardown(() => closeAll([alice, bob, carol].filter(({ isAlive }) => isAlive)))
+  await place.clock.pass(hourMs)
+  place.office.silent.add('alice')
+  return { ...place, alice, bob, carol, key }
+}
+
+const removals = async (device: Device, key: string) =>
+  (await notesOf(device, key)).filter((note) => note.includes(' removed '))
+
+t.test('no member sends anything to a removed name while the sequencer is down', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await duringOutage(t, 5001)
+  const earlier = await bob.messenger.sendGroup(key, 'Before')
+  await clock.pass(hourMs)
+  await alice.messenger.remove(key, 'carol')
+  const toCarol = () => office.accepted.filter(({ recipient }) => recipient === 'carol').length
+  const sent = toCarol()
+  await alice.messenger.sendGroup(key, 'From Alice')
+  await clock.pass(60_000)
+  await bob.messenger.sendGroup(key, 'From Bob')
+  await bob.messenger.edit(earlier.key, 'Edited')
+  await bob.messenger.rename(key, 'Without Carol')
+  await clock.pass(hourMs)
+  t.equal(toCarol(), sent)
+  t.strictSame(await alice.texts(key), ['Edited', 'From Alice', 'From Bob'])
+  const last = (await bob.messenger.history(key)).findLast(({ kind }) => kind === 'text')
+  t.strictSame(last?.deliveries, { alice: { state: 'delivered' } })
+  t.strictSame(await removals(bob, key), ['alice removed carol'])
+
+  office.silent.clear()
+  await clock.pass(hourMs)
+  t.strictSame(await carol.texts(key), ['Before'])
+  t.equal(carol.messenger.conversation(key)?.standing, 'removed')
+  for (const each of [alice, bob, carol])
+    t.strictSame(await removals(each, key), ['alice removed carol'], each.name)
+})
+
+t.test('a removed member cannot announce removals', async (t) => {
+  const { clock, alice, bob, carol, key } = await duringOutage(t, 5002)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(60_000)
+  await carol.messenger.remove(key, 'alice')
+  await clock.pass(60_000)
+  await bob.messenger.sendGroup(key, 'Still here?')
+  await clock.pass(60_000)
+  t.strictSame(await alice.texts(key), ['Still here?'])
+  t.strictSame(await removals(bob, key), ['alice removed carol'])
+})
+
+t.test('another member commits the removal if its author never does', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await duringOutage(t, 5003)
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(60_000)
+  bob.kill()
+  office.silent.clear()
+  await clock.pass(dayMs)
+  t.equal(carol.messenger.conversation(key)?.standing, 'open')
+  await clock.pass(dayMs + hourMs)
+  t.equal(carol.messenger.conversation(key)?.standing, 'removed')
+  t.strictSame(await removals(alice, key), ['bob removed carol'])
+})
+
+t.test('an invitation during the outage brings the name back after its removal', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await duringOutage(t, 5004)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(60_000)
+  await bob.messenger.invite(key, ['carol'])
+  await clock.pass(hourMs)
+  office.silent.clear()
+  await clock.pass(hourMs)
+  await alice.messenger.sendGroup(key, 'Back again')
+  await clock.pass(hourMs)
+  t.strictSame(await carol.texts(key), ['Back again'])
+})
+
+t.test('an announcement that arrives after a new invitation is ignored', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await duringOutage(t, 5005)
+  office.relayed.add('alice')
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(5_000)
+  office.relayed.clear()
+  office.silent.clear()
+  await clock.pass(60_000)
+  await bob.messenger.invite(key, ['carol'])
+  await clock.pass(60_000)
+  office.relay()
+  await clock.pass(60_000)
+  await alice.messenger.sendGroup(key, 'Back again')
+  await clock.pass(60_000)
+  t.strictSame(await carol.texts(key), ['Back again'])
+})
+
+t.test('an announcement that crosses a commit is repeated', async (t) => {
+  const { clock, office, random, source, alice, bob, carol, key } = await duringOutage(t, 5006)
+  const dave = await one({ clock, office, random, source }, 'dave')
+  t.teardown(() => closeAll([dave]))
+  office.silent.clear()
+  office.relayed.add('bob')
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(60_000)
+  await dave.messenger.acceptRequest(key)
+  office.silent.add('alice')
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(60_000)
+  office.relayed.clear()
+  office.relay()
+  await clock.pass(60_000)
+  for (const each of [alice, dave]) await each.messenger.sendGroup(key, `From ${each.name}`)
+  await clock.pass(60_000)
+  t.strictSame((await bob.texts(key)).sort(), ['From alice', 'From dave'])
+  t.strictSame(await carol.texts(key), [])
+})
+
+t.test('an older client gets no announcement, and follows the commit', async (t) => {
+  const place = world(5007)
+  const alice = await one(place, 'alice')
+  const carol = await one(place, 'carol')
+  const [bob] = await earlierPerson(place, 'bob', await earlierMessenger())
+  if (bob === undefined) throw new Error('Bob has no device.')
+  t.teardown(() => closeAll([alice, bob, carol]))
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  await place.clock.pass(hourMs)
+  await alice.messenger.remove(key, 'carol')
+  await place.clock.pass(hourMs)
+  t.strictSame(bob.warnings(), [])
+  t.strictSame(await removals(bob, key), ['alice removed carol'])
+})
