@@ -75,6 +75,7 @@ const contents: readonly Content[] = [
   { kind: 'direct-address', address: '', expiresAtMs: 0 },
   { kind: 'group-note', note: 'renamed', text: 'Walks' },
   { kind: 'group-note', note: 'recreated', text: '', groupId: filled(3, 32) },
+  { kind: 'group-note', note: 'removed', text: '', name: 'mallory' },
   { kind: 'history-note', note: 'messages-lost', text: 'x'.repeat(noteLengthMax) },
   { kind: 'history-note', note: 'joined-later', text: '' },
   { kind: 'text-state', state: 'held', ids: ids(receiptIdsMax) },
@@ -178,6 +179,7 @@ t.test('what nobody may say is refused on both sides', async (t) => {
     [{ kind: 'direct-address', address: 'a\n', expiresAtMs: 5 }, 'malformed'],
     [{ kind: 'group-note', note: 'renamed', text: 'a\nb' }, 'malformed'],
     [{ kind: 'group-note', note: 'recreated', text: '', groupId: id }, 'malformed'],
+    [{ kind: 'group-note', note: 'removed', text: '', name: '' }, 'invalid-name'],
     [{ kind: 'history-note', note: 'joined-later', text: 'x'.repeat(201) }, 'oversized'],
   ]
   for (const [content, code] of odd) {

@@ -69,6 +69,13 @@ export type GroupNoteContent =
   | { readonly kind: 'group-note'; readonly note: 'renamed'; readonly text: string }
   /** The sender's name leaves; another member is asked to remove its devices. One line, may be empty. */
   | { readonly kind: 'group-note'; readonly note: 'left'; readonly text: string }
+  /** The sender removes `name`: members stop sending to it before the commit arrives. */
+  | {
+      readonly kind: 'group-note'
+      readonly note: 'removed'
+      readonly text: string
+      readonly name: string
+    }
   /** The conversation goes on in another group, for the reason in the text (one line, may be empty). */
   | {
       readonly kind: 'group-note'
@@ -133,7 +140,7 @@ export type Content =
   | GroupLinkContent
   | KnockContent
 
-const groupNotes = [undefined, 'renamed', 'recreated', 'left'] as const
+const groupNotes = [undefined, 'renamed', 'recreated', 'left', 'removed'] as const
 const historyNotes = [undefined, 'messages-lost', 'joined-later'] as const
 const textStates = [undefined, 'held', 'wanted', 'refused'] as const
 const decisions = [
@@ -162,7 +169,8 @@ function toWire(content: Content): wire.Content.$Properties {
     case 'group-note': {
       const { note, text } = content
       const groupId = note === 'recreated' ? { groupId: content.groupId } : {}
-      return { groupNote: { kind: groupNotes.indexOf(note), text, ...groupId } }
+      const name = note === 'removed' ? { name: content.name } : {}
+      return { groupNote: { kind: groupNotes.indexOf(note), text, ...groupId, ...name } }
     }
     case 'history-note':
       return { historyNote: { kind: historyNotes.indexOf(content.note), text: content.text } }
@@ -262,10 +270,13 @@ function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteCon
   const note = groupNotes[message.kind ?? 0]
   const text = expectShowable(message.text ?? '', noteLengthMax, 'line', 'Group note')
   const groupId = message.groupId ?? new Uint8Array()
+  const name = message.name ?? ''
+  if (note !== 'removed' && name !== '') throw malformed('Group note: only a removal has a name.')
   if (note === 'recreated') {
     return { kind: 'group-note', note, text, groupId: expectLength(groupId, groupIdBytes, 'Group') }
   }
   if (note === undefined || groupId.length > 0) throw malformed('Group note: of no known kind.')
+  if (note === 'removed') return { kind: 'group-note', note, text, name: expectNormalName(name) }
   return { kind: 'group-note', note, text }
 }
 

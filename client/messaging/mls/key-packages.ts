@@ -55,6 +55,8 @@ export const wholeTextType = 0xf52d
 export const textStateType = 0xf52e
 /** Says that a device knows reactions, edits, deletions, lifetimes and texts with files. */
 export const reactionType = 0xf52f
+/** Says that a device understands announced removals, and marks unlisted devices in its commits. */
+export const removalType = 0xf532
 
 /** What every device of Rookery can do, and says of itself. */
 export const capabilities: Capabilities = {
@@ -63,6 +65,7 @@ export const capabilities: Capabilities = {
   extensions: [
     ...[factsType, lastResortType, secretOrderType, wholeTextType, textStateType],
     reactionType,
+    removalType,
   ],
   proposals: [],
   credentials: ['basic'],

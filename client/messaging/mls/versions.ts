@@ -4,6 +4,7 @@ import { type Group, liveState } from './group.js'
 import {
   decodeKeyPackage,
   reactionType,
+  removalType,
   secretOrderType,
   textStateType,
   wholeTextType,
@@ -33,6 +34,11 @@ export function knowsTextStates(group: Group, leafIndex: number): boolean {
  */
 export function announcesReactions(group: Group, leafIndex: number): boolean {
   return announces(group, leafIndex, reactionType)
+}
+
+/** Whether a member's leaf says that its client understands announced removals, and marks unlisted devices in its commits. */
+export function announcesRemovals(group: Group, leafIndex: number): boolean {
+  return announces(group, leafIndex, removalType)
 }
 
 function announces(group: Group, leafIndex: number, type: number): boolean {

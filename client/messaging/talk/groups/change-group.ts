@@ -1,4 +1,5 @@
 /** What a user does with groups. Any member may add and remove; who made the group and who did what is shown. */
+
 import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'
@@ -8,7 +9,8 @@ import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
 import { expectGroup, namesOf, writingGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { forgetAdditionsOf, putChange } from '../records/pending-changes.js'
+import { activeNames } from '../records/membership.js'
+import { putChange } from '../records/pending-changes.js'
 import { conversationOf } from '../records/views.js'
 import { callDeadline, type MessengerParts } from '../state/messenger-parts.js'
 import { stepAsking } from '../state/step-asking.js'
@@ -16,6 +18,7 @@ import type { ConversationRow, GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
+import { removeName } from './announced-removals.js'
 import { tellLink } from './group-link.js'
 import { queueLeftNote } from './left-notes.js'
 import { foundGroup, gatherPackages } from './new-group.js'
@@ -105,8 +108,7 @@ export async function removeMember(
     if (!namesOf(group).includes(name)) {
       throw new ClientError('unknown-name', `'${name}' is not in this group.`)
     }
-    forgetAdditionsOf(transaction, group.key, name)
-    putChange(parts, transaction, group.key, { want: 'remove', name })
+    await removeName(parts, transaction, group, name)
   })
 }
 
@@ -186,7 +188,7 @@ export async function recreate(
   if (row === undefined || old === undefined) {
     throw new ClientError('unknown-name', 'Conversation not found.')
   }
-  const others = namesOf(old).filter((one) => one !== name)
+  const others = activeNames(old).filter((one) => one !== name)
   expectTrusted(transactions, others)
   const members = await gatherPackages(parts, others, callDeadline(parts))
   return stepAsking(parts, async (transaction) => {

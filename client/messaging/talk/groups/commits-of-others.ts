@@ -1,4 +1,5 @@
 /** Commits of others: taken as they come, or shown by the sequencer in place of ours. */
+
 import { type Received, receive } from '../../mls/messages.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
@@ -6,6 +7,7 @@ import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, keepGroup, namesOf, openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
+import { isRemoved } from '../records/membership.js'
 import { followRegistration, forgetAdditions, giveUpChange } from '../records/pending-changes.js'
 import { conversationOf } from '../records/views.js'
 import { commitTriesMax } from '../state/limits.js'
@@ -13,6 +15,7 @@ import { type MessengerParts, repeatAtMs } from '../state/messenger-parts.js'
 import type { GroupRow, PendingRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import type { Admission } from './admissions.js'
+import { repeatAnnouncements } from './announced-removals.js'
 import { openOrdered } from './commit-order.js'
 import { fallBehind } from './doubts.js'
 import { settleKnocks } from './knocks.js'
@@ -59,6 +62,7 @@ export async function takeCommit(
   await resendToReturned(parts, transaction, before, received.added)
   noteReturns(parts, transaction, before, received.added)
   forgetAdditions(transaction, before, after)
+  await repeatAnnouncements(parts, transaction, after.key)
   for (const { name } of unlisted) {
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) followRegistration(parts, transaction, contact)
@@ -104,8 +108,9 @@ export function noteMembers(
   for (const { name, admitted } of admissions) {
     putNote(parts, transaction, { ...adding, names: [name], text: admitted })
   }
-  if (removed.length > 0) {
-    putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: removed })
+  const unannounced = removed.filter((name) => !isRemoved(before, name))
+  if (unannounced.length > 0) {
+    putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: unannounced })
   }
   transaction.tell({
     kind: 'group-changed',

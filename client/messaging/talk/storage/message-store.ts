@@ -258,6 +258,15 @@ export interface LeafRow {
   readonly deviceKey: Uint8Array
 }
 
+/** A removal that was announced and is not committed yet. */
+export interface RemovalPart {
+  readonly name: string
+  /** The member who announced it. */
+  readonly by: string
+  /** When this device commits it, if no other device has. */
+  readonly dueAtMs: number
+}
+
 /** What is known of an MLS group without its secrets. */
 export interface GroupRow extends Row {
   readonly conversation: string
@@ -269,6 +278,7 @@ export interface GroupRow extends Row {
   readonly ownLeaf: number
   /** Keys of devices that are in it by the word of whoever invited us; `../groups/unknown-members.ts`. */
   readonly unchecked?: readonly Uint8Array[]
+  readonly removals?: readonly RemovalPart[]
   /** Another member has written in it. */
   readonly isConfirmed: boolean
   /** Read, but not written in any more. */

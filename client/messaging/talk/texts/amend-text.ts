@@ -1,11 +1,13 @@
 /** What the user does with a text that was said: he reacts to it, edits it, or deletes it for all. */
+
 import { ClientError } from '../../../core/errors.js'
 import { owe, queueAmendment } from '../outgoing/outgoing-amendments.js'
 import { retryNow } from '../outgoing/retry-now.js'
 import { dropText, putAmendment } from '../records/amendments.js'
 import { expectTrusted } from '../records/contacts.js'
-import { namesOf, writingGroup } from '../records/group-states.js'
+import { writingGroup } from '../records/group-states.js'
 import { putAmended } from '../records/history.js'
+import { activeNames } from '../records/membership.js'
 import { withReaction } from '../records/reactions.js'
 import { versionsOf, withoutText, withVersion } from '../records/text-versions.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -35,7 +37,7 @@ export function expectOthers(
 ): readonly string[] {
   const isPair = conversation.startsWith('@')
   const group = writingGroup(transaction, transaction.find('conversations', conversation))
-  const members = group === undefined ? [] : namesOf(group).filter((one) => one !== name)
+  const members = group === undefined ? [] : activeNames(group).filter((one) => one !== name)
   const names = isPair ? [conversation.slice(1)] : members
   expectTrusted(transaction, names)
   if (isPair) expectNotBlocked(transaction, conversation.slice(1))

@@ -1,4 +1,5 @@
 /** What others say in a group: texts, receipts, notes; applied in the step that decrypted it. */
+
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import {
@@ -20,6 +21,7 @@ import {
 import type { Received } from '../../mls/messages.js'
 import { announcesReactions, hasEarlierVersion, knowsTextStates } from '../../mls/versions.js'
 import { takeAdmission } from '../groups/admissions.js'
+import { acceptRemoval } from '../groups/announced-removals.js'
 import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
@@ -98,6 +100,10 @@ export async function takeApplication(
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
   if (content.kind === 'profile') return takeProfile(parts, transaction, group, sender, content)
+  if (content.kind === 'group-note' && content.note === 'removed') {
+    const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }
+    return acceptRemoval(parts, transaction, group.key, announcement)
+  }
   // What a member said before it was removed is still read; what it says afterwards it cannot encrypt.
   const conversation = transaction.find('conversations', group.conversation)
   const isByEarlierVersion = hasEarlierVersion(received.group, sender.leafIndex)
@@ -357,6 +363,8 @@ function afterNote(
       return { ...conversation, title: content.text }
     case 'recreated':
       return { ...conversation, successor: bytesToHex(content.groupId) }
+    case 'removed':
+      return conversation
     case 'left':
       // Another device of ours said so: it is for all of them.
       return sender === parts.name ? { ...conversation, standing: 'left' } : conversation
