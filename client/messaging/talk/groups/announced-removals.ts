@@ -6,7 +6,7 @@ import { announcesRemovals } from '../../mls/versions.js'
 import { queueContent } from '../outgoing/outgoing-messages.js'
 import { leavesOf, openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { activeNames } from '../records/membership.js'
+import { activeNames, isAwaited } from '../records/membership.js'
 import {
   forgetAdditionsOf,
   isRemovalQueued,
@@ -41,12 +41,20 @@ export function acceptRemoval(
   if (group === undefined || group.conversation.startsWith('@')) return
   const active = activeNames(group)
   if (name === parts.name || name === by || !active.includes(by)) return
-  // A late announcement could hit a name that was removed and invited again since. Its sender repeats it in each new epoch.
-  if (epoch !== group.epoch || !active.includes(name)) return
-  const turnMs = othersBefore(group, '', leavesOf(group, name)) * parts.timings.turnMs
-  const dueAtMs = parts.clock.nowMs() + parts.timings.removalTakeoverMs + turnMs
-  const removals = [...(group.removals ?? []), { name, by, dueAtMs }]
-  transaction.put('groups', { ...group, removals })
+  if (isAwaited(group, name)) {
+    const awaited = (group.awaited ?? []).filter((one) => one !== name)
+    transaction.put('groups', { ...group, awaited })
+    // A commit that may have reached the sequencer cannot be withdrawn.
+    const isBeingAdded = transaction.find('pendings', key)?.added.some((one) => one.name === name)
+    if (isBeingAdded) putChange(parts, transaction, key, { want: 'remove', name })
+  } else {
+    // A late announcement could hit a name that was removed and invited again since. Its sender repeats it in each new epoch.
+    if (epoch !== group.epoch || !active.includes(name)) return
+    const turnMs = othersBefore(group, '', leavesOf(group, name)) * parts.timings.turnMs
+    const dueAtMs = parts.clock.nowMs() + parts.timings.removalTakeoverMs + turnMs
+    const removals = [...(group.removals ?? []), { name, by, dueAtMs }]
+    transaction.put('groups', { ...group, removals })
+  }
   forgetAdditionsOf(transaction, key, name)
   const { conversation } = group
   putNote(parts, transaction, { conversation, note: 'removed', sender: by, names: [name], atMs })

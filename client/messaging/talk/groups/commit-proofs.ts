@@ -3,6 +3,7 @@
  * send it to some: they would be alone with it. So the very same commit is offered to the sequencer, which shows
  * the one that has the place. If that is another, the group goes back to where it was and takes that one.
  */
+
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { Ordered } from '../../mail/mail.js'
 import { decodeGroup, describe } from '../../mls/group.js'
@@ -22,10 +23,11 @@ import {
 } from '../state/messenger-parts.js'
 import { stepAsking } from '../state/step-asking.js'
 import type { WorkQueue } from '../state/work-queues.js'
-import type { GroupRow, LeafRow, OutboxRow, UnprovenRow } from '../storage/message-store.js'
+import type { GroupRow, OutboxRow, UnprovenRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { isForgotten, openOrdered } from './commit-order.js'
 import { type Commit, takeCommit, wake } from './commits-of-others.js'
+import { isOnlyUnlisted } from './departures.js'
 import { fallBehind } from './doubts.js'
 import { askForPlace } from './left-sequencer.js'
 import { byName } from './new-group.js'
@@ -94,7 +96,7 @@ async function goBack(
   }
   await takeCommit(parts, transaction, group, received)
   if (transaction.find('groups', row.key) === undefined) return
-  if (row.isOwn) putChangesAgain(parts, transaction, row, group.members)
+  if (row.isOwn) putChangesAgain(parts, transaction, row, group)
   for (const letter of lost) await resend(parts, transaction, letter)
 }
 
@@ -152,19 +154,22 @@ function putChangesAgain(
   parts: MessengerParts,
   transaction: Transaction,
   { key, before }: UnprovenRow,
-  members: readonly LeafRow[],
+  group: GroupRow,
 ): void {
   const had = { members: describe(decodeGroup(parts.engine, before)).members }
   const change = (want: 'add' | 'remove', from: typeof had, to: typeof had) => {
-    for (const { name, deviceKey } of from.members) {
+    for (const leaf of from.members) {
+      const { name, deviceKey } = leaf
       const others = leavesOf(to, name)
       if (others.some((one) => equalBytes(one, deviceKey))) continue
       // A name that came or went as a whole does so again, with the devices that it has by now.
-      putChange(parts, transaction, key, { want, name, ...(others.length > 0 && { deviceKey }) })
+      const isOfDevice =
+        others.length > 0 || (want === 'remove' && isOnlyUnlisted(transaction, group, leaf))
+      putChange(parts, transaction, key, { want, name, ...(isOfDevice && { deviceKey }) })
     }
   }
-  change('add', { members: [...members] }, had)
-  change('remove', had, { members: [...members] })
+  change('add', { members: [...group.members] }, had)
+  change('remove', had, { members: [...group.members] })
 }
 
 /**

@@ -19,7 +19,7 @@ import { beginAnew } from '../outgoing/repeats.js'
 import { amendmentsShelf } from '../records/amendments.js'
 import { openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { livingGroups, putChange } from '../records/pending-changes.js'
+import { forgetAdditionsOf, livingGroups, putChange } from '../records/pending-changes.js'
 import { askedAtOnceMax, historyPageMax, readingTriesMax } from '../state/limits.js'
 import {
   canRepeat,
@@ -45,6 +45,13 @@ export function putDoubt(
 ): void {
   // A commit that was made before would take a place that we know nothing of.
   transaction.remove('pendings', group)
+  const known = transaction.find('groups', group)
+  if (known?.awaited !== undefined) {
+    // We may have missed the announcement of their removal.
+    const { awaited, ...current } = known
+    for (const name of awaited) forgetAdditionsOf(transaction, group, name)
+    transaction.put('groups', current)
+  }
   const dueAtMs = parts.clock.nowMs()
   const row = { key: group, sinceMs, asked: [], isForgotten: false, attempts: 0, dueAtMs }
   transaction.put('doubts', row)

@@ -18,7 +18,7 @@ import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { hasKey, keepGroup, openGroup } from '../records/group-states.js'
 import { isRemoved } from '../records/membership.js'
-import { forgetAdditions, giveUpChange } from '../records/pending-changes.js'
+import { giveUpChange } from '../records/pending-changes.js'
 import { commitTriesMax } from '../state/limits.js'
 import {
   callDeadline,
@@ -38,6 +38,7 @@ import { admissionsOf, tellAdmissions } from './admissions.js'
 import { repeatAnnouncements } from './announced-removals.js'
 import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-order.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
+import { followDepartures, isOnlyUnlisted } from './departures.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { askForPlace, goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
@@ -174,9 +175,12 @@ async function putPending(
   if (staying.length + added.length > groupDevicesMax) {
     throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
   }
+  const unlisted = remove
+    .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
+    .map(({ leafIndex }) => leafIndex)
   const contents: Change = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
-    ...(remove.length > 0 && { remove: removed }),
+    ...(remove.length > 0 && { remove: removed, unlisted }),
   }
   const made = await commit(parts.engine, group, contents)
   for (const { name } of added) pinContact(parts, transaction, name)
@@ -189,6 +193,7 @@ async function putPending(
     ...(made.welcome && { welcome: made.welcome }),
     ...(await sealForOrder(parts, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
+    ...(unlisted.length > 0 && { unlisted }),
     attempts: 0,
     dueAtMs: parts.clock.nowMs(),
   })
@@ -265,13 +270,15 @@ async function takeOwnCommit(
   transaction.put('unproven', await ownUnprovenOf(parts, transaction, before, pending))
   const after = keepGroup(transaction, next, { ...before, encrypted: 0 })
   forget(current)
+  const departure = { unlisted: pending.unlisted ?? [], mayReturn: true }
+  const explained = followDepartures(parts, transaction, before, after, departure)
   for (const change of transaction.list('wishes')) {
     if (change.group === after.key && isFulfilled(change, after, pending.added))
       transaction.remove('wishes', change.key)
   }
   await distribute(parts, transaction, before, pending)
   const admissions = admissionsOf(transaction, after)
-  noteMembers(parts, transaction, parts.name, before, after, admissions)
+  noteMembers(parts, transaction, parts.name, before, after, explained, admissions)
   await tellAdmissions(parts, transaction, after.key, admissions)
   await resendToNewDevices(parts, transaction, before, after, pending.added)
   await tellNewOwnDevices(parts, transaction, after.key, pending.added)
@@ -279,7 +286,6 @@ async function takeOwnCommit(
   await tellLink(parts, transaction, after, pending.added)
   await resendToReturned(parts, transaction, before, pending.added)
   noteReturns(parts, transaction, before, pending.added)
-  forgetAdditions(transaction, before, after)
   await repeatAnnouncements(parts, transaction, after.key)
 }
 

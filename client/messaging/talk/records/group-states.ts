@@ -62,8 +62,9 @@ function putGroup(
   const key = bytesToHex(groupId)
   const before = transaction.find('groups', key)
   // The stored row is used, because the caller's `marks` may predate an announcement in the same step.
-  const removals =
-    before?.removals?.filter(({ name }) => leavesOf({ members }, name).length > 0) ?? []
+  const hasLeaf = (name: string) => members.some((leaf) => leaf.name === name)
+  const removals = before?.removals?.filter(({ name }) => hasLeaf(name)) ?? []
+  const awaited = before?.awaited?.filter((name) => !hasLeaf(name)) ?? []
   const row: GroupRow = {
     key,
     conversation,
@@ -77,6 +78,7 @@ function putGroup(
     ownLeaf,
     ...(unchecked.length > 0 && { unchecked }),
     ...(removals.length > 0 && { removals }),
+    ...(awaited.length > 0 && { awaited }),
   }
   transaction.put('states', { key: row.key, state })
   // Most messages change nothing else.

@@ -7,7 +7,7 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ContactRow, GroupChangeRow, GroupRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { hasKey, leavesOf } from './group-states.js'
-import { isRemoved } from './membership.js'
+import { isRemoved, mayReadmit } from './membership.js'
 
 export interface Wanted {
   readonly want: GroupChangeRow['want']
@@ -116,7 +116,7 @@ export function followRegistration(
         delayMs,
       })
     }
-    const isMember = contact.key === parts.name || leaves.length > 0
+    const isMember = contact.key === parts.name || leaves.length > 0 || mayReadmit(group, contact)
     if (!isMember || !isTrusted || isRemoved(group, contact.key)) continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
       putChange(parts, transaction, group.key, {
@@ -126,20 +126,6 @@ export function followRegistration(
         delayMs,
       })
     }
-  }
-}
-
-/**
- * A name that was removed from a group does not come back with a new device. If only devices went that its registration
- * no longer lists, the name stays a member, and its new device is added.
- */
-export function forgetAdditions(transaction: Transaction, before: GroupRow, after: GroupRow): void {
-  for (const { group, want, name, deviceKey } of transaction.list('wishes')) {
-    if (group !== after.key || want !== 'add' || deviceKey === undefined) continue
-    const had = leavesOf(before, name)
-    const listed = transaction.find('contacts', name)?.devices ?? []
-    const isOut = had.length > 0 && leavesOf(after, name).length === 0
-    if (isOut && had.some((key) => hasKey(listed, key))) forgetAdditionsOf(transaction, group, name)
   }
 }
 

@@ -75,6 +75,17 @@ export class NameCache {
     return false
   }
 
+  /**
+   * Whether the name has dropped the device. Unlike `isListed`, it distrusts an older answer that still lists the device.
+   * @throws NotAsked
+   */
+  isUnlisted(name: string, deviceKey: Uint8Array): boolean {
+    if (!this.known(name)?.devices.some((device) => equalBytes(device, deviceKey))) return true
+    const ageMs = this.#parts.mail.remembered(name)?.ageMs ?? 0
+    if (ageMs > denialMs) throw new NotAsked(name, { isFresh: true })
+    return false
+  }
+
   /** @throws ClientError `unknown-name`, and those of asking nodes */
   async ask(
     name: string,
