@@ -43,6 +43,10 @@ t.test('notes are sentences, also about the reader', async (t) => {
   t.equal(told('added', 'ann', ['bob', 'carla']), 'You added bob and carla.')
   t.equal(told('removed', 'carla', ['ann']), 'carla removed you.')
   t.equal(
+    told('left', 'carla', ['carla'], 'no-device'),
+    'carla no longer has a device in this group.',
+  )
+  t.equal(
     told('created', 'bob', ['ann', 'eve'], 'Lake'),
     'bob created the group “Lake” with you and eve.',
   )

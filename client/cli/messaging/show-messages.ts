@@ -156,7 +156,10 @@ export function noteText({ note, sender, names = [], text }: Noted): string {
       'This device joined here. You can copy earlier messages from your other devices.',
     added: addedText(sender, whom, text),
     removed: `${sender} removed ${whom}.`,
-    left: `${whom === '' ? sender : whom} left.`,
+    left:
+      text === 'no-device'
+        ? `${sender} no longer has a device in this group.`
+        : `${whom === '' ? sender : whom} left.`,
     renamed: `${sender} renamed the group to '${text}'.`,
     recreated: `${sender} restarted this conversation${because}.`,
     lifetime: lifetimeNote(names[0], Number(text) * 1_000),

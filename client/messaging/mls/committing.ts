@@ -20,6 +20,8 @@ export interface Change {
   readonly add?: readonly Uint8Array[]
   /** Leaf indices; not this device's own, which MLS lets only others remove. */
   readonly remove?: readonly number[]
+  /** Those of `remove` that go only because their names no longer list them. The commit carries them as authenticated data. */
+  readonly unlisted?: readonly number[]
 }
 
 export interface Committed {
@@ -53,7 +55,8 @@ async function commitFrom(engine: Engine, state: ClientState, change: Change): P
   expectNewKeys(state, change)
   const context = { state: withPresentAbilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const options = { extraProposals, ratchetTreeExtension: true }
+  const authenticatedData = Uint8Array.from(change.unlisted ?? [])
+  const options = { extraProposals, ratchetTreeExtension: true, authenticatedData }
   let result: CreateCommitResult
   try {
     await expectAddable(engine.suite, state, extraProposals, state.privatePath.leafIndex)

@@ -55,6 +55,8 @@ export type Received =
       /** Empty for who was removed itself. Whether their names list them, the caller finds out. */
       readonly added: readonly Member[]
       readonly removed: readonly Member[]
+      /** Leaf indices that the committer says it removed only because their names no longer list them. */
+      readonly unlistedLeaves: readonly number[]
       readonly isSelfRemoved: boolean
       /** It was removed and added again: a Welcome brings it back. */
       readonly isSelfRenewed: boolean
@@ -272,11 +274,12 @@ async function receiveCommit(
     throw new Error('It changes what a commit may not change.')
   }
   const removed = removedBy(proposals, state.ratchetTree)
+  const unlistedLeaves = [...message.authenticatedData]
   if (isSelfRemoved) {
     // Its secrets are not for us. ts-mls would miss a removal whose leaf goes to a new member at once.
     const mls = { ...state, groupActiveState: { kind: 'removedFromGroup' } as const }
     const isSelfRenewed = proposals.some(({ proposal }) => isAdditionOf(proposal, engine.deviceKey))
-    const facts = { committer, added: [], removed, isSelfRemoved, isSelfRenewed }
+    const facts = { committer, added: [], removed, unlistedLeaves, isSelfRemoved, isSelfRenewed }
     return { kind: 'commit', group: { mls }, ...facts }
   }
   const { ratchetTree } = result.newState
@@ -294,6 +297,7 @@ async function receiveCommit(
     committer,
     added,
     removed,
+    unlistedLeaves,
     isSelfRemoved,
     isSelfRenewed: false,
   }

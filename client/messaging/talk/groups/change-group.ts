@@ -9,7 +9,7 @@ import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
 import { expectGroup, namesOf, writingGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { activeNames } from '../records/membership.js'
+import { activeNames, isAwaited } from '../records/membership.js'
 import { putChange } from '../records/pending-changes.js'
 import { conversationOf } from '../records/views.js'
 import { callDeadline, type MessengerParts } from '../state/messenger-parts.js'
@@ -105,7 +105,7 @@ export async function removeMember(
     const group = expectWriting(transaction, expectGroup(transaction, key))
     if (name === parts.name)
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
-    if (!namesOf(group).includes(name)) {
+    if (!namesOf(group).includes(name) && !isAwaited(group, name)) {
       throw new ClientError('unknown-name', `'${name}' is not in this group.`)
     }
     await removeName(parts, transaction, group, name)

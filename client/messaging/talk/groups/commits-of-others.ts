@@ -7,8 +7,7 @@ import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, keepGroup, namesOf, openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { isRemoved } from '../records/membership.js'
-import { followRegistration, forgetAdditions, giveUpChange } from '../records/pending-changes.js'
+import { followRegistration, giveUpChange } from '../records/pending-changes.js'
 import { conversationOf } from '../records/views.js'
 import { commitTriesMax } from '../state/limits.js'
 import { type MessengerParts, repeatAtMs } from '../state/messenger-parts.js'
@@ -17,6 +16,7 @@ import type { Transaction } from '../storage/transactions.js'
 import type { Admission } from './admissions.js'
 import { repeatAnnouncements } from './announced-removals.js'
 import { openOrdered } from './commit-order.js'
+import { departureOf, followDepartures } from './departures.js'
 import { fallBehind } from './doubts.js'
 import { settleKnocks } from './knocks.js'
 import { resendToNewDevices } from './new-devices.js'
@@ -55,13 +55,14 @@ export async function takeCommit(
     })
     return
   }
-  noteMembers(parts, transaction, received.committer.name, before, after)
+  const departure = departureOf(parts, transaction, before, after, received)
+  const explained = followDepartures(parts, transaction, before, after, departure)
+  noteMembers(parts, transaction, received.committer.name, before, after, explained)
   replaceInvitations(transaction, before.key, received.added)
   await resendToNewDevices(parts, transaction, before, after, received.added)
   await tellNewOwnDevices(parts, transaction, after.key, received.added)
   await resendToReturned(parts, transaction, before, received.added)
   noteReturns(parts, transaction, before, received.added)
-  forgetAdditions(transaction, before, after)
   await repeatAnnouncements(parts, transaction, after.key)
   for (const { name } of unlisted) {
     const contact = transaction.find('contacts', name)
@@ -85,13 +86,17 @@ export function wake(transaction: Transaction, group: string): void {
   }
 }
 
-/** Tells which names came and went; devices of a name that stays are not told one by one. */
+/**
+ * Tells which names came and went; devices of a name that stays are not told one by one.
+ * @param explained names whose departure has another cause than `sender`
+ */
 export function noteMembers(
   parts: MessengerParts,
   transaction: Transaction,
   sender: string,
   before: GroupRow,
   after: GroupRow,
+  explained: readonly string[],
   admissions: readonly Admission[] = [],
 ): void {
   const known = transaction.find('conversations', after.conversation)
@@ -108,9 +113,9 @@ export function noteMembers(
   for (const { name, admitted } of admissions) {
     putNote(parts, transaction, { ...adding, names: [name], text: admitted })
   }
-  const unannounced = removed.filter((name) => !isRemoved(before, name))
-  if (unannounced.length > 0) {
-    putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: unannounced })
+  const unexplained = removed.filter((name) => !explained.includes(name))
+  if (unexplained.length > 0) {
+    putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
   }
   transaction.tell({
     kind: 'group-changed',

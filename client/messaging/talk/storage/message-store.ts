@@ -279,6 +279,8 @@ export interface GroupRow extends Row {
   /** Keys of devices that are in it by the word of whoever invited us; `../groups/unknown-members.ts`. */
   readonly unchecked?: readonly Uint8Array[]
   readonly removals?: readonly RemovalPart[]
+  /** Members that have no device in the group for now; `../groups/departures.ts`. */
+  readonly awaited?: readonly string[]
   /** Another member has written in it. */
   readonly isConfirmed: boolean
   /** Read, but not written in any more. */
@@ -312,6 +314,8 @@ export interface PendingRow extends Row, OrderedPart {
   /** Secret: the group once the commit has won. */
   readonly next: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
+  /** Indices of the leaves that it removes only because their names no longer list them. */
+  readonly unlisted?: readonly number[]
   /** The sequencer has not answered since then, by the nodes' clocks, while others did. */
   readonly silentSinceMs?: number | undefined
   readonly attempts: number

@@ -69,7 +69,9 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
     case 'removed':
       return notes.removed(who, listed(notes.you))
     case 'left':
-      return notes.left(whoIs(names[0] ?? sender))
+      return text === 'no-device'
+        ? notes.noDevice(whoIs(sender))
+        : notes.left(whoIs(names[0] ?? sender))
     case 'renamed':
       return notes.renamed(who, text)
     case 'recreated':

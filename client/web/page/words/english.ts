@@ -355,6 +355,8 @@ export const english = {
     joinedLater:
       'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
     removed: (who: Who, whom: string) => `${who ?? 'You'} removed ${whom}.`,
+    noDevice: (who: Who) =>
+      `${who ? `${who} no longer has` : 'You no longer have'} a device in this group.`,
     left: (who: Who) => `${who ?? 'You'} left.`,
     renamed: (who: Who, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
     recreated: (who: Who) => `${who ?? 'You'} created this chat again.`,

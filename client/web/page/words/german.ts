@@ -359,6 +359,7 @@ export const german: Words = {
     removed: (who, whom) => `${did(who)} ${whom} entfernt.`,
     left: (who) => `${did(who)} die Gruppe verlassen.`,
     renamed: (who, title) => `${did(who)} die Gruppe in „${title}“ umbenannt.`,
+    noDevice: (who) => `${did(who)} kein Gerät mehr in dieser Gruppe.`,
     recreated: (who) => `${did(who)} diesen Chat neu erstellt.`,
     deleted: (who) => `${did(who)} diese Nachricht gelöscht.`,
     lifetime: (who, time) =>
