@@ -53,8 +53,8 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
   async function syncConversations(): Promise<void> {
     try {
       const messenger = await activeName.messenger()
-      // It asks how our name stands.
-      if (messenger.conversations().length > 0) await messenger.syncDevices()
+      // Needed without conversations, too: the next one would start from the cached list of devices.
+      await messenger.syncDevices()
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       const sentence = `Your conversations were not updated yet: ${error.message}`

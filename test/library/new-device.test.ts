@@ -1,0 +1,18 @@
+/** A second device takes part in chats that start right after it was added. */
+import t from 'tap'
+import { startMemoryFederation } from '../support/memory-federation.js'
+import { heardBy } from './next-message.js'
+
+t.test('the first chat of a name includes the device that was just added', async (t) => {
+  const federation = await startMemoryFederation(t)
+  const [phone, bob] = [await federation.register('ann'), await federation.register('bob')]
+  // A page is logged in all the time, and so remembers the old list of devices.
+  await phone.login()
+  const laptop = await federation.open()
+  await phone.devices.add(await laptop.devices.request('ann'))
+  await laptop.devices.joined('ann')
+  await laptop.login()
+  await phone.send('bob', 'hello')
+  t.equal((await phone.conversations())[0]?.ownDevices, 2)
+  await heardBy(bob)
+})
