@@ -157,3 +157,21 @@ t.test('a text that was written offline reaches a device that was off', async (t
   for (const device of [phone, tablet]) t.strictSame(await device.texts('@alice'), ['Hello'])
   await closeAll([alice, phone, tablet])
 })
+
+t.test('a chat that starts before a new device has logged in reaches it soon after', async (t) => {
+  const place = world(5021)
+  const [phone, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  await place.clock.pass(60_000)
+  const laptop = new Device(place, 'alice')
+  register(place, 'alice', [phone, laptop], 2)
+  await phone.messenger.syncDevices()
+  await phone.messenger.send('bob', 'Hello')
+  const key = await phone.messenger.createGroup('Walks', ['bob'])
+  await place.clock.pass(30_000)
+  await laptop.open()
+  await bob.messenger.send('alice', 'An answer')
+  await place.clock.pass(120_000)
+  t.strictSame(await laptop.texts('@bob'), ['An answer'])
+  t.equal(laptop.messenger.conversation(key)?.ownDevices, 2)
+  await closeAll([phone, laptop, bob])
+})

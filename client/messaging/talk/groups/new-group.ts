@@ -1,4 +1,5 @@
 /** New MLS groups: key packages gathered, the group made and its Welcomes put, all of it in one step. */
+
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax, groupIdBytes } from '../../../../proto/limits.js'
@@ -14,7 +15,8 @@ import { allTakeWholeTexts } from '../../mls/versions.js'
 import { putLetters } from '../outgoing/letters.js'
 import { expectMailbox } from '../outgoing/unreachable-names.js'
 import { pinContact } from '../records/contacts.js'
-import { hasKey, keepGroup } from '../records/group-states.js'
+import { hasKey, keepGroup, leavesOf } from '../records/group-states.js'
+import { putChange } from '../records/pending-changes.js'
 import { type MessengerParts, sentenceOf } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
@@ -199,6 +201,11 @@ export async function foundGroup(
     isSuperseded: false,
     encrypted: 0,
   })
+  // An own device that was listed a moment ago may not have published key packages yet.
+  for (const deviceKey of parts.nameCache.known(name)?.devices ?? []) {
+    if (!hasKey(leavesOf(row, name), deviceKey))
+      putChange(parts, transaction, key, { want: 'add', name, deviceKey })
+  }
   if (welcome === undefined) return row
   const recipients = byName(members)
   const mailing = { conversation: row.conversation, group: key, message: welcome, recipients }
