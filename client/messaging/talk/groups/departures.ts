@@ -5,7 +5,9 @@
  * A receiver cannot infer this from the registration alone: somebody who was really removed could replace her devices before a
  * slow member reads the commit. So the committer marks the leaves that it removes only because they are no longer listed.
  */
+
 import { groupDevicesMax } from '../../../../proto/limits.js'
+import type { Received } from '../../mls/messages.js'
 import { announcesRemovals } from '../../mls/versions.js'
 import { hasKey, leavesOf, namesOf } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -14,7 +16,6 @@ import { followRegistration, isRemovalQueued, unseenSequence } from '../records/
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow, LeafRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
-import type { Commit } from './commits-of-others.js'
 
 /** Why a commit removed devices. */
 export interface Departure {
@@ -44,7 +45,7 @@ export function departureOf(
   reading: Reading,
   before: GroupRow,
   after: GroupRow,
-  { group, committer, removed, unlistedLeaves }: Commit,
+  { group, committer, removed, unlistedLeaves }: Extract<Received, { kind: 'commit' }>,
 ): Departure {
   const isMarking = announcesRemovals(group, committer.leafIndex)
   const unlisted = removed
