@@ -85,10 +85,13 @@ export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCal
         sender.send(name, text, textOptions(options), prepared.options),
       )
     },
-    sendGroupFile: (group, file, options = {}) =>
-      send(group, file, options, (prepared) =>
+    async sendGroupFile(key, file, options = {}) {
+      activeName.expectOpen()
+      const group = (await activeName.messenger()).currentGroup(key)
+      return send(group, file, options, (prepared) =>
         sender.sendGroup(group, options.text ?? '', textOptions(options), prepared.options),
-      ),
+      )
+    },
     async *fileOf(key, { timeoutMs, signal } = {}) {
       activeName.expectOpen()
       yield* (await activeName.reading()).files.contentOf(key, { signal, patienceMs: timeoutMs })

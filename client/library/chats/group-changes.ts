@@ -13,20 +13,20 @@ type IsDone = (group: Conversation) => boolean
  * @throws ClientError `refused`, and what `change` throws
  */
 export async function changeGroup(
-  messenger: Pick<Messenger, 'onEvent' | 'conversation'>,
+  messenger: Pick<Messenger, 'onEvent' | 'conversation' | 'currentGroup'>,
   key: string,
   until: Until,
   change: () => Promise<IsDone>,
 ): Promise<boolean> {
   let refusal: string | undefined
   const stop = messenger.onEvent((event) => {
-    if (event.kind !== 'warning' || event.conversation !== key) return
+    if (event.kind !== 'warning' || event.conversation !== messenger.currentGroup(key)) return
     if (event.code === 'not-changed') refusal = event.sentence
   })
   try {
     const isDone = await change()
     const outcome = await waitingFor(messenger, until, () => {
-      const group = messenger.conversation(key)
+      const group = messenger.conversation(messenger.currentGroup(key))
       if (group !== undefined && isDone(group)) return 'done'
       return refusal === undefined ? undefined : 'refused'
     })

@@ -26,7 +26,8 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
     change: (one: Messenger) => Promise<(group: Conversation) => boolean>,
   ): Promise<Conversation> {
     const one = await messenger()
-    if (await changeGroup(one, key, untilOf(call), () => change(one))) return groupIn(one, key)
+    if (await changeGroup(one, key, untilOf(call), () => change(one)))
+      return groupIn(one, one.currentGroup(key))
     expectGoingOn(call?.signal)
     throw new ClientError('timeout', 'The change is not confirmed yet. Rookery keeps trying.')
   }
@@ -44,14 +45,14 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
     invite(key, names, call) {
       return changed(key, call, async (one) => {
         const invited = names.map(normalName)
-        await one.invite(key, invited)
+        await one.invite(one.currentGroup(key), invited)
         return ({ members }) => invited.every((name) => members.includes(name))
       })
     },
     letIn(key, text, call) {
       return changed(key, call, async (one) => {
         const name = normalName(text)
-        await one.letIn(key, name)
+        await one.letIn(one.currentGroup(key), name)
         return ({ members }) => members.includes(name)
       })
     },
@@ -59,21 +60,21 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
     remove(key, text, call) {
       return changed(key, call, async (one) => {
         const name = normalName(text)
-        await one.remove(key, name)
+        await one.remove(one.currentGroup(key), name)
         return ({ members }) => !members.includes(name)
       })
     },
     rename(key, title, call) {
       return changed(key, call, async (one) => {
-        await one.rename(key, title)
+        await one.rename(one.currentGroup(key), title)
         return (group) => group.title === title
       })
     },
-    leave(key, call) {
-      return changed(key, call, async (one) => {
-        await one.leave(key)
-        return ({ standing }) => standing === 'left' || standing === 'removed'
-      })
+    // Not forwarded to a successor: a user may leave the old group only to tidy up.
+    async leave(key) {
+      const one = await messenger()
+      await one.leave(key)
+      return groupIn(one, key)
     },
     async accept(key) {
       const one = await messenger()

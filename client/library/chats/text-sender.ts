@@ -62,7 +62,9 @@ export class TextSender {
     return this.#inTurn(group, call, undefined, async (messenger) => {
       // Whoever writes in it takes it up.
       await messenger.acceptRequest(group)
-      return () => messenger.sendGroup(group, text, { ...replyTo(call), ...attached })
+      // A file is already stored under the key of its group.
+      const current = () => (attached?.file ? group : messenger.currentGroup(group))
+      return () => messenger.sendGroup(current(), text, { ...replyTo(call), ...attached })
     })
   }
 

@@ -9,6 +9,7 @@ import { dueUnanswered, runUnanswered } from './groups/joining.js'
 import { dueKnocks, runKnocks } from './groups/knocks.js'
 import { dueDrafts, runDrafts } from './groups/new-pair.js'
 import { dueChanges, runChanges } from './groups/own-commits.js'
+import { dueSuccessors, runSuccessors } from './groups/successors.js'
 import { dueAddresses, runAddresses } from './outgoing/direct-mode.js'
 import { dueLetters, runLetters } from './outgoing/outbox.js'
 import { followOwnDevices } from './records/contacts.js'
@@ -38,6 +39,7 @@ const kinds: readonly Kind[] = [
   { runningMax: 4, due: dueDrafts, run: runDrafts },
   { runningMax: 4, due: dueChanges, run: runChanges },
   { runningMax: 1, due: dueRemovals, run: runRemovals },
+  { runningMax: 1, due: dueSuccessors, run: runSuccessors },
   { runningMax: 1, due: dueDoubts, run: runDoubts },
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },

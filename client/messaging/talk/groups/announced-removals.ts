@@ -2,11 +2,12 @@
  * Removals that take effect before their commit. A commit needs the sequencer, which may be down for days. So the member who
  * removes a name also announces it in the group, and every client that receives the announcement stops sending to that name.
  */
+
 import { announcesRemovals } from '../../mls/versions.js'
-import { queueContent } from '../outgoing/outgoing-messages.js'
+import { type Addressing, queueContent } from '../outgoing/outgoing-messages.js'
 import { leavesOf, openGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { activeNames, isAwaited } from '../records/membership.js'
+import { activeNames, currentGroupOf, isAwaited } from '../records/membership.js'
 import {
   forgetAdditionsOf,
   isRemovalQueued,
@@ -19,6 +20,7 @@ import { dueWithin, type MessengerParts } from '../state/messenger-parts.js'
 import { soonest, type WorkQueue } from '../state/work-queues.js'
 import type { GroupRow, RemovalPart } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
+import { beRemoved } from './removals.js'
 
 export interface Announcement {
   /** The name that is removed. */
@@ -31,16 +33,30 @@ export interface Announcement {
 }
 
 /** Records a removal that we or another member announced. This is the only place that accepts one. */
-export function acceptRemoval(
+export async function acceptRemoval(
   parts: MessengerParts,
   transaction: Transaction,
   key: string,
   { name, by, epoch, atMs }: Announcement,
-): void {
+): Promise<void> {
   const group = transaction.find('groups', key)
   if (group === undefined || group.conversation.startsWith('@')) return
   const active = activeNames(group)
-  if (name === parts.name || name === by || !active.includes(by)) return
+  if (name === by || !active.includes(by)) return
+  const successor = transaction.find('groups', currentGroupOf(transaction, key))
+  if (successor !== undefined && successor.key !== key) {
+    // Its sender had not heard of the successor yet.
+    await acceptRemoval(parts, transaction, successor.key, {
+      name,
+      by,
+      epoch: successor.epoch,
+      atMs,
+    })
+  }
+  if (name === parts.name) {
+    if (epoch === group.epoch) await beRemoved(parts, transaction, group, by)
+    return
+  }
   if (isAwaited(group, name)) {
     const awaited = (group.awaited ?? []).filter((one) => one !== name)
     transaction.put('groups', { ...group, awaited })
@@ -69,7 +85,12 @@ export async function removeName(
 ): Promise<void> {
   forgetAdditionsOf(transaction, key, name)
   putChange(parts, transaction, key, { want: 'remove', name })
-  acceptRemoval(parts, transaction, key, { name, by: parts.name, epoch, atMs: parts.timeMs() })
+  await acceptRemoval(parts, transaction, key, {
+    name,
+    by: parts.name,
+    epoch,
+    atMs: parts.timeMs(),
+  })
   await announce(parts, transaction, key, name)
 }
 
@@ -85,12 +106,23 @@ export async function repeatAnnouncements(
   }
 }
 
+/** Tells a name that we have removed it, when no commit can do so any more. */
+export function notifyRemoved(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  name: string,
+): Promise<void> {
+  return announce(parts, transaction, key, name, { names: [name], includesRemoved: true })
+}
+
 /** Older clients would report the announcement as unreadable, so they learn of the removal from the commit. */
 async function announce(
   parts: MessengerParts,
   transaction: Transaction,
   key: string,
   name: string,
+  addressing: Addressing = {},
 ): Promise<void> {
   const row = transaction.find('groups', key)
   if (row === undefined) return
@@ -99,7 +131,7 @@ async function announce(
     .filter(({ leafIndex }) => announcesRemovals(group, leafIndex))
     .map(({ deviceKey }) => deviceKey)
   const content = { kind: 'group-note', note: 'removed', text: '', name } as const
-  await queueContent(parts, transaction, row, content, { devices })
+  await queueContent(parts, transaction, row, content, { ...addressing, devices })
 }
 
 function takeoverAtMs(parts: MessengerParts, group: GroupRow, { dueAtMs }: RemovalPart): number {

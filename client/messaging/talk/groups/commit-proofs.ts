@@ -29,7 +29,7 @@ import { isForgotten, openOrdered } from './commit-order.js'
 import { type Commit, takeCommit, wake } from './commits-of-others.js'
 import { isOnlyUnlisted } from './departures.js'
 import { fallBehind } from './doubts.js'
-import { askForPlace } from './left-sequencer.js'
+import { askForPlace, goOnElsewhere, silentSinceMs } from './left-sequencer.js'
 import { byName } from './new-group.js'
 
 export function dueProofs(parts: MessengerParts): WorkQueue[] {
@@ -50,8 +50,14 @@ export async function runProofs(parts: MessengerParts, key: string): Promise<voi
   } catch (error) {
     if (signal.aborted) return
     if (isForgotten(error))
-      await parts.transactions.step((transaction) => takeProof(parts, transaction, row))
-    else await putOff(parts, row, canRepeat(error), sentenceOf(error))
+      return parts.transactions.step((transaction) => takeProof(parts, transaction, row))
+    const sinceMs = silentSinceMs(parts, error, row.silentSinceMs)
+    // Our own changes wait for this answer, and so never find out themselves that the sequencer is gone.
+    const isBlocking =
+      !row.isOwn && parts.transactions.list('wishes').some((one) => one.group === key)
+    if ((isBlocking && (await goOnElsewhere(parts, group, error, sinceMs))) || signal.aborted)
+      return
+    await putOff(parts, { ...row, silentSinceMs: sinceMs }, canRepeat(error), sentenceOf(error))
   }
 }
 
@@ -203,7 +209,7 @@ async function putOff(
     const dueAtMs = isWorthRepeating
       ? repeatAtMs(parts, attempts)
       : parts.clock.nowMs() + parts.timings.checkMaxMs
-    transaction.put('unproven', { ...current, attempts, dueAtMs })
+    transaction.put('unproven', { ...current, attempts, dueAtMs, silentSinceMs: row.silentSinceMs })
     // The next commit need not wait any more.
     if (attempts === 1) wake(transaction, row.key)
     if (isWorthRepeating && attempts !== commitTriesMax) return

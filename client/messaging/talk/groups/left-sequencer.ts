@@ -1,9 +1,10 @@
 /**
  * A home node orders the changes of a group for as long as its creator lists it. When she has left that node, another of her
- * home nodes goes on, the same for all members. If the node is gone and still listed, a conversation of two is made anew, with
- * all devices there are by now, and a group waits until somebody recreates it. Earlier versions know only the first node: with
- * them, a conversation of two is made anew in both cases.
+ * home nodes goes on, the same for all members. If the node is gone and still listed, or the creator has retired her name, the
+ * conversation moves to a new group, with all devices there are by now. Older clients know only the first node: with them, the
+ * conversation moves in both cases.
  */
+
 import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { sha256 } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
@@ -17,6 +18,7 @@ import { callDeadline, isOnline, type MessengerParts } from '../state/messenger-
 import type { GroupRow, PendingRow, UnprovenRow } from '../storage/message-store.js'
 import { recreate } from './change-group.js'
 import { dropChanges, placeOf } from './commit-order.js'
+import { sequencerGoneReason } from './successors.js'
 
 /** Of several devices one makes a pair anew, and the others hear of it. */
 const anewTurnMs = 1_800_000
@@ -106,28 +108,84 @@ export async function goOnElsewhere(
   error: unknown,
   sinceMs: number | undefined,
 ): Promise<boolean> {
-  const { key, conversation, creator, sequencer } = group
-  const isRefused = isNotHome(error)
+  const { key, conversation } = group
   const { transactions } = parts
-  if (
-    !(isRefused || isSilence(error)) ||
-    transactions.find('conversations', conversation)?.kind !== 'pair'
-  )
-    return false
-  const turnMs = othersBefore(group, '', []) * anewTurnMs
+  const row = transactions.find('conversations', conversation)
+  const isPair = row?.kind === 'pair'
+  const hasSuccessor = transactions.find('conversations', row?.successor ?? '') !== undefined
   try {
-    const { homeNodes } = await parts.nameCache.ask(creator, callDeadline(parts), {
-      isFresh: isRefused,
-    })
-    const isOver = isGone(parts, sinceMs === undefined ? undefined : sinceMs + turnMs)
-    if (hasKey(homeNodes, sequencer) && !isOver) return false
+    const isOver = isPair ? isPairOver : isGroupOver
+    const isReplaced = row?.continuedIn !== undefined
+    if (!isReplaced && !(await isOver(parts, group, error, sinceMs))) return false
     // Another device may have done it: then the changes of the old group are all that is left to end.
-    if (transactions.find('groups', key)?.isSuperseded === false)
-      await recreate(parts, conversation, '')
+    if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
+      await recreate(parts, conversation, isPair ? '' : sequencerGoneReason)
   } catch (failure) {
     if (failure instanceof ClientError) return false
     throw failure
   }
   await parts.transactions.step(async (transaction) => dropChanges(transaction, key))
   return true
+}
+
+async function isPairOver(
+  parts: MessengerParts,
+  group: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): Promise<boolean> {
+  const isRefused = isNotHome(error)
+  if (!(isRefused || isSilence(error))) return false
+  const turnMs = othersBefore(group, '', []) * anewTurnMs
+  const { homeNodes } = await parts.nameCache.ask(group.creator, callDeadline(parts), {
+    isFresh: isRefused,
+  })
+  return (
+    !hasKey(homeNodes, group.sequencer) ||
+    isGone(parts, sinceMs === undefined ? undefined : sinceMs + turnMs)
+  )
+}
+
+async function isGroupOver(
+  parts: MessengerParts,
+  group: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): Promise<boolean> {
+  const { transactions, timings, nameCache } = parts
+  if (!knowsMembers(parts, group)) return false
+  if (isNotHome(error) || isUnknownName(error)) {
+    try {
+      const { homeNodes } = await nameCache.ask(group.creator, callDeadline(parts), {
+        isFresh: true,
+      })
+      return !hasKey(homeNodes, group.sequencer)
+    } catch (failure) {
+      if (isUnknownName(failure)) return true
+      throw failure
+    }
+  }
+  const isOfMembers = transactions
+    .list('wishes')
+    .some((change) => change.group === group.key && ['add', 'remove'].includes(change.want))
+  const graceMs = isOfMembers ? 0 : timings.goneForRenewalsMs - timings.goneMs
+  return isGone(parts, sinceMs === undefined ? undefined : sinceMs + graceMs)
+}
+
+function isUnknownName(error: unknown): boolean {
+  return (
+    error instanceof ClientError &&
+    [error.code, error.details.refusal?.code].includes('unknown-name')
+  )
+}
+
+/** A device that has missed a commit would bring removed members back, and one that is being removed has no say. */
+function knowsMembers({ transactions }: MessengerParts, { key, conversation }: GroupRow): boolean {
+  const unproven = transactions.find('unproven', key)
+  return (
+    transactions.find('conversations', conversation)?.standing === 'open' &&
+    transactions.find('doubts', key) === undefined &&
+    !transactions.list('waiting').some((row) => row.group === key) &&
+    ![unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld)
+  )
 }

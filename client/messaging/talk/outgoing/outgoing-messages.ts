@@ -33,6 +33,8 @@ export interface Addressing {
   readonly names?: readonly string[]
   /** Only these devices of the names. */
   readonly devices?: readonly Uint8Array[]
+  /** Also names whose removal is announced get it. */
+  readonly includesRemoved?: boolean
   readonly isCopy?: boolean
   readonly isAside?: boolean
   readonly text?: string
@@ -83,10 +85,10 @@ export async function queueContent(
 async function withoutRemoved(
   transaction: Transaction,
   group: GroupRow,
-  { names = namesOf(group), text }: Addressing,
+  { names = namesOf(group), text, includesRemoved }: Addressing,
 ): Promise<string[]> {
   const current = transaction.find('groups', group.key) ?? group
-  const removed = names.filter((name) => isRemoved(current, name))
+  const removed = includesRemoved ? [] : names.filter((name) => isRemoved(current, name))
   if (text !== undefined) {
     for (const name of removed) {
       const reason = undeliveredReasons.left(name)

@@ -1,5 +1,6 @@
 /** Membership of a group where it differs from the MLS tree. docs/protocol/messages.md, "Removals". */
 import type { ContactRow, GroupRow } from '../storage/message-store.js'
+import type { Reading } from '../storage/transactions.js'
 
 /** Whether a member has announced the removal of `name`, and no commit has made it yet. */
 export function isRemoved({ removals = [] }: GroupRow, name: string): boolean {
@@ -23,4 +24,16 @@ export function mayReadmit(group: GroupRow, contact: ContactRow): boolean {
 export function activeNames(group: GroupRow): string[] {
   const names = new Set(group.members.map(({ name }) => name))
   return [...names].filter((name) => !isRemoved(group, name)).sort()
+}
+
+/** Returns the key of the group that has automatically taken over from `key`, or `key` itself. */
+export function currentGroupOf(reading: Reading, key: string): string {
+  const visited = new Set([key])
+  for (let current = key; ; ) {
+    const next = reading.find('conversations', current)?.continuedIn
+    if (next === undefined || visited.has(next) || !reading.find('conversations', next))
+      return current
+    visited.add(next)
+    current = next
+  }
 }

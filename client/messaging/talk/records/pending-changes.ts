@@ -86,8 +86,9 @@ export function giveUpChange(
 /** Groups that we are in and write in. */
 export function livingGroups(reading: Reading): GroupRow[] {
   return reading.list('groups').filter(({ conversation, isSuperseded }) => {
-    const standing = reading.find('conversations', conversation)?.standing
-    return !isSuperseded && (standing === 'open' || standing === 'request')
+    const { standing, continuedIn } = reading.find('conversations', conversation) ?? {}
+    const isReplaced = continuedIn !== undefined
+    return !isSuperseded && !isReplaced && (standing === 'open' || standing === 'request')
   })
 }
 

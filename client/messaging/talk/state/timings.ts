@@ -73,8 +73,10 @@ export interface Timings {
   readonly doubtMs: number
   /** After an update, keys are renewed in all small groups within this time, not at once. */
   readonly renewalSpreadMs: number
-  /** A node that orders the changes of a pair and has been silent for so long is taken for gone: the pair is made anew. */
+  /** A node that orders changes and has been silent for so long is taken for gone: the conversation moves to a new group. */
   readonly goneMs: number
+  /** The same for a group in which only renewals of keys wait. */
+  readonly goneForRenewalsMs: number
   /** Other members commit an announced removal after this time, if the member who announced it has not. */
   readonly removalTakeoverMs: number
   readonly keyPackageLifetimeMs: number
@@ -120,6 +122,7 @@ export const defaultTimings: Timings = {
   doubtMs: 2 * day,
   renewalSpreadMs: 3 * hour,
   goneMs: day,
+  goneForRenewalsMs: 14 * day,
   removalTakeoverMs: 2 * day,
   keyPackageLifetimeMs: 30 * day,
   lastResortLifetimeMs: 90 * day,
