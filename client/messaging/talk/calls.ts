@@ -1,4 +1,5 @@
 /** What the calls of a messenger do; `messenger.ts` documents them. */
+
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { ConversationMarks, Message } from './events.js'
@@ -22,6 +23,7 @@ import {
 } from './records/contacts.js'
 import { beginAfterFile, isOver, noteShown, timeOfEndings } from './records/endings.js'
 import { messageOf, putUpload } from './records/history.js'
+import { currentGroupOf } from './records/membership.js'
 import { conversationOf } from './records/views.js'
 import { historyPageMax } from './state/limits.js'
 import { callDeadline, type MessengerParts, pairKey, textKey } from './state/messenger-parts.js'
@@ -213,6 +215,7 @@ export function groups(parts: MessengerParts) {
       grouping.rename(parts, conversation, grouping.expectTitle(title)),
     recreate: async (conversation: string, reason: string) =>
       grouping.recreate(parts, conversation, expectReason(reason)),
+    currentGroup: (conversation: string) => currentGroupOf(parts.transactions, conversation),
     changeLink: (conversation: string, change: LinkChange) =>
       changeLink(parts, conversation, change),
     link: (conversation: string) => linkOf(parts, conversation),

@@ -201,6 +201,8 @@ export interface Messenger extends BringsMessages {
   rename(conversation: string, title: string): Promise<void>
   /** Goes on in a new group, when the old one cannot. Asks nodes. @returns the key of its conversation */
   recreate(conversation: string, reason: string): Promise<string>
+  /** Returns the key of the group that has automatically replaced this one, or the given key if none has. */
+  currentGroup(conversation: string): string
   /** Makes a link by which people can ask to come into a group, changes who comes in by it, or ends it. Any member may. */
   changeLink(conversation: string, change: LinkChange): Promise<void>
   /** @returns undefined: the group has no link @throws ClientError `refused` */

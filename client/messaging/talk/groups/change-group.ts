@@ -4,12 +4,13 @@ import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import { formerNamesMax } from '../../content/group-door.js'
 import { expectShowable } from '../../content/showable.js'
 import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
 import { expectGroup, namesOf, writingGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { activeNames, isAwaited } from '../records/membership.js'
+import { activeNames, currentGroupOf, isAwaited } from '../records/membership.js'
 import { putChange } from '../records/pending-changes.js'
 import { conversationOf } from '../records/views.js'
 import { callDeadline, type MessengerParts } from '../state/messenger-parts.js'
@@ -18,11 +19,18 @@ import type { ConversationRow, GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
-import { removeName } from './announced-removals.js'
+import { notifyRemoved, removeName } from './announced-removals.js'
+import { awaitReturn } from './departures.js'
 import { tellLink } from './group-link.js'
 import { queueLeftNote } from './left-notes.js'
 import { foundGroup, gatherPackages } from './new-group.js'
 import { foundPair } from './new-pair.js'
+import {
+  acceptSuccessor,
+  gatherSuccessorMembers,
+  remainingNames,
+  sequencerGoneReason,
+} from './successors.js'
 
 const visible = /[^\s\p{Default_Ignorable_Code_Point}]/u
 
@@ -189,8 +197,12 @@ export async function recreate(
     throw new ClientError('unknown-name', 'Conversation not found.')
   }
   const others = activeNames(old).filter((one) => one !== name)
-  expectTrusted(transactions, others)
-  const members = await gatherPackages(parts, others, callDeadline(parts))
+  const isAutomatic = reason === sequencerGoneReason
+  if (!isAutomatic) expectTrusted(transactions, others)
+  const gathered =
+    row.kind === 'pair'
+      ? { members: await gatherPackages(parts, others, callDeadline(parts)), absent: [] }
+      : await gatherSuccessorMembers(parts, old)
   return stepAsking(parts, async (transaction) => {
     const before = transaction.find('conversations', key)
     const current = transaction.find('groups', old.key)
@@ -199,14 +211,22 @@ export async function recreate(
     }
     if (row.kind === 'pair') {
       transaction.put('groups', { ...current, isSuperseded: true })
-      await foundPair(parts, transaction, others[0] ?? '', members)
+      await foundPair(parts, transaction, others[0] ?? '', gathered.members)
       return key
     }
+    // A successor or a removal may have arrived while we fetched key packages.
+    const continued = currentGroupOf(transaction, key)
+    if (continued !== key) return continued
+    const remaining = remainingNames(transaction, current)
+    const members = gathered.members.filter((member) => remaining.includes(member.name))
     const { kind, title } = row
     const group = await foundGroup(parts, transaction, { kind, title, members })
     putConversation(parts, transaction, group, title)
     const next = transaction.find('conversations', group.key)
-    const { lifetime, formerMembers } = before
+    const { lifetime } = before
+    const gone = namesOf(current).filter((one) => !remaining.includes(one))
+    const former = [...(before.formerMembers ?? []), ...gone].slice(-formerNamesMax)
+    const formerMembers = former.length > 0 ? former : undefined
     if (next && (lifetime || formerMembers)) {
       const kept = { ...(lifetime && { lifetime }), ...(formerMembers && { formerMembers }) }
       transaction.put('conversations', { ...next, ...kept })
@@ -215,6 +235,14 @@ export async function recreate(
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
     await queueContent(parts, transaction, current, { ...note, groupId: hexToBytes(group.key) })
+    for (const absent of gathered.absent.filter((one) => remaining.includes(one)))
+      awaitReturn(parts, transaction, group.key, absent)
+    if (isAutomatic) {
+      await acceptSuccessor(parts, transaction, key, { key: group.key, by: name })
+      return group.key
+    }
+    for (const removal of current.removals ?? [])
+      if (removal.by === name) await notifyRemoved(parts, transaction, key, removal.name)
     transaction.put('conversations', { ...before, successor: group.key })
     for (const conversation of [key, group.key]) {
       putNote(parts, transaction, { conversation, note: 'recreated', sender: name, text: reason })

@@ -187,6 +187,9 @@ export interface ConversationRow extends Row {
   readonly groups: readonly string[]
   /** The conversation that goes on instead. */
   readonly successor?: string
+  /** The successor, if it took over automatically; `../groups/successors.ts`. */
+  readonly continuedIn?: string
+  readonly successorOffers?: readonly SuccessorOffer[]
   /** Texts that came while it was a request, and their characters. */
   readonly requestTexts: number
   readonly requestCharacters?: number
@@ -215,6 +218,12 @@ export interface ConversationRow extends Row {
   readonly door?: DoorPart
   /** Names that were in the group and are out: no link lets them in by itself. */
   readonly formerMembers?: readonly string[]
+}
+
+/** An automatic successor that a member has named, and that this device has not joined yet. */
+export interface SuccessorOffer {
+  readonly key: string
+  readonly by: string
 }
 
 /** The link of a group, and who has come with it. */
@@ -335,6 +344,8 @@ export interface UnprovenRow extends Row, OrderedPart {
   readonly takenAtMs: number
   readonly attempts: number
   readonly dueAtMs: number
+  /** As in `PendingRow`. */
+  readonly silentSinceMs?: number | undefined
   /** Commits that came after it while the sequencer did not answer. They are asked about next, in this order. */
   readonly later?: readonly UnprovenRow[]
 }

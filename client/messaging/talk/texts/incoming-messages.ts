@@ -26,6 +26,7 @@ import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
 import { newPair } from '../groups/new-pair.js'
+import { offerSuccessor, sequencerGoneReason } from '../groups/successors.js'
 import { isOfItsName } from '../groups/unknown-members.js'
 import { resendHeldBefore, resendWanted, takeNotShown } from '../outgoing/held-texts.js'
 import { settleInvitations } from '../outgoing/invitations.js'
@@ -103,6 +104,16 @@ export async function takeApplication(
   if (content.kind === 'group-note' && content.note === 'removed') {
     const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }
     return acceptRemoval(parts, transaction, group.key, announcement)
+  }
+  if (
+    content.kind === 'group-note' &&
+    content.note === 'recreated' &&
+    content.text === sequencerGoneReason
+  ) {
+    return offerSuccessor(transaction, group.conversation, {
+      key: bytesToHex(content.groupId),
+      by: sender.name,
+    })
   }
   // What a member said before it was removed is still read; what it says afterwards it cannot encrypt.
   const conversation = transaction.find('conversations', group.conversation)
