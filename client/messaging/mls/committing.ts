@@ -7,6 +7,7 @@ import { leafToNodeIndex, toLeafIndex } from 'ts-mls/treemath.js'
 import { RefusedError, refusedBy } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { expectAddable } from './additions.js'
+import { encodeCommitData } from './commit-data.js'
 import { CertificationUnknown, type Engine } from './engine.js'
 import {
   decodeGroup,
@@ -33,6 +34,8 @@ export interface Change {
   readonly remove?: readonly number[]
   /** The roles after the commit. The caller checks that this device may make it. */
   readonly claim?: RoleClaim | undefined
+  /** Those of `remove` that go only because their names no longer list them. The commit carries them as authenticated data. */
+  readonly unlisted?: readonly number[]
 }
 
 export interface Committed {
@@ -70,7 +73,7 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
   const options = {
     extraProposals,
     ratchetTreeExtension: true,
-    ...(change.claim && { authenticatedData: encodeRoles(change.claim) }),
+    authenticatedData: encodeCommitData(change),
     groupInfoExtensions: roles
       ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }]
       : [],

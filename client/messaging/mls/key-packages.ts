@@ -58,6 +58,8 @@ export const textStateType = 0xf52e
 export const reactionType = 0xf52f
 /** Says that a device accepts the requester's signature in a forwarded join request. */
 export const signedRequestType = 0xf530
+/** Says that a device understands announced removals, and marks unlisted devices in its commits. */
+export const removalType = 0xf532
 
 /** What every device of Rookery can do, and says of itself. */
 export const capabilities: Capabilities = {
@@ -68,6 +70,7 @@ export const capabilities: Capabilities = {
     reactionType,
     signedRequestType,
     rolesType,
+    removalType,
   ],
   proposals: [],
   credentials: ['basic'],

@@ -20,6 +20,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { expectAddable } from './additions.js'
+import { decodeCommitData } from './commit-data.js'
 import { compressedKey } from './device-signatures.js'
 import { CertificationUnknown, type Engine, keyRetention } from './engine.js'
 import {
@@ -33,7 +34,7 @@ import {
   wipeTree,
 } from './group.js'
 import { factsOf } from './group-facts.js'
-import { type CommitSummary, decodeClaim, rolesAfter } from './roles.js'
+import { type CommitSummary, rolesAfter } from './roles.js'
 import { expectStillSound, leavesOf } from './tree-checks.js'
 
 /** What anybody can see of an MLS message who has opened its envelope. */
@@ -64,6 +65,8 @@ export type Received =
       /** Empty for who was removed itself. Whether their names list them, the caller finds out. */
       readonly added: readonly Member[]
       readonly removed: readonly Member[]
+      /** Leaf indices that the committer says it removed only because their names no longer list them. */
+      readonly unlistedLeaves: readonly number[]
       readonly isSelfRemoved: boolean
       /** It was removed and added again: a Welcome brings it back. */
       readonly isSelfRenewed: boolean
@@ -285,13 +288,21 @@ async function receiveCommit(
   const proposed = proposals.flatMap(({ proposal }) =>
     proposal.proposalType === 'add' ? [memberOf(0, proposal.add.keyPackage.leafNode)] : [],
   )
-  const claim = decodeClaim(message.authenticatedData)
+  const { claim, unlistedLeaves } = decodeCommitData(message.authenticatedData)
   const summary: CommitSummary = { sender: committer.name, added: proposed, removed, claim }
   if (isSelfRemoved) {
     // Its secrets are not for us. ts-mls would miss a removal whose leaf goes to a new member at once.
     const mls = { ...state, groupActiveState: { kind: 'removedFromGroup' } as const }
     const isSelfRenewed = proposals.some(({ proposal }) => isAdditionOf(proposal, engine.deviceKey))
-    const facts = { committer, added: [], removed, isSelfRemoved, isSelfRenewed, summary }
+    const facts = {
+      committer,
+      added: [],
+      removed,
+      unlistedLeaves,
+      isSelfRemoved,
+      isSelfRenewed,
+      summary,
+    }
     return { kind: 'commit', group: { mls }, ...facts }
   }
   const { ratchetTree } = result.newState
@@ -318,6 +329,7 @@ async function receiveCommit(
     committer,
     added,
     removed,
+    unlistedLeaves,
     isSelfRemoved,
     isSelfRenewed: false,
   }

@@ -28,7 +28,7 @@ export interface Roles extends RoleSettings {
   readonly seniority: readonly string[]
 }
 
-/** The authenticated data of a commit. */
+/** The roles as a commit states them. */
 export interface RoleClaim extends RoleSettings {
   /** This commit turns admins on. */
   readonly isFirst: boolean
@@ -53,7 +53,7 @@ export interface Device {
 /** Names a capability of a leaf, and the extension of a GroupInfo that holds the roles. */
 export const rolesType = 0xf531
 
-const rolesBytesMax = 32_768
+export const rolesBytesMax = 32_768
 
 export function encodeRoles(roles: Roles | RoleClaim): Uint8Array {
   return encode(wire.GroupRoles, {
@@ -71,16 +71,10 @@ export function decodeRoles(bytes: Uint8Array): Roles {
   return { ...settings, seniority: readNames(message.seniority) }
 }
 
-/** Returns undefined for the empty data of a client that knows no roles. */
-export function decodeClaim(bytes: Uint8Array): RoleClaim | 'malformed' | undefined {
-  if (bytes.length === 0) return undefined
-  try {
-    const { settings, message } = decode(bytes)
-    return { ...settings, isFirst: message.isFirst ?? false, requests: message.requests ?? [] }
-  } catch (error) {
-    if (error instanceof RefusedError) return 'malformed'
-    throw error
-  }
+/** @throws RefusedError */
+export function decodeClaim(bytes: Uint8Array): RoleClaim {
+  const { settings, message } = decode(bytes)
+  return { ...settings, isFirst: message.isFirst ?? false, requests: message.requests ?? [] }
 }
 
 function decode(bytes: Uint8Array): {

@@ -4,6 +4,7 @@ import { type Group, liveState } from './group.js'
 import {
   decodeKeyPackage,
   reactionType,
+  removalType,
   secretOrderType,
   signedRequestType,
   textStateType,
@@ -39,6 +40,11 @@ export function announcesReactions(group: Group, leafIndex: number): boolean {
 /** Whether a member's leaf says that its client accepts the signature in a forwarded join request. */
 export function acceptsSignedRequests(group: Group, leafIndex: number): boolean {
   return announces(group, leafIndex, signedRequestType)
+}
+
+/** Whether a member's leaf says that its client understands announced removals, and marks unlisted devices in its commits. */
+export function announcesRemovals(group: Group, leafIndex: number): boolean {
+  return announces(group, leafIndex, removalType)
 }
 
 function announces(group: Group, leafIndex: number, type: number): boolean {

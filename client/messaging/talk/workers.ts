@@ -1,6 +1,8 @@
 /** All that a messenger does by itself: one set of queues for each kind of work. */
+
 import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from './events.js'
+import { dueRemovals, runRemovals } from './groups/announced-removals.js'
 import { dueProofs, runProofs } from './groups/commit-proofs.js'
 import { dueDoubts, runDoubts } from './groups/doubts.js'
 import { dueUnanswered, runUnanswered } from './groups/joining.js'
@@ -8,6 +10,7 @@ import { dueKnocks, runKnocks } from './groups/knocks.js'
 import { dueDrafts, runDrafts } from './groups/new-pair.js'
 import { dueChanges, runChanges } from './groups/own-commits.js'
 import { dueSuccessions, runSuccessions } from './groups/role-changes.js'
+import { dueSuccessors, runSuccessors } from './groups/successors.js'
 import { dueAddresses, runAddresses } from './outgoing/direct-mode.js'
 import { dueLetters, runLetters } from './outgoing/outbox.js'
 import { followOwnDevices } from './records/contacts.js'
@@ -36,6 +39,8 @@ const kinds: readonly Kind[] = [
   { runningMax: 8, due: dueLetters, run: runLetters },
   { runningMax: 4, due: dueDrafts, run: runDrafts },
   { runningMax: 4, due: dueChanges, run: runChanges },
+  { runningMax: 1, due: dueRemovals, run: runRemovals },
+  { runningMax: 1, due: dueSuccessors, run: runSuccessors },
   { runningMax: 1, due: dueDoubts, run: runDoubts },
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },

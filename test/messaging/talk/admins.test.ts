@@ -182,6 +182,9 @@ t.test('contents of a member who ignores the roles are dropped', async (t) => {
   const lifetime = { seconds: 60, setAtMs }
   const link = { secret: random(16), entry: 'anybody' } as const
   await hostile(bob, { kind: 'group-note', note: 'renamed', text: 'Mine' })
+  for (const name of ['alice', 'bob']) {
+    await hostile(bob, { kind: 'group-note', note: 'removed', text: '', name })
+  }
   await hostile(bob, { kind: 'group-note', note: 'recreated', text: '', groupId: random(32) })
   await hostile(bob, { kind: 'group-link', id: random(16), link, setAtMs, former: [] })
   await hostile(bob, { kind: 'lifetime', id: random(16), lifetime, isKnown: true })
@@ -285,10 +288,12 @@ t.test('the longest-standing member succeeds the last admin', async (t) => {
       await bob.messenger.acceptRequest(key)
       await end(place, alice, key)
       await clock.pass(8 * hourMs)
-      for (const device of [bob, zoe]) t.strictSame(adminsAt(device, key), ['zoe'], device.name)
-      if (title !== 'who retires her name') {
-        t.strictSame(bob.messenger.conversation(key)?.members, ['zoe'], 'and removes her')
+      // A retired creator's node confirms no commit, so that group continues in a new one.
+      for (const device of [bob, zoe]) {
+        t.strictSame(adminsAt(device, device.messenger.currentGroup(key)), ['zoe'], device.name)
       }
+      const current = bob.messenger.conversation(bob.messenger.currentGroup(key))
+      t.strictSame(current?.members, ['zoe'], 'the former admin is out')
     })
   }
 })

@@ -156,6 +156,19 @@ t.test('a member who has said that she leaves is refused before she is removed',
   matches(t, bob.messenger.conversation(key), { title: 'Walks', members: ['alice', 'carol'] })
 })
 
+t.test('a removed member is refused while the sequencer is down', async (t) => {
+  const place = world(5012)
+  const { alice, bob, carol, key } = await three(place)
+  closeAtEnd(t, alice, bob)
+  const hostile = await takeOver(carol, key)
+  place.office.silent.add('alice')
+  await alice.messenger.remove(key, 'carol')
+  await place.clock.pass(hourMs)
+  await hostile(bob, text(place, 'Still here'))
+  t.strictSame(bob.messenger.conversation(key)?.members, ['alice', 'carol'], 'no commit yet')
+  t.strictSame(await bob.texts(key), [])
+})
+
 t.test('a member who is invited again can write again', async (t) => {
   const place = world(5005)
   const { clock } = place

@@ -3,13 +3,15 @@ import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import { formerNamesMax } from '../../content/group-door.js'
 import { hasVisibleCharacter } from '../../content/group-title.js'
 import { expectShowable } from '../../content/showable.js'
 import { expectWriting, queueContent } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
 import { expectGroup, namesOf, writingGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { forgetAdditionsOf, putChange } from '../records/pending-changes.js'
+import { activeNames, currentGroupOf, isAwaited } from '../records/membership.js'
+import { putChange } from '../records/pending-changes.js'
 import { conversationOf } from '../records/views.js'
 import { callDeadline, type MessengerParts } from '../state/messenger-parts.js'
 import { stepAsking } from '../state/step-asking.js'
@@ -17,12 +19,20 @@ import type { ConversationRow, GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
+import { notifyRemoved, removeName } from './announced-removals.js'
+import { awaitReturn } from './departures.js'
 import { tellLink } from './group-link.js'
 import { queueLeftNote } from './left-notes.js'
 import { foundGroup, gatherPackages } from './new-group.js'
 import { foundPair } from './new-pair.js'
-import { expectAllowed } from './permissions.js'
+import { expectAllowed, isAdmin, mayRecreate } from './permissions.js'
 import { firstClaim } from './role-changes.js'
+import {
+  acceptSuccessor,
+  gatherSuccessorMembers,
+  remainingNames,
+  sequencerGoneReason,
+} from './successors.js'
 
 /** @throws ClientError `invalid-input` */
 export function expectTitle(title: string): string {
@@ -113,11 +123,10 @@ export async function removeMember(
     if (name === parts.name)
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
     expectAllowed(group, parts.name, 'manage', 'remove members')
-    if (!namesOf(group).includes(name)) {
+    if (!namesOf(group).includes(name) && !isAwaited(group, name)) {
       throw new ClientError('unknown-name', `'${name}' is not in this group.`)
     }
-    forgetAdditionsOf(transaction, group.key, name)
-    putChange(parts, transaction, group.key, { want: 'remove', name })
+    await removeName(parts, transaction, group, name)
   })
 }
 
@@ -198,10 +207,19 @@ export async function recreate(
   if (row === undefined || old === undefined) {
     throw new ClientError('unknown-name', 'Conversation not found.')
   }
-  expectAllowed(old, name, 'manage', 'recreate it')
-  const others = namesOf(old).filter((one) => one !== name)
-  expectTrusted(transactions, others)
-  const members = await gatherPackages(parts, others, callDeadline(parts))
+  if (
+    old.roles &&
+    !(await stepAsking(parts, async (reading) => mayRecreate(parts, reading, old, name)))
+  ) {
+    expectAllowed(old, name, 'manage', 'recreate it')
+  }
+  const others = activeNames(old).filter((one) => one !== name)
+  const isAutomatic = reason === sequencerGoneReason
+  if (!isAutomatic) expectTrusted(transactions, others)
+  const gathered =
+    row.kind === 'pair'
+      ? { members: await gatherPackages(parts, others, callDeadline(parts)), absent: [] }
+      : await gatherSuccessorMembers(parts, old)
   return stepAsking(parts, async (transaction) => {
     const before = transaction.find('conversations', key)
     const current = transaction.find('groups', old.key)
@@ -210,19 +228,27 @@ export async function recreate(
     }
     if (row.kind === 'pair') {
       transaction.put('groups', { ...current, isSuperseded: true })
-      await foundPair(parts, transaction, others[0] ?? '', members)
+      await foundPair(parts, transaction, others[0] ?? '', gathered.members)
       return key
     }
+    // A successor or a removal may have arrived while we fetched key packages.
+    const continued = currentGroupOf(transaction, key)
+    if (continued !== key) return continued
+    const remaining = remainingNames(transaction, current)
+    const members = gathered.members.filter((member) => remaining.includes(member.name))
     const { kind, title } = row
     const claim = current.roles && {
       ...firstClaim(name),
-      admins: current.roles.admins,
+      admins: isAdmin(current, name) ? current.roles.admins : [name],
       rights: current.roles.rights,
     }
     const group = await foundGroup(parts, transaction, { kind, title, members, claim })
     putConversation(parts, transaction, group, title)
     const next = transaction.find('conversations', group.key)
-    const { lifetime, formerMembers } = before
+    const { lifetime } = before
+    const gone = namesOf(current).filter((one) => !remaining.includes(one))
+    const former = [...(before.formerMembers ?? []), ...gone].slice(-formerNamesMax)
+    const formerMembers = former.length > 0 ? former : undefined
     if (next && (lifetime || formerMembers)) {
       const kept = { ...(lifetime && { lifetime }), ...(formerMembers && { formerMembers }) }
       transaction.put('conversations', { ...next, ...kept })
@@ -231,6 +257,14 @@ export async function recreate(
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
     await queueContent(parts, transaction, current, { ...note, groupId: hexToBytes(group.key) })
+    for (const absent of gathered.absent.filter((one) => remaining.includes(one)))
+      awaitReturn(parts, transaction, group.key, absent)
+    if (isAutomatic) {
+      await acceptSuccessor(parts, transaction, key, { key: group.key, by: name })
+      return group.key
+    }
+    for (const removal of current.removals ?? [])
+      if (removal.by === name) await notifyRemoved(parts, transaction, key, removal.name)
     transaction.put('conversations', { ...before, successor: group.key })
     for (const conversation of [key, group.key]) {
       putNote(parts, transaction, { conversation, note: 'recreated', sender: name, text: reason })

@@ -16,7 +16,8 @@ import { tellNewOwnDevices } from '../outgoing/own-devices.js'
 import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { hasKey, keepGroup, openGroup } from '../records/group-states.js'
-import { forgetAdditions, giveUpChange } from '../records/pending-changes.js'
+import { isRemoved } from '../records/membership.js'
+import { giveUpChange } from '../records/pending-changes.js'
 import { commitTriesMax } from '../state/limits.js'
 import {
   callDeadline,
@@ -33,9 +34,11 @@ import type { Transaction } from '../storage/transactions.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
 import { isUpToDate } from './absence.js'
 import { admissionsOf, tellAdmissions } from './admissions.js'
+import { repeatAnnouncements } from './announced-removals.js'
 import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-order.js'
 import { askForSlot, type Slot } from './commit-slots.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
+import { followDepartures, isOnlyUnlisted } from './departures.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
@@ -58,11 +61,19 @@ export function dueChanges(parts: MessengerParts): WorkQueue[] {
     transactions.find('pendings', group) !== undefined ||
     isUnproven(transactions, group) ||
     !mayChange(parts, group)
-  const changes = transactions.list('wishes').filter(({ group }) => !isBusy(group))
+  const changes = possibleChanges(parts).filter(({ group }) => !isBusy(group))
   const ofChanges = changes.map((change) => {
     return { queue: change.group, dueAtMs: Math.max(readAtMs, changeDueAtMs(parts, change)) }
   })
   return soonest([...pendings, ...ofChanges])
+}
+
+/** An invitation of a name whose removal is announced waits until that removal is committed. */
+function possibleChanges({ transactions }: MessengerParts): GroupChangeRow[] {
+  return transactions.list('wishes').filter(({ group, want, name }) => {
+    const row = transactions.find('groups', group)
+    return want === 'remove' || row === undefined || !isRemoved(row, name)
+  })
 }
 
 function changeDueAtMs(parts: MessengerParts, { dueAtMs }: GroupChangeRow): number {
@@ -74,9 +85,9 @@ export async function runChanges(parts: MessengerParts, key: string): Promise<vo
   const pending = parts.transactions.find('pendings', key)
   if (pending !== undefined) return postPending(parts, pending)
   const nowMs = parts.clock.nowMs()
-  const due = parts.transactions
-    .list('wishes')
-    .filter((change) => change.group === key && changeDueAtMs(parts, change) <= nowMs)
+  const due = possibleChanges(parts).filter(
+    (change) => change.group === key && changeDueAtMs(parts, change) <= nowMs,
+  )
   const changes = await withoutForbidden(parts, key, due)
   const { addable, failed } = await gather(parts, key, changes)
   if (parts.signal.aborted) return
@@ -193,9 +204,12 @@ async function putPending(
   if (staying.length + added.length > groupDevicesMax) {
     throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
   }
+  const unlisted = remove
+    .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
+    .map(({ leafIndex }) => leafIndex)
   const contents: Change = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
-    ...(remove.length > 0 && { remove: removed }),
+    ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
   }
   const made = await commit(parts.engine, group, contents)
@@ -209,6 +223,7 @@ async function putPending(
     ...(made.welcome && { welcome: made.welcome }),
     ...(await sealForOrder(parts, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
+    ...(unlisted.length > 0 && { unlisted }),
     attempts: 0,
     dueAtMs: parts.clock.nowMs(),
   })
@@ -286,6 +301,8 @@ async function takeOwnCommit(
   transaction.put('unproven', await ownUnprovenOf(parts, transaction, before, pending))
   const after = keepGroup(transaction, next, { ...before, encrypted: 0 })
   forget(current)
+  const departure = { unlisted: pending.unlisted ?? [], mayReturn: true }
+  const explained = followDepartures(parts, transaction, before, after, departure)
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
@@ -295,7 +312,7 @@ async function takeOwnCommit(
   }
   await distribute(parts, transaction, before, pending)
   const admissions = admissionsOf(transaction, after)
-  noteMembers(parts, transaction, parts.name, before, after, admissions)
+  noteMembers(parts, transaction, parts.name, before, after, explained, admissions)
   await tellAdmissions(parts, transaction, after.key, admissions)
   await resendToNewDevices(parts, transaction, before, after, pending.added)
   await tellNewOwnDevices(parts, transaction, after.key, pending.added)
@@ -303,7 +320,7 @@ async function takeOwnCommit(
   await tellLink(parts, transaction, after, pending.added)
   await resendToReturned(parts, transaction, before, pending.added)
   noteReturns(parts, transaction, before, pending.added)
-  forgetAdditions(transaction, before, after)
+  await repeatAnnouncements(parts, transaction, after.key)
 }
 
 function isFulfilled(

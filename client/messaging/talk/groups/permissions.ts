@@ -83,8 +83,7 @@ export function isCommitAllowed(
   if (claim !== undefined && !areSameSettings(claim, roles)) {
     const isTakeover = areSameSettings(claim, { admins: [sender], rights: roles.rights })
     if (!isTakeover || added.length + removed.length > 0) return false
-    const isUnlisted = ({ name, deviceKey }: Device) => !parts.nameCache.isListed(name, deviceKey)
-    return successorOf(reading, group, isUnlisted) === sender
+    return isSuccessor(parts, reading, group, sender)
   }
   // Without its request, a member could lock a device out by adding it again and withholding the Welcome.
   const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(parts, group, bytes))
@@ -96,6 +95,28 @@ export function isCommitAllowed(
   return (
     removed.every((device) => device.name === sender || isRenewed(device)) &&
     added.every((device) => device.name === sender || isRenewed(device) || isInvited(device))
+  )
+}
+
+/** The successor may recreate a group too: the sequencer that would confirm her takeover may be gone. @throws NotAsked */
+export function mayRecreate(
+  parts: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  name: string,
+): boolean {
+  return may(group, name, 'manage') || isSuccessor(parts, reading, group, name)
+}
+
+/** @throws NotAsked */
+function isSuccessor(
+  { nameCache }: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  name: string,
+): boolean {
+  return (
+    successorOf(reading, group, (leaf) => !nameCache.isListed(leaf.name, leaf.deviceKey)) === name
   )
 }
 

@@ -11,7 +11,13 @@ import {
 import { expectWriting } from '../outgoing/outgoing-messages.js'
 import { expectTrusted } from '../records/contacts.js'
 import { expectGroup, hasKey, namesOf } from '../records/group-states.js'
-import { giveUpChange, livingGroups, putChange, type Wanted } from '../records/pending-changes.js'
+import {
+  changeKey,
+  giveUpChange,
+  livingGroups,
+  putChange,
+  type Wanted,
+} from '../records/pending-changes.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import { stepAsking } from '../state/step-asking.js'
 import type { WorkQueue } from '../state/work-queues.js'
@@ -84,7 +90,7 @@ export async function changeRoles(
       ([want, names]) => names.map((name) => ({ want: want as keyof typeof opposites, name })),
     )
     for (const one of wanted) {
-      transaction.remove('wishes', `${group.key}/${opposites[one.want]}/${one.name}/`)
+      transaction.remove('wishes', changeKey(group.key, { ...one, want: opposites[one.want] }))
       putChange(parts, transaction, group.key, one)
     }
     const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
@@ -201,7 +207,11 @@ export function dueSuccessions({ transactions, mail, name: ownName }: MessengerP
   }
   return livingGroups(transactions)
     .filter((group) => !may(group, ownName, 'manage'))
-    .filter(({ key }) => transactions.find('wishes', `${key}/succeed/${ownName}/`) === undefined)
+    .filter(
+      ({ key }) =>
+        transactions.find('wishes', changeKey(key, { want: 'succeed', name: ownName })) ===
+        undefined,
+    )
     .filter((group) => successorOf(transactions, group, isUnlisted) === ownName)
     .map(({ key }) => ({ queue: key, dueAtMs: 0 }))
 }

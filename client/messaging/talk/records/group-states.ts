@@ -60,8 +60,14 @@ function putGroup(
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
   const unchecked = marks.unchecked?.filter(isIn) ?? []
+  const key = bytesToHex(groupId)
+  const before = transaction.find('groups', key)
+  // The stored row is used, because the caller's `marks` may predate an announcement in the same step.
+  const hasLeaf = (name: string) => members.some((leaf) => leaf.name === name)
+  const removals = before?.removals?.filter(({ name }) => hasLeaf(name)) ?? []
+  const awaited = before?.awaited?.filter((name) => !hasLeaf(name)) ?? []
   const row: GroupRow = {
-    key: bytesToHex(groupId),
+    key,
     conversation,
     isConfirmed,
     isSuperseded,
@@ -73,10 +79,11 @@ function putGroup(
     ownLeaf,
     ...(roles && { roles, olderDevices }),
     ...(unchecked.length > 0 && { unchecked }),
+    ...(removals.length > 0 && { removals }),
+    ...(awaited.length > 0 && { awaited }),
   }
   transaction.put('states', { key: row.key, state })
   // Most messages change nothing else.
-  const before = transaction.find('groups', row.key)
   if (before === undefined || !isSameGroup(before, row)) transaction.put('groups', row)
   return row
 }

@@ -1,4 +1,5 @@
 /** What groups should become: rows that are worked off, one commit after the other, by `../groups/own-commits.ts`. */
+
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import { changesOfGroupMax } from '../state/limits.js'
@@ -6,6 +7,7 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ContactRow, GroupChangeRow, GroupRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { hasKey, leavesOf } from './group-states.js'
+import { isRemoved, mayReadmit } from './membership.js'
 
 export interface Wanted {
   readonly want: GroupChangeRow['want']
@@ -19,6 +21,10 @@ export interface Wanted {
 /** Of a contact whose registration nobody here has seen: another device of ours has told of it. The first one has the number 0. */
 export const unseenSequence = -1
 
+export function changeKey(group: string, { want, name, deviceKey }: Wanted): string {
+  return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
+}
+
 /** The same change twice is one. @throws ClientError `refused` when too many wait */
 export function putChange(
   parts: MessengerParts,
@@ -27,7 +33,7 @@ export function putChange(
   wanted: Wanted,
 ): void {
   const { want, name, deviceKey, request, delayMs = 0 } = wanted
-  const key = `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
+  const key = changeKey(group, wanted)
   if (transaction.find('wishes', key) !== undefined) return
   if (
     transaction.list('wishes').filter((change) => change.group === group).length >=
@@ -46,6 +52,11 @@ export function putChange(
     attempts: 0,
     dueAtMs: parts.clock.nowMs() + delayMs,
   })
+}
+
+/** Whether this device is going to commit the removal of a whole name, which was removed or has left. */
+export function isRemovalQueued(reading: Reading, group: string, name: string): boolean {
+  return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
 }
 
 /** Removes a change that cannot be made, and says so. @param reason a sentence */
@@ -77,8 +88,9 @@ export function giveUpChange(
 /** Groups that we are in and write in. */
 export function livingGroups(reading: Reading): GroupRow[] {
   return reading.list('groups').filter(({ conversation, isSuperseded }) => {
-    const standing = reading.find('conversations', conversation)?.standing
-    return !isSuperseded && (standing === 'open' || standing === 'request')
+    const { standing, continuedIn } = reading.find('conversations', conversation) ?? {}
+    const isReplaced = continuedIn !== undefined
+    return !isSuperseded && !isReplaced && (standing === 'open' || standing === 'request')
   })
 }
 
@@ -107,8 +119,8 @@ export function followRegistration(
         delayMs,
       })
     }
-    const isMember = contact.key === parts.name || leaves.length > 0
-    if (!isMember || !isTrusted) continue
+    const isMember = contact.key === parts.name || leaves.length > 0 || mayReadmit(group, contact)
+    if (!isMember || !isTrusted || isRemoved(group, contact.key)) continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
       putChange(parts, transaction, group.key, {
         want: 'add',
@@ -117,20 +129,6 @@ export function followRegistration(
         delayMs,
       })
     }
-  }
-}
-
-/**
- * A name that was removed from a group does not come back with a new device. If only devices went that its registration
- * no longer lists, the name stays a member, and its new device is added.
- */
-export function forgetAdditions(transaction: Transaction, before: GroupRow, after: GroupRow): void {
-  for (const { group, want, name, deviceKey } of transaction.list('wishes')) {
-    if (group !== after.key || want !== 'add' || deviceKey === undefined) continue
-    const had = leavesOf(before, name)
-    const listed = transaction.find('contacts', name)?.devices ?? []
-    const isOut = had.length > 0 && leavesOf(after, name).length === 0
-    if (isOut && had.some((key) => hasKey(listed, key))) forgetAdditionsOf(transaction, group, name)
   }
 }
 

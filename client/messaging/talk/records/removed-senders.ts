@@ -56,7 +56,10 @@ export function recordCommit(
     const isExpired = nowMs - atMs > recordMs && !current.has(key)
     if (isExpired && key.startsWith(prefixOf(after.key))) transaction.remove('returns', key)
   }
-  recordRemoval(transaction, after.key, before.members.filter(missingFrom(after)), nowMs)
+  for (const removed of before.members.filter(missingFrom(after))) {
+    const announcedMs = before.removals?.find(({ name }) => name === removed.name)?.atMs
+    recordRemoval(transaction, after.key, [removed], announcedMs ?? nowMs)
+  }
   for (const added of after.members.filter(missingFrom(before))) {
     transaction.remove('returns', keyOf(after.key, added))
   }
@@ -107,7 +110,8 @@ export function unlistedAtMs(
 /** Returns the time at which the device left the group or was removed, if it was. */
 export function removedAtMs(reading: Reading, group: GroupRow, sender: Member): number | undefined {
   const recordedMs = reading.find('returns', keyOf(group.key, sender))?.atMs
-  if (recordedMs !== undefined) return recordedMs
+  const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs
+  if (recordedMs !== undefined || announcedMs !== undefined) return recordedMs ?? announcedMs
   if (!hasKey(leavesOf(group, sender.name), sender.deviceKey)) return longAgo
   // A group that was recreated is still read, but later removals are made in its successors only.
   const visited = new Set<string>()

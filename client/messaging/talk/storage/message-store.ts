@@ -195,6 +195,9 @@ export interface ConversationRow extends Row {
   readonly groups: readonly string[]
   /** The conversation that goes on instead. */
   readonly successor?: string
+  /** The successor, if it took over automatically; `../groups/successors.ts`. */
+  readonly continuedIn?: string
+  readonly successorOffers?: readonly SuccessorOffer[]
   /** Texts that came while it was a request, and their characters. */
   readonly requestTexts: number
   readonly requestCharacters?: number
@@ -223,6 +226,12 @@ export interface ConversationRow extends Row {
   readonly door?: DoorPart
   /** Names that were in the group and are out: no link lets them in by itself. */
   readonly formerMembers?: readonly string[]
+}
+
+/** An automatic successor that a member has named, and that this device has not joined yet. */
+export interface SuccessorOffer {
+  readonly key: string
+  readonly by: string
 }
 
 /** The link of a group, and who has come with it. */
@@ -268,6 +277,17 @@ export interface LeafRow {
   readonly deviceKey: Uint8Array
 }
 
+/** A removal that was announced and is not committed yet. */
+export interface RemovalPart {
+  /** When the announcement arrived, by the nodes' clocks. */
+  readonly atMs: number
+  readonly name: string
+  /** The member who announced it. */
+  readonly by: string
+  /** When this device commits it, if no other device has. */
+  readonly dueAtMs: number
+}
+
 /** What is known of an MLS group without its secrets. */
 export interface GroupRow extends Row {
   readonly conversation: string
@@ -283,6 +303,9 @@ export interface GroupRow extends Row {
   readonly olderDevices?: readonly Uint8Array[]
   /** Keys of devices that are in it by the word of whoever invited us; `../groups/unknown-members.ts`. */
   readonly unchecked?: readonly Uint8Array[]
+  readonly removals?: readonly RemovalPart[]
+  /** Members that have no device in the group for now; `../groups/departures.ts`. */
+  readonly awaited?: readonly string[]
   /** Another member has written in it. */
   readonly isConfirmed: boolean
   /** Read, but not written in any more. */
@@ -316,6 +339,8 @@ export interface PendingRow extends Row, OrderedPart {
   /** Secret: the group once the commit has won. */
   readonly next: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
+  /** Indices of the leaves that it removes only because their names no longer list them. */
+  readonly unlisted?: readonly number[]
   /** The sequencer has not answered since then, by the nodes' clocks, while others did. */
   readonly silentSinceMs?: number | undefined
   readonly attempts: number
@@ -335,6 +360,8 @@ export interface UnprovenRow extends Row, OrderedPart {
   readonly takenAtMs: number
   readonly attempts: number
   readonly dueAtMs: number
+  /** As in `PendingRow`. */
+  readonly silentSinceMs?: number | undefined
   /** Commits that came after it while the sequencer did not answer. They are asked about next, in this order. */
   readonly later?: readonly UnprovenRow[]
 }

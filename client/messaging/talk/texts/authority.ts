@@ -7,7 +7,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { Content } from '../../content/content.js'
 import { isTitle } from '../../content/group-title.js'
 import type { Member } from '../../mls/group.js'
-import { type Action, isAdmin, may } from '../groups/permissions.js'
+import { type Action, isAdmin, may, mayRecreate } from '../groups/permissions.js'
 import { hasKey, leavesOf } from '../records/group-states.js'
 import { removalGraceMs, removedAtMs, unlistedAtMs } from '../records/removed-senders.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -81,18 +81,21 @@ function authorityEndMs(
 }
 
 function followsRule(
-  { name }: MessengerParts,
+  parts: MessengerParts,
   reading: Reading,
   { group, sender, content }: Arrival,
 ): boolean {
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false
+  if (content.kind === 'group-note' && content.note === 'recreated') {
+    return mayRecreate(parts, reading, group, sender.name)
+  }
   const action = actionOf(content)
   if (action !== undefined && !may(group, sender.name, action)) return false
   if (content.kind === 'deletion' && content.writer !== undefined)
     return isAdmin(group, sender.name)
-  if (rule.from === 'own-device') return sender.name === name
+  if (rule.from === 'own-device') return sender.name === parts.name
   return !(rule.from === 'unblocked' && isPair && reading.find('contacts', sender.name)?.isBlocked)
 }
 
@@ -108,7 +111,7 @@ function actionOf(content: Content): Action | undefined {
 function isInRange(reading: Reading, { sender, content }: Arrival): boolean {
   if (content.kind !== 'group-note') return true
   if (content.note === 'renamed') return isTitle(content.text)
-  if (content.note === 'left') return true
+  if (content.note !== 'recreated') return true
   // Otherwise a member could close a group by naming any other group as its successor.
   const successor = reading.find('conversations', bytesToHex(content.groupId))
   return successor === undefined || successor.creator === sender.name

@@ -1,4 +1,5 @@
 /** What others say in a group: texts, receipts, notes; applied in the step that decrypted it. */
+
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import {
@@ -20,10 +21,12 @@ import {
 import type { Received } from '../../mls/messages.js'
 import { announcesReactions, hasEarlierVersion, knowsTextStates } from '../../mls/versions.js'
 import { takeAdmission } from '../groups/admissions.js'
+import { acceptRemoval } from '../groups/announced-removals.js'
 import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
 import { newPair } from '../groups/new-pair.js'
+import { offerSuccessor, sequencerGoneReason } from '../groups/successors.js'
 import { isOfItsName } from '../groups/unknown-members.js'
 import { resendHeldBefore, resendWanted, takeNotShown } from '../outgoing/held-texts.js'
 import { settleInvitations } from '../outgoing/invitations.js'
@@ -112,6 +115,20 @@ export async function takeApplication(
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
   if (content.kind === 'profile') return takeProfile(parts, transaction, group, sender, content)
+  if (content.kind === 'group-note' && content.note === 'removed') {
+    const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }
+    return acceptRemoval(parts, transaction, group.key, announcement)
+  }
+  if (
+    content.kind === 'group-note' &&
+    content.note === 'recreated' &&
+    content.text === sequencerGoneReason
+  ) {
+    return offerSuccessor(transaction, group.conversation, {
+      key: bytesToHex(content.groupId),
+      by: sender.name,
+    })
+  }
   if (conversation !== undefined) {
     await apply(parts, transaction, { ...scene, conversation }, content)
   } else if (content.kind === 'text' || content.kind === 'edit') {
@@ -369,6 +386,8 @@ function afterNote(
       return { ...conversation, title: content.text }
     case 'recreated':
       return { ...conversation, successor: bytesToHex(content.groupId) }
+    case 'removed':
+      return conversation
     case 'left':
       // Another device of ours said so: it is for all of them.
       return sender === parts.name ? { ...conversation, standing: 'left' } : conversation
