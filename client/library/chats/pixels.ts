@@ -2,6 +2,7 @@
 import { ClientError } from '../../core/errors.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
 import { turnIn } from '../../messaging/files/picture-details/turn.js'
+import { pictureSizeOf } from '../../messaging/files/picture-size.js'
 import { noPicture } from './fitting-picture.js'
 
 export interface Pixels {
@@ -25,10 +26,8 @@ export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
   const { default: png } = await import('pngjs')
   const { default: jpeg } = await import('jpeg-js')
   try {
-    if (type === 'image/png') {
-      expectReadable(bigEndian(content, 16), bigEndian(content, 20))
-      return { ...png.PNG.sync.read(Buffer.from(content)), turn: 1 }
-    }
+    expectReadable(content)
+    if (type === 'image/png') return { ...png.PNG.sync.read(Buffer.from(content)), turn: 1 }
     const limits = { maxResolutionInMP: megapixelsMax, maxMemoryUsageInMB: 1_024 }
     const read = jpeg.decode(content, { useTArray: true, ...limits })
     // EXIF, after the last zero of its name.
@@ -40,12 +39,10 @@ export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
   }
 }
 
-function bigEndian(content: Uint8Array, at: number): number {
-  return Buffer.from(content.subarray(at, at + 4)).readUInt32BE()
-}
-
-function expectReadable(width: number, height: number): void {
-  if (width * height <= megapixelsMax * 1_000_000) return
+function expectReadable(content: Uint8Array): void {
+  const size = pictureSizeOf(content)
+  if (size === undefined) throw noPicture(undefined)
+  if (size.pixels <= megapixelsMax * 1_000_000) return
   throw new ClientError(
     'invalid-input',
     `This picture is too large: the limit is ${megapixelsMax} megapixels.`,

@@ -1,5 +1,6 @@
 /** `smallPicture` in a page. */
 import { fittingPicture, noPicture } from '../chats/fitting-picture.js'
+import { decodePicture } from './decode-picture.js'
 
 /**
  * Cuts a square out of the middle of a picture, and makes it small: for `profiles.set`. Where it was taken, and with which
@@ -7,12 +8,9 @@ import { fittingPicture, noPicture } from '../chats/fitting-picture.js'
  * @throws ClientError `invalid-input`: the browser cannot read it as a picture
  */
 export async function smallPicture(file: Blob): Promise<Uint8Array> {
-  // Turned as its camera was held.
-  const whole = await createImageBitmap(file, { imageOrientation: 'from-image' }).catch(
-    (cause: unknown) => {
-      throw noPicture(cause)
-    },
-  )
+  const whole = await decodePicture(file).catch((cause: unknown) => {
+    throw noPicture(cause)
+  })
   try {
     return await fittingPicture(async (side, quality) => {
       const canvas = new OffscreenCanvas(side, side)

@@ -1,5 +1,15 @@
 /** Which files the page shows, by what they hold. A drawing or a page could run scripts: it is only saved. */
+import { concatBytes } from '../../../proto/basics/bytes.js'
+import { pictureLimits } from '../../library/chats/picture-limits.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
+import { isWithinPixelLimit, pictureSizeOf } from '../../messaging/files/picture-size.js'
+
+/** Previews are shown unasked, also those of strangers. Rookery draws them with at most 48 pixels a side. */
+const previewPixelsMax = 256 * 256
+/** Small files load without a tap in accepted chats. A screenshot of a 5K display fits. */
+const smallFilePixelsMax = 4_096 * 4_096
+/** The reader has asked for a larger file. A photo of 64 megapixels fits, and takes 256 MB when it is decoded. */
+const largeFilePixelsMax = 8_192 * 8_192
 
 const endings: Readonly<Record<string, string>> = {
   'image/jpeg': 'jpg',
@@ -9,17 +19,28 @@ const endings: Readonly<Record<string, string>> = {
   'image/avif': 'avif',
 }
 
-/** @param head its first bytes @returns undefined: it is none that the page shows */
+/** @param head its first bytes @returns undefined: it is none that the page sends as a picture */
 export function pictureTypeOf(head: Uint8Array): string | undefined {
   const type = mediaTypeOf(head)
   return Object.hasOwn(endings, type) ? type : undefined
 }
 
-/** @param parts at least the first one whole @returns undefined: the page does not show it */
+/** Returns the picture in a received file, or undefined if the file is none that the page may decode. */
 export function pictureOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
-  const [head] = parts
-  const type = head && pictureTypeOf(head)
-  return type === undefined ? undefined : new Blob([...parts], { type })
+  const content = concatBytes(...parts)
+  const isSmall = content.length <= pictureLimits.bytesMax
+  return checkedPicture(content, isSmall ? smallFilePixelsMax : largeFilePixelsMax)
+}
+
+/** Returns the preview that came with a message, or undefined if the page may not decode it. */
+export function previewOf(preview: Uint8Array): Blob | undefined {
+  return checkedPicture(preview, previewPixelsMax)
+}
+
+function checkedPicture(content: Uint8Array, pixelsMax: number): Blob | undefined {
+  const size = pictureSizeOf(content)
+  if (size === undefined || !isWithinPixelLimit(size, pixelsMax)) return undefined
+  return new Blob([new Uint8Array(content)], { type: size.type })
 }
 
 /** What a picture is saved as. Its end says what it is, whatever its sender has called it. */

@@ -6,6 +6,7 @@ import {
   previewLimits,
   sizeWithin,
 } from '../../library/chats/picture-limits.js'
+import { decodePicture } from '../../library/page/decode-picture.js'
 
 export interface DrawnPicture {
   readonly content: Blob
@@ -23,8 +24,7 @@ export interface SmallerPicture extends DrawnPicture {
 
 /** @throws DOMException when the browser cannot read it as a picture */
 export async function smallerPicture(file: Blob): Promise<SmallerPicture> {
-  // Turned as its camera was held.
-  const whole = await createImageBitmap(file, { imageOrientation: 'from-image' })
+  const whole = await decodePicture(file)
   try {
     const drawn = await within(whole, pictureLimits)
     const { content } = await within(whole, previewLimits)

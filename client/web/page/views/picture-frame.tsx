@@ -1,7 +1,7 @@
 /** The place of a picture in a chat. It has its size before the picture is there, so that nothing jumps. */
 import type { ComponentChildren, RefObject } from 'preact'
 import { useMemo } from 'preact/hooks'
-import { pictureOf } from '../picture-types.js'
+import { previewOf } from '../picture-types.js'
 import { useObjectUrl } from './use-object-url.js'
 
 const widthMax = 300
@@ -22,7 +22,7 @@ interface PictureFrameProps {
 
 export function PictureFrame(props: PictureFrameProps) {
   const { frame, id, preview, width, height, children } = props
-  const small = useMemo(() => preview && pictureOf([new Uint8Array(preview)]), [id])
+  const small = useMemo(() => preview && previewOf(preview), [id])
   const url = useObjectUrl(small)
   const isKnown = width !== undefined && height !== undefined
   return (

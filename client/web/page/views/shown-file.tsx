@@ -65,7 +65,7 @@ export function ShownPicture({ message, file, isAccepted, files, frame }: ShownP
           </span>
         </button>
       )}
-      {/* Its sender has called something else a picture. */}
+      {/* The file is no picture, or the page may not decode it. */}
       {content !== undefined && picture === undefined && (
         <button type="button" class="open" onClick={() => saveFile(content, name)}>
           <span class="chip">

@@ -1,0 +1,20 @@
+/** Decodes a picture that the user has chosen, in a page. */
+import { pictureSizeOf } from '../../messaging/files/picture-size.js'
+
+/** The largest cameras of phones have 200 megapixels. */
+const pixelsMax = 210_000_000
+/** Enough for the headers of any photo. The user may choose a file that does not fit into memory. */
+const measuredBytesMax = 64 * 2 ** 20
+
+/**
+ * Returns the picture, or the first frame of an animation, turned as its camera was held. Formats that `pictureSizeOf` does not
+ * measure, such as HEIC, are left to the limits of the browser.
+ * @throws DOMException if the picture has too many pixels, or the browser cannot read it
+ */
+export async function decodePicture(file: Blob): Promise<ImageBitmap> {
+  const size = pictureSizeOf(new Uint8Array(await file.slice(0, measuredBytesMax).arrayBuffer()))
+  if (size !== undefined && size.pixels > pixelsMax) {
+    throw new DOMException('This picture has too many pixels.', 'InvalidStateError')
+  }
+  return createImageBitmap(file, { imageOrientation: 'from-image' })
+}

@@ -1,0 +1,136 @@
+/**
+ * Measures a picture without decoding it. A few bytes can describe gigabytes of pixels.
+ *
+ * Libraries that read dimensions stop at the first header, which a hostile sender can make differ from what a decoder allocates:
+ * a GIF frame may exceed its screen, and a PNG or JPEG may have a second header. So this module visits every header in the file.
+ * It does not measure AVIF and HEIC, whose containers need not state the size of the video frames inside.
+ */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { wordAt } from './picture-details/plain-picture.js'
+
+export interface PictureSize {
+  /** The media type that browsers infer from the first bytes, whatever type was declared. */
+  readonly type: string
+  /** The largest width times the largest height that any header states; infinite if the cost of decoding has no known bound. */
+  readonly pixels: number
+  /** More than 1 in an animation. */
+  readonly frames: number
+}
+
+interface Measurement {
+  width: number
+  height: number
+  frames: number
+}
+
+/** Adds what the headers state to `found`. Throws a RangeError if the file ends early. */
+type Measure = (view: DataView, found: Measurement) => void
+
+const formats: readonly (readonly [type: string, signature: RegExp, measure: Measure])[] = [
+  ['image/jpeg', /^ffd8ff/, measureJpeg],
+  ['image/png', /^89504e470d0a1a0a/, measurePng],
+  ['image/gif', /^474946383[79]61/, measureGif],
+  ['image/webp', /^52494646.{8}57454250565038/, measureWebp],
+]
+
+/** Encoders write about ten scans. Each one makes a decoder visit every pixel again. */
+const jpegScansMax = 64
+
+/** Returns the size of a JPEG, PNG, GIF or WebP, or undefined for other formats and for a file that states no size. */
+export function pictureSizeOf(content: Uint8Array): PictureSize | undefined {
+  const head = bytesToHex(content.subarray(0, 16))
+  const format = formats.find(([, signature]) => signature.test(head))
+  if (format === undefined) return undefined
+  const [type, , measure] = format
+  const found = { width: 0, height: 0, frames: 0 }
+  try {
+    measure(new DataView(content.buffer, content.byteOffset, content.length), found)
+  } catch (error) {
+    // The file ends here. Browsers show what came before, so the headers read so far count.
+    if (!(error instanceof RangeError)) throw error
+  }
+  const pixels = found.width * found.height
+  return pixels > 0 ? { type, pixels, frames: Math.max(1, found.frames) } : undefined
+}
+
+/**
+ * Whether a picture may be decoded under a limit. An animation may have a quarter of the pixels, because a decoder holds several
+ * frames at once, and 16 times the limit in all its frames together.
+ */
+export function isWithinPixelLimit({ pixels, frames }: PictureSize, pixelsMax: number): boolean {
+  if (frames === 1) return pixels <= pixelsMax
+  return pixels <= pixelsMax / 4 && pixels * frames <= pixelsMax * 16
+}
+
+function include(found: Measurement, width: number, height: number): void {
+  found.width = Math.max(found.width, width)
+  found.height = Math.max(found.height, height)
+}
+
+function nameAt({ buffer, byteOffset, byteLength }: DataView, at: number): string {
+  return wordAt(new Uint8Array(buffer, byteOffset, byteLength), at, 4)
+}
+
+/** ITU-T T.81, annex B. Like libjpeg, this skips whatever stands between segments, which includes the data of scans. */
+function measureJpeg(view: DataView, found: Measurement): void {
+  for (let at = 2, scans = 0; ; ) {
+    const marker = view.getUint8(at) === 0xff ? view.getUint8(at + 1) : 0
+    if (marker === 0xd9) return
+    if (marker <= 0x01 || marker === 0xff || (marker >= 0xd0 && marker <= 0xd8)) {
+      at += 1
+      continue
+    }
+    const isFrame = marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker)
+    if (isFrame) include(found, view.getUint16(at + 7), view.getUint16(at + 5))
+    if (marker === 0xda) scans += 1
+    if (scans > jpegScansMax) found.width = Number.POSITIVE_INFINITY
+    // Decoders skip only the marker if it is a reserved one, and a length there could hide further scans.
+    at += 2 + (marker < 0xc0 ? 0 : view.getUint16(at + 2))
+  }
+}
+
+/** Decoders refuse an animation frame that exceeds the size in `IHDR`. */
+function measurePng(view: DataView, found: Measurement): void {
+  for (let at = 8; nameAt(view, at + 4) !== 'IEND'; at += 12 + view.getUint32(at)) {
+    const name = nameAt(view, at + 4)
+    if (name === 'IHDR') include(found, view.getUint32(at + 8), view.getUint32(at + 12))
+    if (name === 'fcTL') found.frames += 1
+  }
+}
+
+/** Browsers enlarge the screen of a GIF for a frame that does not fit on it. */
+function measureGif(view: DataView, found: Measurement): void {
+  const short = (at: number) => view.getUint16(at, true)
+  const paletteBytes = (flags: number) => (flags & 0x80 ? 6 << (flags & 7) : 0)
+  include(found, short(6), short(8))
+  let at = 13 + paletteBytes(view.getUint8(10))
+  for (let block = view.getUint8(at); block !== 0x3b; block = view.getUint8(at)) {
+    if (block === 0x2c) {
+      include(found, short(at + 1) + short(at + 5), short(at + 3) + short(at + 7))
+      found.frames += 1
+      at += 11 + paletteBytes(view.getUint8(at + 9))
+    } else if (block === 0x21 && (view.getUint8(at + 1) !== 0xf9 || view.getUint8(at + 2) === 4)) {
+      at += 2
+    } else {
+      // Decoders disagree on where the next frame begins after a malformed block.
+      found.width = Number.POSITIVE_INFINITY
+      return
+    }
+    while (view.getUint8(at) > 0) at += 1 + view.getUint8(at)
+    at += 1
+  }
+}
+
+/** RFC 9649. Decoders refuse an animation frame that exceeds the canvas in `VP8X`. */
+function measureWebp(view: DataView, found: Measurement): void {
+  const word = (at: number) => view.getUint32(at, true)
+  for (let at = 12; at < 8 + word(4); at += 8 + word(at + 4) + (word(at + 4) % 2)) {
+    const name = nameAt(view, at)
+    if (name === 'VP8X') include(found, 1 + (word(at + 11) >>> 8), 1 + (word(at + 14) >>> 8))
+    if (name === 'VP8 ') include(found, word(at + 14) & 0x3fff, (word(at + 14) >>> 16) & 0x3fff)
+    if (name === 'VP8L') {
+      include(found, 1 + (word(at + 9) & 0x3fff), 1 + ((word(at + 9) >>> 14) & 0x3fff))
+    }
+    if (name === 'ANMF') found.frames += 1
+  }
+}
