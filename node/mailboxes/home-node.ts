@@ -25,7 +25,7 @@ export interface HomeNodeParts {
   readonly look: (name: string) => Known
   readonly mailboxes: Pick<
     Mailboxes,
-    'store' | 'placed' | 'isByStranger' | 'isFullOfContacts' | 'leaveWords'
+    'store' | 'placed' | 'isByStranger' | 'isFullOfContacts' | 'leaveWords' | 'wordsOf'
   >
   readonly rates: Pick<MessageRates, 'ofRecipient' | 'ofStrangers'>
   readonly arrivals: ArrivalHints
@@ -66,6 +66,10 @@ export interface HomeNode {
     device: Uint8Array,
     given: readonly ContactWord[],
   ): Promise<Omit<ContactWordsAnswer, 'kind'>>
+  /** Returns the valid contact tokens of a name, latest first. */
+  wordsOf(name: string): readonly ContactWord[]
+  /** Records that holders of the name's contact token have used up a quota. `leaveWords` reports that to its devices. */
+  markFlooded(name: string): void
   /** Stores a message from another node, which gets a refusal as its answer. */
   takeRelayed(message: RelayedMessage): Promise<RelayOutcome>
   readonly counts: { readonly stored: number; readonly refused: number }
@@ -80,7 +84,11 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
   function noteFlood(name: string, { code }: RefusedError): void {
     const isFlood =
       code === 'rate-limited' || (code === 'mailbox-full' && mailboxes.isFullOfContacts(name))
-    if (isFlood && !flooded.has(name) && flooded.size < floodedMax) flooded.set(name, 0)
+    if (isFlood) markFlooded(name)
+  }
+
+  function markFlooded(name: string): void {
+    if (!flooded.has(name) && flooded.size < floodedMax) flooded.set(name, 0)
   }
 
   function isHomeOf({ homeNodes }: Registration): boolean {
@@ -129,6 +137,8 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
     isHomeOf,
     keep,
     placed: (message, order) => mailboxes.placed(message, order),
+    wordsOf: (name) => mailboxes.wordsOf(name),
+    markFlooded,
     async leaveWords(name, device, given) {
       const words = await mailboxes.leaveWords(name, device, given)
       const number = words[0]?.number ?? 0

@@ -157,6 +157,11 @@ export class Mailboxes {
     return reading(() => this.#words.isByStranger(message))
   }
 
+  /** Returns the valid contact tokens of a name, latest first. */
+  wordsOf(name: string): readonly ContactWord[] {
+    return reading(() => this.#words.of(name))
+  }
+
   /** Whether contacts of a name have taken more than strangers leave them in any case. */
   isFullOfContacts(name: string): boolean {
     const { messagesPerName, bytesPerName, strangersPart } = this.#settings

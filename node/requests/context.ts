@@ -49,7 +49,7 @@ export interface HandlerParts {
     MessageService,
     'mailboxes' | 'home' | 'relay' | 'rates' | 'take' | 'now' | 'date' | 'lead'
   >
-  readonly shelf: Pick<ShelfService, 'put' | 'take' | 'state'>
+  readonly shelf: Pick<ShelfService, 'put' | 'take' | 'state' | 'isFullOfContacts'>
   readonly rings: Pick<RingService, 'publicKey' | 'keepAddress' | 'keepNumber'>
   readonly invitations: Pick<Invitations, 'vouch' | 'leave'>
   readonly polls: Pick<Polls, 'open' | 'keep' | 'read' | 'draw' | 'sign' | 'cast' | 'page'>

@@ -1,13 +1,14 @@
 /**
  * Shelve, TakePiece and ShelfState: files that wait at a home node. docs/protocol/messages.md, "Files"
  *
- * Limits: `shelf.nameBytesPerSecond` for one name, whoever sends them; the room of the shelf (shelf/settings.ts); pieces
- * are given only while few answers wait for the mixnet.
+ * Limits: `shelf.nameBytesPerSecond` for one name, and the room of the shelf, of which strangers get a part
+ * (shelf/settings.ts); pieces are given only while few answers wait for the mixnet.
  * Refusals: Shelve `unknown-name`, `not-ready`, `not-home`, `rate-limited`, `malformed` (another file or piece has its
  * place), `oversized`, `mailbox-full`, `busy`; TakePiece `stale`, `malformed`, `oversized`, `busy`; ShelfState none.
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
+import { isFileOfStranger } from '../../proto/requests/contact-file-id.js'
 import { notHome } from '../mailboxes/home-node.js'
 import type { Handler } from './context.js'
 
@@ -19,7 +20,16 @@ export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _aske
   if (!home.isHomeOf(home.registration(body.name))) {
     throw notHome('Files for this name are at its home nodes.')
   }
-  return { kind: 'shelve', untilMs: await shelf.put(body) }
+  const { name, fileId } = body
+  const isByStranger = isFileOfStranger(fileId, name, home.wordsOf(name))
+  try {
+    return { kind: 'shelve', untilMs: await shelf.put({ ...body, isByStranger }) }
+  } catch (error) {
+    // A blocked contact still has the token. The name's devices replace it when they learn of the flood.
+    const isFull = error instanceof RefusedError && error.code === 'mailbox-full'
+    if (isFull && !isByStranger && shelf.isFullOfContacts(name)) home.markFlooded(name)
+    throw error
+  }
 }
 
 /** Whoever knows the id may ask: this node does not learn who that is. */

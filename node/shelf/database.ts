@@ -11,7 +11,7 @@ const applicationId = 0x52736866
  * - files: those of which some piece is there. What stands for ids and names is in shelf-keys.ts; bytes: of the pieces
  *   that are there, `there` of them; expires_at_ms: a whole hour, by the clock of mailboxes/steady-clock.ts.
  * - pieces: as their senders encrypted them.
- * - owners: what the files of a name take.
+ * - owners: what the files of a name take, in one row for its contacts and one for strangers.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE files (

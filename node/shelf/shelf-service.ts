@@ -31,6 +31,8 @@ export interface ShelfService {
   /** @throws RefusedError as Shelf.take */
   take(fileId: Uint8Array, number: number): Uint8Array | undefined
   state(fileId: Uint8Array): FileOnShelf | undefined
+  /** See Shelf.isFullOfContacts. */
+  isFullOfContacts(name: string): boolean
   counts(): ShelfCounts
   /** Resolves when nothing is being stored or removed any more. */
   close(): Promise<void>
@@ -42,10 +44,12 @@ const namesMax = 100_000
 export function createShelfService(parts: ShelfServiceParts): ShelfService {
   const { database, settings, clock, retentionMs, timers, onFault } = parts
   const shelf = openShelf({ database, settings, ownerKey: ownerKeys(parts.nodeSeed) })
-  const ofName = createKeyedTokenBuckets<string>(
-    { perSecond: settings.nameBytesPerSecond, burst: settings.nameBytesBurst },
-    namesMax,
-  )
+  const rateOf = (part: number) =>
+    createKeyedTokenBuckets<string>(
+      { perSecond: settings.nameBytesPerSecond * part, burst: settings.nameBytesBurst * part },
+      namesMax,
+    )
+  const [ofName, ofStrangers] = [rateOf(1), rateOf(settings.strangersPart)]
   const stopSweeping = startSweeping({
     timers,
     sweepMs: settings.sweepMs,
@@ -57,9 +61,16 @@ export function createShelfService(parts: ShelfServiceParts): ShelfService {
     const nowMs = clock.now()
     const earlier = shelf.earlier(piece, nowMs)
     if (earlier !== undefined) return earlier
-    const waitMs = ofName.take(piece.name, nowMs, piece.piece.length)
-    if (waitMs === 0) return shelf.put(piece, nowMs, retentionMs())
-    throw new RefusedError('rate-limited', 'Too many files for this name. Try again later.', waitMs)
+    for (const rate of piece.isByStranger ? [ofStrangers, ofName] : [ofName]) {
+      const waitMs = rate.take(piece.name, nowMs, piece.piece.length)
+      if (waitMs === 0) continue
+      throw new RefusedError(
+        'rate-limited',
+        'Too many files for this name. Try again later.',
+        waitMs,
+      )
+    }
+    return shelf.put(piece, nowMs, retentionMs())
   }
 
   return {
@@ -69,6 +80,7 @@ export function createShelfService(parts: ShelfServiceParts): ShelfService {
       const file = shelf.state(fileId, clock.now())
       return file && { ...file, untilMs: file.untilMs + clock.lead() }
     },
+    isFullOfContacts: (name) => shelf.isFullOfContacts(name),
     counts: () => shelf.counts(),
     async close() {
       await stopSweeping()

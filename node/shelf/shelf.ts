@@ -11,7 +11,10 @@ import { faulting } from '../store/fault.js'
 import type { ShelfSettings } from './settings.js'
 import { fileKey } from './shelf-keys.js'
 
-export type NewPiece = Omit<ShelveBody, 'kind'>
+export interface NewPiece extends Omit<ShelveBody, 'kind'> {
+  /** Whether the file takes the strangers' share of the name's quota. The first piece decides that for the whole file. */
+  readonly isByStranger: boolean
+}
 
 export interface ShelfCounts {
   /** Of which some piece is there. */
@@ -23,7 +26,7 @@ export interface ShelfCounts {
 
 export interface ShelfParts {
   readonly database: MailboxDatabase
-  readonly settings: Pick<ShelfSettings, 'bytesPerName' | 'bytesMax'>
+  readonly settings: Pick<ShelfSettings, 'bytesPerName' | 'strangersPart' | 'bytesMax'>
   /** What stands for a name: shelf-keys.ts. */
   readonly ownerKey: (name: string) => Uint8Array
 }
@@ -120,6 +123,14 @@ export class Shelf {
     return true
   }
 
+  /** Whether the files of contacts take more than the part of the quota that strangers cannot use. */
+  isFullOfContacts(name: string): boolean {
+    const { bytesPerName, strangersPart } = this.#parts.settings
+    return (
+      reading(() => this.#usedBy(this.#owners(name).contacts)) > bytesPerName * (1 - strangersPart)
+    )
+  }
+
   counts(): ShelfCounts {
     const { files, bytes } = this.#all
     const filled = takenBy(this.#all) / this.#parts.settings.bytesMax
@@ -137,9 +148,10 @@ export class Shelf {
     if (file.untilMs <= nowMs) {
       throw new RefusedError('busy', 'This file has expired.', expiredRetryMs)
     }
-    const isSame =
-      file.pieces === pieces && equalBytes(plainBytes(file.ownerKey), this.#owner(name))
-    if (isSame) return file
+    const isOfName = Object.values(this.#owners(name)).some((key) =>
+      equalBytes(plainBytes(file.ownerKey), key),
+    )
+    if (isOfName && file.pieces === pieces) return file
     throw new RefusedError('malformed', 'There is already another file with this id.')
   }
 
@@ -161,9 +173,13 @@ export class Shelf {
     if ((before?.bytes ?? 0) + length > fileBytesMax) {
       throw new RefusedError('oversized', `A file has at most ${fileBytesMax} bytes.`)
     }
-    this.#expectRoom(one, before === undefined)
+    const { contacts, strangers } = this.#owners(one.name)
+    const isByStranger = before
+      ? equalBytes(plainBytes(before.ownerKey), strangers)
+      : one.isByStranger
+    this.#expectRoom({ ...one, isByStranger }, before === undefined)
     const { insertFile, insertPiece, addPiece, addToOwner } = this.#statements
-    const ownerKey = this.#owner(one.name)
+    const ownerKey = isByStranger ? strangers : contacts
     const untilMs = before?.untilMs ?? toWholeHours(nowMs + retentionMs)
     const file =
       before?.file ??
@@ -176,17 +192,25 @@ export class Shelf {
   }
 
   /** Of a new file the other pieces need room as well: better no upload than half of one. */
-  #expectRoom({ name, pieces, piece }: NewPiece, isNewFile: boolean): void {
-    const { bytesPerName, bytesMax } = this.#parts.settings
+  #expectRoom({ name, pieces, piece, isByStranger }: NewPiece, isNewFile: boolean): void {
+    const { bytesPerName, strangersPart, bytesMax } = this.#parts.settings
     const ofOne = piece.length + pieceRowBytes
     const most = fileBytesMax + pieces * pieceRowBytes
     const more = isNewFile ? Math.min(most, pieces * ofOne) : ofOne
-    const own = this.#statements.owner.get(this.#owner(name))?.bytes ?? 0
+    const { contacts, strangers } = this.#owners(name)
+    const [ofContacts, ofStrangers] = [this.#usedBy(contacts), this.#usedBy(strangers)]
+    const own = ofContacts + ofStrangers
     const taken = takenBy(this.#all)
-    if (own + more > bytesPerName) {
+    const isShareFull = isByStranger && ofStrangers + more > bytesPerName * strangersPart
+    if (isShareFull || own + more > bytesPerName) {
       throw new RefusedError('mailbox-full', 'The file storage of this name is full.', fullRetryMs)
     }
-    if (taken + more > bytesMax || !leavesRoom({ max: bytesMax, taken, own, more })) {
+    // A nearly full node has a small share for each name, and strangers must not use that up either.
+    const room = { max: bytesMax, taken, own, more }
+    const hasRoom = isByStranger
+      ? leavesRoom({ ...room, part: strangersPart })
+      : leavesRoom(room) || leavesRoom({ ...room, own: ofContacts, part: 1 - strangersPart })
+    if (taken + more > bytesMax || !hasRoom) {
       throw new RefusedError('mailbox-full', 'This node has no space for more files.', fullRetryMs)
     }
   }
@@ -209,8 +233,14 @@ export class Shelf {
     this.#all.bytes += bytes
   }
 
-  #owner(name: string): Uint8Array {
-    return this.#parts.ownerKey(name)
+  /** The files of strangers are counted under a second owner, which no name can spell. */
+  #owners(name: string): Record<'contacts' | 'strangers', Uint8Array> {
+    const { ownerKey } = this.#parts
+    return { contacts: ownerKey(name), strangers: ownerKey(`${name}/strangers`) }
+  }
+
+  #usedBy(ownerKey: Uint8Array): number {
+    return this.#statements.owner.get(ownerKey)?.bytes ?? 0
   }
 }
 

@@ -21,6 +21,7 @@ import { defaultSettings } from '../../node/settings.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startTestNode } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { repositoryFile } from '../support/vectors.js'
 
 const cheap = { costLog2: 4, blockSize: 8, parallelism: 1 }
@@ -180,6 +181,32 @@ t.test('what cannot be sent says so, and can be tried again', async (t) => {
   matches(t, await alice.rookery.history('@bob'), [failed])
   t.equal((await alice.rookery.sendFile('bob', picture(20_000))).upload, undefined)
   await t.rejects(alice.rookery.retryFile('@bob/alice/00'), { code: 'unknown-name' })
+})
+
+t.test('a blocked stranger leaves room for the files of a contact', async (t) => {
+  const network = createMemoryNetwork()
+  const shelf = { ...defaultSettings.shelf, bytesPerName: 110_000 }
+  const node = await startTestNode(t, { network, clock: Date.now, settings: { shelf } })
+  const alice = await enter({ network, node }, 'alice')
+  const bob = await enter({ network, node }, 'bob')
+  const mallory = await enter({ network, node }, 'mallory')
+  await alice.rookery.send('bob', 'Send me the photo')
+  await nextOf(bob)
+  const { key } = await alice.rookery.groups.create('Walks', ['bob'])
+  await alice.rookery.groups.send(key, 'Welcome')
+  await until(async () => (await bob.rookery.groups.list()).length === 1, 'the invitation')
+  await bob.rookery.groups.accept(key)
+  await mallory.rookery.send('alice', 'Hi')
+  await nextOf(alice)
+  await alice.rookery.contacts.block('mallory')
+
+  const states: (string | undefined)[] = []
+  for (let i = 0; i < 3; i++) {
+    states.push((await mallory.rookery.sendFile('alice', picture(20_000))).upload?.state)
+  }
+  t.strictSame(states, [undefined, undefined, 'failed'])
+  t.equal((await bob.rookery.sendFile('alice', picture(20_000))).upload, undefined)
+  t.equal((await bob.rookery.groups.sendFile(key, picture(20_000))).upload, undefined)
 })
 
 t.test('nothing is said of a file that is too large, or has no room here', async (t) => {

@@ -248,6 +248,18 @@ t.test('a full disk keeps nothing away for ever', async (t) => {
   t.strictSame(textsOf(await phone.rookery.history('@bob')), ['one'])
 })
 
+t.test("old messages do not take the strangers' share of the file quota", async (t) => {
+  // One chunk fits into the quota, but not into half of it.
+  const world = await newWorld(t, { shelf: { ...defaultSettings.shelf, bytesPerName: 40_000 } })
+  const [desk] = [await enter(world, 'alice'), await enter(world, 'bob')]
+  await desk.rookery.send('bob', 'one')
+  const { phone, key } = await addDevice(world, desk)
+  await desk.rookery.devices.bring(key)
+  const history = async () => textsOf(await phone.rookery.history('@bob').catch(() => []))
+  await until(async () => (await history()).length > 0, 'the first part')
+  t.strictSame(await history(), ['one'])
+})
+
 t.test('says what it waits for, and ends on both devices', async (t) => {
   const shelf = { ...defaultSettings.shelf, bytesPerName: 20_000 }
   const world = await newWorld(t, { shelf })

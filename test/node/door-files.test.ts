@@ -7,6 +7,7 @@ import { makeBackup } from '../../node/backup/make-backup.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultShelfSettings } from '../../node/shelf/settings.js'
+import { contactFileId } from '../../proto/requests/contact-file-id.js'
 import type { ShelveBody } from '../../proto/requests/files.js'
 import { encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
@@ -89,6 +90,40 @@ t.test('strangers fill the room of a name slowly, and of no other', async (t) =>
   t.equal((await ask(pieceFor('bob'))).kind, 'shelve')
   clock.advance(1_000)
   t.equal((await ask(third)).kind, 'shelve')
+})
+
+const tokenOf = (number: number) => ({ number, word: new Uint8Array(16).fill(number) })
+const pieceWith = (number: number, name = 'ada') =>
+  pieceFor('ada', { fileId: contactFileId(new Uint8Array(randomBytes(32)), name, tokenOf(number)) })
+
+t.test('strangers get half of the rate, and the last two tokens mark contacts', async (t) => {
+  const shelf = { ...defaultShelfSettings, nameBytesPerSecond: 24_000, nameBytesBurst: 96_000 }
+  const { caller, phone, loggedIn } = await adaAtHome(t, { settings: { shelf } })
+  await (await loggedIn(phone)).ask({ kind: 'contact-words', words: [tokenOf(3), tokenOf(2)] })
+  for (let i = 0; i < 2; i++) t.equal((await caller.ask(pieceFor('ada'))).kind, 'shelve')
+  matches(t, refusal(await caller.ask(pieceFor('ada'))), {
+    code: 'rate-limited',
+    retryAfterMs: 2_000,
+  })
+  t.equal(await codeOf(caller.ask(pieceWith(1))), 'rate-limited', 'a replaced token')
+  t.equal(await codeOf(caller.ask(pieceWith(3, 'bob'))), 'rate-limited', 'an id for another name')
+  for (const number of [2, 3]) t.equal((await caller.ask(pieceWith(number))).kind, 'shelve')
+  t.equal(await codeOf(caller.ask(pieceWith(3))), 'rate-limited', 'the rate of the name')
+})
+
+t.test('the devices learn when holders of their token have filled the quota', async (t) => {
+  const shelf = { ...defaultShelfSettings, bytesPerName: 75_000 }
+  const { caller, phone, loggedIn } = await adaAtHome(t, { settings: { shelf } })
+  const onPhone = await loggedIn(phone)
+  const isFlooded = async () =>
+    expectKind(await onPhone.ask({ kind: 'contact-words', words: [tokenOf(1)] }), 'contact-words')
+      .isFlooded
+  await isFlooded()
+  for (let i = 0; i < 3; i++) t.equal((await caller.ask(pieceWith(1))).kind, 'shelve')
+  t.equal(await codeOf(caller.ask(pieceFor('ada'))), 'mailbox-full')
+  t.equal(await isFlooded(), false, 'a stranger cannot cause a new token')
+  t.equal(await codeOf(caller.ask(pieceWith(1))), 'mailbox-full')
+  t.equal(await isFlooded(), true)
 })
 
 t.test('files expire with the retention of the federation, and outlive a restart', async (t) => {

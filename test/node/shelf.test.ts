@@ -32,7 +32,7 @@ function openTestShelf(
     database,
     put: (changes: Partial<NewPiece> = {}, nowMs = startMs) => {
       const one = { name: 'ada', fileId, number: 0, pieces: 1, piece: bytesOf(1_000) }
-      return shelf.put({ ...one, ...changes }, nowMs, retentionMs)
+      return shelf.put({ ...one, isByStranger: false, ...changes }, nowMs, retentionMs)
     },
     async sweepAll(nowMs: number): Promise<number> {
       for (let steps = 1; ; steps++) if (!(await shelf.sweep(nowMs))) return steps
@@ -68,7 +68,7 @@ t.test('the first piece of a number stays', async (t) => {
   t.equal(await codeOf(put({ piece: bytesOf(1_000, 2) })), 'malformed', 'another piece')
   t.equal(await codeOf(put({ pieces: 2, number: 1 })), 'malformed', 'a longer file')
   t.equal(await codeOf(put({ name: 'bob' })), 'malformed', 'for another name')
-  const one = { name: 'ada', fileId, number: 0, pieces: 1 }
+  const one = { name: 'ada', fileId, number: 0, pieces: 1, isByStranger: false }
   t.equal(shelf.earlier({ ...one, piece: bytesOf(1_000) }, startMs), untilMs)
   t.throws(() => shelf.earlier({ ...one, piece: bytesOf(1) }, startMs), { code: 'malformed' })
   t.strictSame([...(shelf.take(fileId, 0, startMs) ?? [])], [...bytesOf(1_000)])
@@ -111,6 +111,28 @@ t.test('a full name keeps nobody else out, and gets room when files expire', asy
   t.ok(await put({}, untilMs))
 })
 
+t.test('strangers share half of the quota, until their files expire', async (t) => {
+  const settings = { bytesPerName: 4 * (1_000 + pieceRowBytes) }
+  const first = openTestShelf(t, settings)
+  const stranger = (label: string) => ({ fileId: labelBytes(label), isByStranger: true })
+  const untilMs = await first.put({ ...stranger('one'), pieces: 2 })
+  await first.put(stranger('two'))
+  await first.database.close()
+  const { shelf, put, sweepAll, rows } = openTestShelf(t, settings, first.path)
+  t.equal(await codeOf(put({ ...stranger('three'), piece: bytesOf(1) })), 'mailbox-full')
+  const second = { fileId: labelBytes('one'), number: 1, pieces: 2 }
+  t.equal(await codeOf(put(second)), 'mailbox-full', 'the first piece decides for the file')
+  await put({ ...stranger('three'), name: 'bob' })
+  for (const number of [0, 1]) await put({ number, pieces: 2 })
+  t.equal(await codeOf(put({ fileId: labelBytes('more'), piece: bytesOf(1) })), 'mailbox-full')
+  t.equal(shelf.isFullOfContacts('ada'), false)
+  await sweepAll(untilMs)
+  t.equal(rows('owners'), 0)
+  for (const number of [0, 1, 2, 3]) await put({ number, pieces: 4 }, untilMs)
+  t.equal(shelf.isFullOfContacts('ada'), true, 'contacts may use all of it')
+  t.equal(await codeOf(put(stranger('four'), untilMs)), 'mailbox-full')
+})
+
 t.test('of a new file all pieces need room, so that no upload ends half-way', async (t) => {
   const { put, shelf } = openTestShelf(t, { bytesPerName: 4 * (1_000 + pieceRowBytes) })
   t.equal(await codeOf(put({ pieces: 5 })), 'mailbox-full')
@@ -132,6 +154,8 @@ t.test('the last quarter of the room is for names that have little', async (t) =
   }
   t.equal(shelf.counts().percentFull, 75)
   t.equal(await codeOf(put({ fileId: labelBytes('more') })), 'mailbox-full', 'ada has much')
+  const byStranger = put({ fileId: labelBytes('more'), name: 'bob', isByStranger: true })
+  t.equal(await codeOf(byStranger), 'mailbox-full', 'strangers get half of that little')
   await put({ fileId: labelBytes('more'), name: 'bob' })
   const again = put({ fileId: labelBytes('again'), name: 'bob', piece: bytesOf(1) })
   t.equal(await codeOf(again), 'mailbox-full', 'and now bob has more than little')

@@ -121,7 +121,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
         cast: neverAsked,
         page: neverAsked,
       },
-      shelf: { put: neverAsked, take: neverAsked, state: neverAsked },
+      shelf: { put: neverAsked, take: neverAsked, state: neverAsked, isFullOfContacts: neverAsked },
       rings: { publicKey: undefined, keepAddress: neverAsked, keepNumber: neverAsked },
       look,
       routes,

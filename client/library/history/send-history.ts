@@ -3,6 +3,7 @@
  * alone. The next part is told when the device has the one before: what nobody takes fills no node.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { contactFileId } from '../../../proto/requests/contact-file-id.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import {
@@ -81,8 +82,9 @@ async function pack(
   const packed = await packPart(memory, name, next, rounds)
   const size = packed.content.length
   if (size > fileSizeMax) throw new RangeError(`A part of ${size} bytes.`)
+  const [token] = (await memory.get('words', name))?.words ?? []
   const file: AttachedFile = {
-    id: random(32),
+    id: contactFileId(random(32), name, token),
     key: random(32),
     // Known when it leaves.
     node: new Uint8Array(32),

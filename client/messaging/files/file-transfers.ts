@@ -5,6 +5,7 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
+import { contactFileId } from '../../../proto/requests/contact-file-id.js'
 import type { Context, FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
@@ -140,9 +141,15 @@ export class FileTransfers {
     signal?: AbortSignal,
   ): Promise<PreparedFile> {
     expectSize(content.length)
-    const { name, random, clock } = this.#parts
+    const { name, memory, random, clock } = this.#parts
     const node = await this.#chooseNode(conversation, signal)
-    const [messageId, id, key] = [random(messageIdBytes), random(32), random(32)]
+    const owner = this.#ownerOf({ conversation, sender: name })
+    const [token] = (await memory.get('words', owner))?.words ?? []
+    const [messageId, id, key] = [
+      random(messageIdBytes),
+      contactFileId(random(32), owner, token),
+      random(32),
+    ]
     const pieces = countPieces(content.length)
     const type = mediaTypeOf(content)
     const file: AttachedFile = { ...facts, id, key, node, pieces, type, size: content.length }
