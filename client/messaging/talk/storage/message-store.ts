@@ -275,6 +275,8 @@ export interface GroupRow extends Row {
   readonly isSuperseded: boolean
   /** Messages that this device encrypted since it last renewed its keys. */
   readonly encrypted: number
+  /** When this device next replaces its leaf key (`../groups/leaf-updates.ts`). Until `isReady`, it waits for another member to write. */
+  readonly leafUpdate?: { readonly dueAtMs: number; readonly isReady: boolean }
 }
 
 /** Secret: `encodeGroup` of the engine. */
@@ -430,6 +432,10 @@ export interface PackageRow extends Row {
   readonly package: Uint8Array
   readonly secrets: Uint8Array
   readonly isLastResort: boolean
+  /** A Welcome has used this last resort. */
+  readonly isUsed?: boolean
+  /** Since when every home node has a newer last resort, by the nodes' clocks. */
+  readonly replacedAtMs?: number
   readonly untilMs: number
 }
 
