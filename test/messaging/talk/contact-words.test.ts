@@ -34,6 +34,8 @@ t.test('whoever is written to can get through', async (t) => {
   await clock.pass(hourMs)
   const answer = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'At five'))
   t.strictSame(answer, [true])
+  // Her receipt leaves in this time, and is not counted below.
+  await clock.pass(hourMs)
   const next = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Fine'))
   t.strictSame(next, [true])
   await alice.messenger.block('bob')
