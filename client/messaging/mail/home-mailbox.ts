@@ -106,7 +106,7 @@ export class HomeMailbox {
   constructor(node: Uint8Array, parts: HomeMailboxParts) {
     this.node = node
     this.#parts = parts
-    this.#published = new PublishedKeyPackages(parts.keyPackages, parts.context.clock)
+    this.#published = new PublishedKeyPackages(node, parts.keyPackages, parts.context.clock)
     this.#words = new LeftWords(parts.words, node, parts.timings.wordsMs)
     this.#state = { node, state: 'connecting', reason: undefined }
     this.#ended = this.#run()

@@ -143,6 +143,8 @@ export interface KeyPackageSupply {
     count: number,
     options?: { readonly withLastResort?: boolean },
   ): Promise<{ readonly packages: readonly Uint8Array[]; readonly lastResort?: Uint8Array }>
+  /** Called when a home node has confirmed a last resort, so that the secrets of older ones can be deleted. */
+  notePublished?(node: Uint8Array, lastResort: Uint8Array): Promise<void>
   /** Of those that are given out once. */
   readonly lifetimeSeconds: number
 }

@@ -8,13 +8,15 @@ import { dayMs, keyPackagesFull, keyPackagesLeast, keyPackagesPerDayMax } from '
 export type PublishKeyPackages = (body: PublishKeyPackagesBody) => Promise<number>
 
 export class PublishedKeyPackages {
+  readonly #node: Uint8Array
   readonly #supply: KeyPackageSupply
   readonly #clock: Clock
   #lastResort: { readonly bytes: Uint8Array; readonly askedAtMs: number } | undefined
   #made = 0
   #madeSinceMs = 0
 
-  constructor(supply: KeyPackageSupply, clock: Clock) {
+  constructor(node: Uint8Array, supply: KeyPackageSupply, clock: Clock) {
+    this.#node = node
     this.#supply = supply
     this.#clock = clock
   }
@@ -28,6 +30,7 @@ export class PublishedKeyPackages {
     const lastResort = await this.#lastResortNow()
     // A supply without one is not asked about: nobody could tell whether it is used up.
     const left = lastResort && (await publish(this.#body([], lastResort)))
+    if (lastResort) await this.#supply.notePublished?.(this.#node, lastResort)
     if (left !== undefined && left >= keyPackagesLeast) return
     const count = Math.min(keyPackagesFull - (left ?? 0), this.#mayMake())
     if (count <= 0) return

@@ -289,7 +289,9 @@ export class PostOffice {
       withLastResort: true,
     })
     this.#packages.set(key, [...live, ...packages.map((bytes) => ({ bytes, untilMs }))])
-    if (lastResort) this.#lastResorts.set(key, lastResort)
+    if (lastResort === undefined) return
+    this.#lastResorts.set(key, lastResort)
+    await keyPackages.notePublished?.(new Uint8Array(32), lastResort)
   }
 
   /** The nodes' time, which nobody's wrong clock changes. */

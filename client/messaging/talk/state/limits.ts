@@ -27,7 +27,7 @@ export const waitingMax = 512
 export const seenMax = 50_000
 /** Secrets of key packages: published ones, and those on their way. */
 export const packagesMax = 512
-/** Secrets of last resorts: one a month, each kept for over a year. */
+/** Secrets of last resorts: at most one a day, each kept for four weeks after it was replaced. */
 export const lastResortsMax = 32
 /** Texts that no node has yet; more are refused until some have left. */
 export const unsentMax = 5_000
