@@ -25,6 +25,8 @@ import { wake } from './commits-of-others.js'
 import { decline } from './declining.js'
 import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
+import { consumeKeyPackage } from './key-packages.js'
+import { firstLeafUpdate } from './leaf-updates.js'
 import { resendInNewPair } from './new-devices.js'
 
 /**
@@ -48,7 +50,7 @@ export async function takeWelcome(
   const facts = typeof joined === 'string' ? undefined : describe(joined.group)
   const before = facts && transaction.find('conversations', conversationKey(parts, facts))
   if (facts && !before && transaction.list('conversations').length >= conversationsMax) return false
-  if (!own.isLastResort) transaction.remove('packages', own.key)
+  consumeKeyPackage(transaction, own)
   if (typeof joined === 'string' || facts === undefined) notJoined(transaction, String(joined))
   else await follow(parts, transaction, joined, facts, arrivedAtMs)
   return true
@@ -81,7 +83,8 @@ async function follow(
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
-  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked }
+  const leafUpdate = firstLeafUpdate(parts, facts.members.length)
+  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked, leafUpdate }
   if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
     const conversation = conversationKey(parts, facts)
     if (facts.kind === 'pair' && known === undefined) {

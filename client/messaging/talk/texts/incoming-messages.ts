@@ -23,6 +23,7 @@ import { takeAdmission } from '../groups/admissions.js'
 import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
+import { releaseLeafUpdate } from '../groups/leaf-updates.js'
 import { newPair } from '../groups/new-pair.js'
 import { isOfItsName } from '../groups/unknown-members.js'
 import { resendHeldBefore, resendWanted, takeNotShown } from '../outgoing/held-texts.js'
@@ -97,6 +98,7 @@ export async function takeApplication(
   }
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
+  releaseLeafUpdate(parts, transaction, group.key, sender)
   if (content.kind === 'profile') return takeProfile(parts, transaction, group, sender, content)
   // What a member said before it was removed is still read; what it says afterwards it cannot encrypt.
   const conversation = transaction.find('conversations', group.conversation)
