@@ -76,11 +76,12 @@ const calls: CallsOf<Rookery> = {
 
 const callsOfGroups: CallsOf<Groups> = {
   list: {},
-  create: { title: text, members: listOf(text) },
+  create: { title: text, members: listOf(text), options: optionsOf('creatingGroup') },
   send: { group: text, ...sending },
   sendFile: { group: text, ...sendingFile },
   invite: { group: text, names: listOf(text), ...timed },
   remove: { group: text, name: text, ...timed },
+  changeRoles: { group: text, change: optionsOf('changingRoles'), ...timed },
   rename: { group: text, title: text, ...timed },
   leave: { group: text, ...timed },
   accept: { group: text },

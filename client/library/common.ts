@@ -26,11 +26,13 @@ export { mediaTypeOf } from '../messaging/files/media-type.js'
 export type { FileProgress } from '../messaging/files/progress.js'
 export { fileSizeMax } from '../messaging/files/sealed-pieces.js'
 export type { HomeState } from '../messaging/mail/mail.js'
+export type { MemberRight } from '../messaging/mls/roles.js'
 export type {
   Contact,
   Conversation,
   ConversationMarks,
   EditedText,
+  GroupRoles,
   HiddenDisplayName,
   HistoryProgress,
   HistoryTrouble,
@@ -43,7 +45,9 @@ export type {
   Reaction,
   WarningCode,
 } from '../messaging/talk/events.js'
+export type { GroupOptions } from '../messaging/talk/groups/change-group.js'
 export type { LinkChange } from '../messaging/talk/groups/group-link.js'
+export type { RoleChange } from '../messaging/talk/groups/role-changes.js'
 export type { HistoryOptions, Messenger, WriteOptions } from '../messaging/talk/messenger.js'
 export type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
 export type { BareText, TextPage, TextsOptions } from '../messaging/talk/storage/bare-texts.js'

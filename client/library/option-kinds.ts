@@ -20,6 +20,7 @@ import {
 } from '../../proto/basics/input-kinds.js'
 import { assurances } from '../core/names/lookup.js'
 import { groupEntries } from '../messaging/content/group-door.js'
+import { memberRights } from '../messaging/mls/roles.js'
 import { memoryOf, type ScryptCost } from '../store/cipher.js'
 
 const timed = { timeoutMs: milliseconds, signal }
@@ -37,6 +38,7 @@ const sendingFile = {
 }
 const changing = { ...timed, onRegistered: callback }
 const leaving = { ...changing, leaveSilent: callback }
+const rights = listOf(oneOf(memberRights))
 
 /** By what they are for. */
 const ofCalls = {
@@ -62,6 +64,8 @@ const ofCalls = {
   recovering: { ...timed, name: text },
   losing: { ...changing, backup: object, passphrase: text },
   profile: { displayName: text, picture: bytes },
+  creatingGroup: { hasAdmins: yesOrNo },
+  changingRoles: { promote: listOf(text), demote: listOf(text), allow: rights, restrict: rights },
   linking: { entry: oneOf([...groupEntries, 'nobody']), isNew: yesOrNo },
   adding: { ...changing, nodes: listOf(bytes) },
   moving: { ...leaving, to: bytes },

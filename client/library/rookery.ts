@@ -18,7 +18,9 @@ import type {
   OwnProfile,
   Profile,
 } from '../messaging/talk/events.js'
+import type { GroupOptions } from '../messaging/talk/groups/change-group.js'
 import type { LinkChange } from '../messaging/talk/groups/group-link.js'
+import type { RoleChange } from '../messaging/talk/groups/role-changes.js'
 import type { HistoryOptions, Messenger } from '../messaging/talk/messenger.js'
 import type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
 import type { TextPage, TextsOptions } from '../messaging/talk/storage/bare-texts.js'
@@ -179,12 +181,15 @@ export interface Joined {
   readonly joining?: Joining
 }
 
-/** Conversations of several. A group is named by the `key` of its conversation. */
+/**
+ * Conversations of several. A group is named by the `key` of its conversation. If it has `roles`, a call that our role does not
+ * allow throws ClientError `refused`.
+ */
 export interface Groups {
   /** Those that we left, too: `standing` tells. */
   list(): Promise<readonly Conversation[]>
   /** Everybody is in it at once, or there is none. @throws ClientError `unknown-name`, `no-device`, `key-changed` */
-  create(title: string, members: readonly string[]): Promise<Conversation>
+  create(title: string, members: readonly string[], options?: GroupOptions): Promise<Conversation>
   /** @throws as `send` of Rookery */
   send(group: string, text: string, options?: SendOptions): Promise<SentMessage>
   /** @throws as `sendFile` of Rookery */
@@ -195,8 +200,14 @@ export interface Groups {
    *   (it is under way, and goes on)
    */
   invite(group: string, names: readonly string[], options?: CallOptions): Promise<Conversation>
-  /** Any member may remove any other. */
+  /** Removes a member. In a group with admins, only they can. */
   remove(group: string, name: string, options?: CallOptions): Promise<Conversation>
+  /**
+   * Appoints or demotes admins, and sets the rights of the other members. In a group without admins only the creator can call
+   * it: any change, also an empty one, turns admins on for good.
+   * @throws ClientError as `invite`; `refused` (we are no admin, or none would remain), `invalid-input`, `key-changed`
+   */
+  changeRoles(group: string, change?: RoleChange, options?: CallOptions): Promise<Conversation>
   rename(group: string, title: string, options?: CallOptions): Promise<Conversation>
   leave(group: string, options?: CallOptions): Promise<Conversation>
   /** Takes up a group that a stranger has made; writing to it does that too. */
@@ -211,7 +222,7 @@ export interface Groups {
    */
   link(group: string): Promise<string | undefined>
   /**
-   * Makes a link, changes who comes in by it, or ends it. Any member may, and all have the same one. What is left out stays.
+   * Makes a link, changes who comes in by it, or ends it. In a group with admins, only they can. What is left out stays.
    * @returns the link that holds now @throws ClientError as `link`
    */
   changeLink(group: string, change?: LinkChange): Promise<string | undefined>
@@ -505,8 +516,8 @@ export interface Rookery {
    */
   edit(key: string, text: string): Promise<Message>
   /**
-   * Puts a note in the place of a text of ours, for everybody. What others have read or saved cannot be taken back, and who has
-   * an earlier program keeps the text. @throws ClientError as `edit`
+   * Replaces one of our messages with a note, for everybody. An admin of a group can delete any message there. What others have
+   * read or saved cannot be taken back, and older clients keep the message. @throws ClientError as `edit`
    */
   deleteForAll(key: string): Promise<Message>
   /**

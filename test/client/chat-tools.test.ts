@@ -10,6 +10,7 @@ import {
 } from '../../client/cli/messaging/conversation-view.js'
 import { messageTools } from '../../client/cli/messaging/message-tools.js'
 import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { callsOf } from './calls-of.js'
 import { placeForPeople } from './two-people.js'
 
@@ -145,6 +146,27 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await anns.submit('/unmute')
     await bens.submit('hello?')
     await shows(groupChat, isOfBen)
+  })
+
+  await t.test('an admin deletes the message of another member', async (t) => {
+    const { key } = await ann.groups.create('Club', ['ben'], { hasAdmins: true })
+    await until(async () => (await ben.groups.list()).some((group) => group.key === key))
+    const [ofAdmin, ofMember] = [await chat(ann, key, folder), await chat(ben, key, folder)]
+    await ofAdmin.port.submit('rules')
+    await ofMember.port.submit('spam')
+    const rules = await shows(ofMember, ({ text }) => text === 'rules')
+    t.equal(rules.actions, '/react 👍')
+    await t.rejects(ofMember.port.submit('/delete', { chosen: rules.key }), { code: 'refused' })
+    const spam = await shows(ofAdmin, ({ text }) => text === 'spam')
+    t.equal(spam.actions, '/react 👍  /delete')
+    await ofAdmin.port.submit('/delete', { chosen: spam.key })
+    await shows(ofMember, ({ text }) => text === 'ann deleted this message from ben.')
+
+    await ann.groups.changeRoles(key, { promote: ['ben'] })
+    await until(async () =>
+      (await ben.groups.list()).some(({ roles }) => roles?.admins[1] === 'ben'),
+    )
+    t.equal((await shows(ofMember, ({ text }) => text === 'rules')).actions, '/react 👍  /delete')
   })
 
   await t.test('a secret vote is shown, and voted in', async (t) => {

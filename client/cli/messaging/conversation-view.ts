@@ -2,6 +2,7 @@
 import { counted } from '../../../proto/basics/count-with-noun.js'
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
+import { isAdminOf, isAllowedTo } from '../../library/chats/roles.js'
 import { shownAtMs, titleOf } from '../../library/chats/titles.js'
 import { readTyped } from '../chat/typed.js'
 import type { About, ChatItem, ChatPort, Wish } from '../chat/view.js'
@@ -66,7 +67,7 @@ class OpenView implements ConversationView {
   #homes: readonly { readonly state: string }[] = []
   readonly #listeners = new Set<() => void>()
   readonly #messages = new Map<string, Message>()
-  readonly #items = new WeakMap<Message, ChatItem>()
+  #items = new WeakMap<Message, ChatItem>()
   #notices: readonly ChatItem[] = []
   #noticed = 0
   /** Who asks to join, and was told of. */
@@ -127,7 +128,8 @@ class OpenView implements ConversationView {
   }
 
   #tellKnocks(): void {
-    const { knocks = [] } = this.#conversations.get(this.#conversation) ?? {}
+    const group = this.#conversations.get(this.#conversation)
+    const knocks = isAllowedTo(group, this.#calls.name, 'invite') ? (group?.knocks ?? []) : []
     const names = knocks.filter(({ isComing }) => !isComing).map(({ name }) => name)
     for (const name of names.filter((one) => !this.#knocking.includes(one))) {
       this.notice(
@@ -203,8 +205,12 @@ class OpenView implements ConversationView {
 
   hear({ kind, data }: HomeEvent): void {
     if (kind === 'home-state') this.#homes = data.homes
-    if (kind === 'group-changed') this.#conversations.set(data.key, data)
-    if (kind === 'group-changed') this.#tellKnocks()
+    if (kind === 'group-changed') {
+      this.#conversations.set(data.key, data)
+      // The actions that a message offers depend on our role.
+      if (data.key === this.#conversation) this.#items = new WeakMap()
+      this.#tellKnocks()
+    }
     // Otherwise the title stays as it is.
     if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
     if (kind === 'file-progress') this.#tools?.hear(data)
@@ -269,8 +275,11 @@ class OpenView implements ConversationView {
 
   #all(): readonly ChatItem[] {
     if (this.#shown !== undefined) return this.#shown
+    const isAdmin = isAdminOf(this.#conversations.get(this.#conversation), this.#calls.name)
     const items = this.#inOrder().map((message) => {
-      const item = this.#items.get(message) ?? itemOf(message, this.#tools?.progressOf(message.key))
+      const item =
+        this.#items.get(message) ??
+        itemOf(message, this.#tools?.progressOf(message.key), { isAdmin })
       this.#items.set(message, item)
       return item
     })
@@ -430,8 +439,9 @@ class OpenView implements ConversationView {
   }
 
   async #members(): Promise<void> {
-    const { members = [], creator = '' } = (await this.#current()) ?? {}
-    this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.`)
+    const { members = [], creator = '', roles } = (await this.#current()) ?? {}
+    const admins = roles === undefined ? '' : ` Admins: ${roles.admins.join(', ')}.`
+    this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`)
   }
 
   /** The conversation shows what has changed. */
@@ -456,7 +466,11 @@ class OpenView implements ConversationView {
 }
 
 /** @param progress of its file; undefined: that does not move */
-function itemOf(message: Message, progress?: string): ChatItem {
+function itemOf(
+  message: Message,
+  progress: string | undefined,
+  role: { readonly isAdmin: boolean },
+): ChatItem {
   const { key, kind, direction, sender, note, state, isDoubtful, upload, reactions } = message
   const said = kind === 'note' ? noteText(message) : saidWords(message)
   const moving = progress && `file: ${progress}`
@@ -476,7 +490,7 @@ function itemOf(message: Message, progress?: string): ChatItem {
     isOwn: direction === 'out',
     atMs: shownAtMs({ place: message.place, arrivedAtMs: Date.parse(message.arrivedAt) }),
     ...(shownState !== '' && { state: shownState }),
-    ...(kind === 'text' && { actions: actionsOf(message) }),
+    ...(kind === 'text' && { actions: actionsOf(message, role) }),
     isAlarming:
       isDoubtful ||
       message.isAfterRemoval === true ||

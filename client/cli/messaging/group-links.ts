@@ -1,5 +1,6 @@
 /** `group link`, `group join` and who comes with a link. */
 import { normalName } from '../../core/names/lookup.js'
+import { isInvitingRestricted } from '../../library/chats/roles.js'
 import type { GroupEntry } from '../../messaging/content/group-door.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
@@ -14,6 +15,13 @@ export const entrySentences: Readonly<Record<GroupEntry, string>> = {
   'by-hand': 'Anybody with the link can ask to join. A member must approve each request.',
   known: 'Contacts of a member join at once. For others, a member must approve the request.',
   anybody: 'Anybody with the link can join.',
+}
+
+/** For a group in which only admins can add people. */
+const restrictedEntrySentences: Readonly<Record<GroupEntry, string>> = {
+  ...entrySentences,
+  'by-hand': 'Anybody with the link can ask to join. An admin must approve each request.',
+  known: 'Contacts of an admin join at once. For others, an admin must approve the request.',
 }
 
 interface LinkOptions {
@@ -35,12 +43,14 @@ export function linkGroup(
     const { link } = isToChange
       ? await calls.ask('groups.changeLink', { group: before.key, ...change })
       : await calls.ask('groups.link', { group: before.key })
-    const { key, title, entry: now } = await meant(calls, before.key)
+    const after = await meant(calls, before.key)
+    const { key, title, entry: now } = after
     running.print(
       { ok: true, name: calls.name, key, title, link, entry: now },
       link === undefined ? [`The group '${title}' has no link.`] : [link],
     )
-    if (now !== undefined) running.feedback.show(entrySentences[now])
+    const sentences = isInvitingRestricted(after) ? restrictedEntrySentences : entrySentences
+    if (now !== undefined) running.feedback.show(sentences[now])
     return exitCodes.ok
   })
 }

@@ -15,8 +15,12 @@ export function groupCommand(
       .command(
         'create <title> <names..>',
         'create a group',
-        (d) => several(d.positional('title', required('title of the group'))),
-        (o) => run(load().then((m) => m.createGroup(running(o), o.as, o.title, o.names))),
+        (d) =>
+          several(d.positional('title', required('title of the group'))).option(
+            'admins',
+            flag('give the group admins; you are the first'),
+          ),
+        (o) => run(load().then((m) => m.createGroup(running(o), o.as, o.title, o))),
       )
       .command(
         'list',
@@ -41,6 +45,12 @@ export function groupCommand(
         'remove a person',
         (d) => named(grouped(d)),
         (o) => run(load().then((m) => m.removeFromGroup(running(o), o.as, o.group, o.name))),
+      )
+      .command(
+        'admins <group>',
+        'show or change the admins, and the rights of other members',
+        (d) => withRoleOptions(grouped(d)),
+        (o) => run(import('./group-admins.js').then((m) => m.groupAdmins(running(o), o.group, o))),
       )
       .command(
         'leave <group>',
@@ -110,6 +120,18 @@ export function groupCommand(
       .demandCommand(1, 'Missing command. Try: rookery group list')
       .example('$0 group create Friends bob carol', 'create a group with two people'),
   )
+}
+
+function withRoleOptions<T>(y: Argv<T>) {
+  // Each can be repeated. With one value at a time, none takes the group's title for a further value.
+  const repeated = { type: 'string', array: true, nargs: 1, requiresArg: true } as const
+  const rights = { ...repeated, choices: ['invite', 'rename', 'timer'] } as const
+  return y
+    .option('enable', flag('turn admins on for good in a group that you created'))
+    .option('add', { ...repeated, describe: 'make this member an admin' })
+    .option('remove', { ...repeated, describe: 'make this admin an ordinary member' })
+    .option('allow', { ...rights, describe: 'give this right to all members' })
+    .option('restrict', { ...rights, describe: 'keep this right for admins' })
 }
 
 function several<T>(y: Argv<T>) {

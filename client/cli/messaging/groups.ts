@@ -1,6 +1,7 @@
 /** `group …`: conversations of several. */
 import { counted } from '../../../proto/basics/count-with-noun.js'
 import { normalName } from '../../core/names/lookup.js'
+import { needsSuccessor } from '../../library/chats/roles.js'
 import { showable } from '../../messaging/content/showable.js'
 import { expectTitle } from '../../messaging/talk/groups/change-group.js'
 import { type ExitCode, exitCodes, failureOf, UsageError } from '../exit-codes.js'
@@ -20,14 +21,19 @@ export function createGroup(
   running: Running,
   as: As,
   typed: string,
-  names: readonly string[],
+  { names, admins }: { readonly names: readonly string[]; readonly admins?: boolean | undefined },
 ): Promise<ExitCode> {
   const title = expectTitle(showable(typed, 'line'))
   const members = namesIn(names)
   return withCalls(running, { as }, async (calls) => {
     for (const name of members) await heedLookAlikes(running, calls, name, 'invite')
     running.feedback.doing('Looking up the devices of all members')
-    const group = await calls.ask('groups.create', { title, members })
+    // An older process that has the home open refuses parameters that it does not know.
+    const group = await calls.ask('groups.create', {
+      title,
+      members,
+      ...(admins && { hasAdmins: true }),
+    })
     return report(running, calls, group, 'Group created.')
   })
 }
@@ -101,8 +107,14 @@ export function removeFromGroup(
 }
 
 export function leaveGroup(running: Running, as: As, asked: string): Promise<ExitCode> {
-  const sentence = 'You left the group.'
-  return changed(running, as, asked, sentence, ({ ask }, group) => ask('groups.leave', { group }))
+  return changed(running, as, asked, 'You left the group.', async (calls, key) => {
+    const before = await meant(calls, key)
+    const after = await calls.ask('groups.leave', { group: key })
+    if (before.standing === 'open' && needsSuccessor(before, calls.name)) {
+      running.feedback.show('You were the only admin. The longest-standing member will take over.')
+    }
+    return after
+  })
 }
 
 export function renameGroup(
@@ -187,6 +199,7 @@ export function report(
       ['number', shortKeyOf(key)],
       ['created by', creator],
       ['members', membersText(group)],
+      ...roleRows(group, name),
       ['own devices', `${ownDevices}`],
       ...(changesWaiting > 0 ? [['waiting', counted(changesWaiting, 'change')] as const] : []),
       ...(knocks.length > 0
@@ -197,6 +210,20 @@ export function report(
     ...(sentence === undefined ? [] : [sentence]),
   ])
   return exitCodes.ok
+}
+
+function roleRows({ roles, standing }: Group, ownName: string): [string, string][] {
+  // A former member is no longer told about changes.
+  if (roles === undefined || standing === 'left' || standing === 'removed') return []
+  const listed = (names: readonly string[], own: string): string =>
+    names.map((name) => (name === ownName ? own : name)).join(', ')
+  const rows: [string, string][] = [
+    ['admins', listed(roles.admins, 'you')],
+    ['member rights', roles.rights.join(', ') || 'none'],
+  ]
+  if (roles.olderClients.length === 0) return rows
+  const older = listed(roles.olderClients, 'another device of yours')
+  return [...rows, ['older clients', `${older} (may not enforce roles until updated)`]]
 }
 
 function membersText({ members }: Group): string {

@@ -51,11 +51,15 @@ export interface MessageTools {
 }
 
 /** For who has chosen a message. */
-export function actionsOf({ direction, file }: Pick<Message, 'direction' | 'file'>): string {
+export function actionsOf(
+  { direction, file }: Pick<Message, 'direction' | 'file'>,
+  { isAdmin = false } = {},
+): string {
   const ofFile = file === undefined ? [] : ['/save']
   const ofPicture = file?.type.startsWith('image/') ? ['/show'] : []
-  const ofOwn = direction === 'out' ? ['/edit', '/delete'] : []
-  return ['/react 👍', ...ofPicture, ...ofFile, ...ofOwn].join('  ')
+  const ofOthers = isAdmin ? ['/delete'] : []
+  const changes = direction === 'out' ? ['/edit', '/delete'] : ofOthers
+  return ['/react 👍', ...ofPicture, ...ofFile, ...changes].join('  ')
 }
 
 interface Place {

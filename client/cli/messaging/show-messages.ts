@@ -89,6 +89,7 @@ export function conversationData(conversation: Conversation) {
     lifetimeMs,
     entry,
     knocks,
+    roles: conversation.roles,
   }
 }
 

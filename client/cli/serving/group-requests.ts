@@ -1,11 +1,24 @@
-/** Requests about links of groups, and about people who come with them. */
+/** Requests about the roles of a group, its link, and requests to join it. */
 import { groupEntries } from '../../messaging/content/group-door.js'
+import { memberRights } from '../../messaging/mls/roles.js'
 import { conversationData, joiningData } from '../messaging/show-messages.js'
-import { oneOf, optional, text, timeoutMs, yesOrNo } from './parameters.js'
+import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
 import { request } from './request.js'
 
 export const entryWords = [...groupEntries, 'nobody'] as const
 const group = text
+const names = optional(texts)
+const rights = optional(listOf(oneOf(memberRights)))
+
+export const groupRoleRequests = {
+  'groups.changeRoles': request(
+    { group, promote: names, demote: names, allow: rights, restrict: rights, timeoutMs },
+    async ({ group, promote, demote, allow, restrict, ...options }, { rookery }) => {
+      const change = { promote, demote, allow, restrict }
+      return conversationData(await rookery.groups.changeRoles(group, change, options))
+    },
+  ),
+}
 
 export const groupLinkRequests = {
   'groups.link': request({ group }, async ({ group }, { rookery }) => ({

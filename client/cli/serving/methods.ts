@@ -22,7 +22,7 @@ import { ownStates } from '../own-states.js'
 import { certificateData } from '../show.js'
 import { chatRequests } from './chat-requests.js'
 import { fileAt, fileToSend, saveFileOf } from './files.js'
-import { groupLinkRequests } from './group-requests.js'
+import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
 import { nameRequests } from './name-requests.js'
 import {
   bytes,
@@ -74,6 +74,7 @@ export const requests = {
   ...nameRequests,
   ...chatRequests,
   ...groupLinkRequests,
+  ...groupRoleRequests,
   ...pollRequests,
   whoami: request({}, async (_, { rookery, home }) => ({
     home: home.folder,
@@ -268,8 +269,10 @@ export const requests = {
     groups: (await rookery.groups.list()).map(conversationData),
     joining: (await rookery.groups.joining()).map(joiningData),
   })),
-  'groups.create': request({ title: text, members: texts }, async (said, { rookery }) =>
-    conversationData(await rookery.groups.create(said.title, said.members)),
+  'groups.create': request(
+    { title: text, members: texts, hasAdmins: optional(yesOrNo) },
+    async ({ title, members, hasAdmins }, { rookery }) =>
+      conversationData(await rookery.groups.create(title, members, { hasAdmins })),
   ),
   'groups.send': request({ group, ...writing }, async ({ group, text, ...options }, { rookery }) =>
     sentData(await rookery.groups.send(group, text, options)),

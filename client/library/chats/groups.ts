@@ -35,9 +35,9 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
     async list() {
       return (await reading()).conversations().filter(({ kind }) => kind === 'group')
     },
-    async create(title, members) {
+    async create(title, members, options) {
       const one = await messenger()
-      return groupIn(one, await one.createGroup(title, members.map(normalName)))
+      return groupIn(one, await one.createGroup(title, members.map(normalName), options))
     },
     send: sendGroup,
     sendFile,
@@ -61,6 +61,20 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
         const name = normalName(text)
         await one.remove(key, name)
         return ({ members }) => !members.includes(name)
+      })
+    },
+    changeRoles(key, change, call) {
+      return changed(key, call, async (one) => {
+        const { allow = [], restrict = [] } = change ?? {}
+        const promote = change?.promote?.map(normalName) ?? []
+        const demote = change?.demote?.map(normalName) ?? []
+        await one.changeRoles(key, { promote, demote, allow, restrict })
+        return ({ roles }) =>
+          roles !== undefined &&
+          promote.every((name) => roles.admins.includes(name)) &&
+          !demote.some((name) => roles.admins.includes(name)) &&
+          allow.every((right) => roles.rights.includes(right)) &&
+          !restrict.some((right) => roles.rights.includes(right))
       })
     },
     rename(key, title, call) {
