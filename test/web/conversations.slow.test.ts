@@ -3,6 +3,7 @@ import t from 'tap'
 import { skip } from '../support/chromium.js'
 import { runStories } from './stage.js'
 import { chatList } from './stories/chat-list.js'
+import { groupAdmins } from './stories/group-admins.js'
 import { groupLinks } from './stories/group-links.js'
 import { longChat } from './stories/long-chat.js'
 import { messageActions } from './stories/message-actions.js'
@@ -22,6 +23,7 @@ t.test('conversations in Chromium', { skip }, (t) =>
       'voice messages': voiceMessages,
       'a long chat': longChat,
       'people join a group by its link': groupLinks,
+      'admins manage a group': groupAdmins,
       'people vote on the page': polls,
       // This story must be the last, because it moves the node's clock forward.
       'everybody can count a vote on the page': voteCount,

@@ -49,11 +49,25 @@ t.test('notes are sentences, also about the reader', async (t) => {
   t.equal(told('left', 'ann', ['ann']), 'You left.')
   t.equal(told('key-changed', 'ann', ['ann']), 'Your key has changed.')
   t.match(told('messages-lost', 'ann'), /may be missing/)
+  t.equal(told('promoted', 'bob', ['ann', 'eve']), 'bob made you and eve admins.')
+  t.equal(told('promoted', 'ann', ['ann', 'eve']), 'You became an admin. You made eve an admin.')
+  t.equal(told('demoted', 'bob', ['bob']), 'bob stepped down as admin.')
+  t.equal(told('demoted', 'bob', ['ann']), 'bob dismissed you as admin.')
+  t.equal(
+    told('rights', 'bob', [], 'timer'),
+    'bob changed the permissions: only admins can add people and rename the group.',
+  )
+  t.match(told('rights', 'bob', [], 'invite,rename,timer'), /all members can add people, rename/)
+  t.equal(told('deleted', 'bob'), 'bob deleted this message.')
+  t.equal(told('deleted', 'ann', ['bob']), 'bob deleted a message from you.')
   settings.value = { ...settings.value, language: 'de' }
   await showLanguage()
   t.equal(told('joined', 'carla', ['ann']), 'carla hat dich hinzugefügt.')
   t.equal(told('created', 'ann', ['bob'], 'See'), 'Du hast mit bob die Gruppe „See“ erstellt.')
   t.equal(told('created', 'bob', ['ann'], 'See'), 'bob hat mit dir die Gruppe „See“ erstellt.')
   t.equal(told('renamed', 'carla', [], 'Berg'), 'carla hat die Gruppe in „Berg“ umbenannt.')
+  t.equal(told('promoted', 'bob', ['ann']), 'bob hat dich zum Admin gemacht.')
+  t.equal(told('demoted', 'bob', ['ann']), 'bob hat dir die Adminrolle entzogen.')
+  t.equal(told('deleted', 'bob', ['ann']), 'Du hast eine Nachricht von bob gelöscht.')
   for (const { talk } of [english, german]) t.notMatch(talk.replying(undefined), /You|Du/)
 })

@@ -1,6 +1,7 @@
 /** All conversations, the search in them, and the way to settings. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import { isAllowedTo } from '../../../library/chats/roles.js'
 import { shownAtMs, titleOf } from '../../../library/chats/titles.js'
 import type { Message } from '../../../messaging/talk/events.js'
 import type { Chat } from '../account/chats.js'
@@ -187,7 +188,8 @@ function Row({
   const title = titleOf(conversation)
   const isGroup = conversation.kind === 'group'
   const { isMuted, isPinned } = conversation
-  const knocking = conversation.knocks?.[0]
+  const mayApprove = isAllowedTo(conversation, session.account.name.value ?? '', 'invite')
+  const knocking = mayApprove ? conversation.knocks?.[0] : undefined
   // Of the open one it stands in its field.
   const draft = isOpen ? '' : drafts.of(key).text.value.trim()
   return (

@@ -1,5 +1,6 @@
 /** The open conversation: who it is with, what was said, and where to write. */
 import { useEffect, useMemo } from 'preact/hooks'
+import { isAllowedTo } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
 import { OpenChat } from '../account/open-chat.js'
 import { hrefOf } from '../links.js'
@@ -100,7 +101,9 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
         isWritable={isWritable}
         isAccepted={isAccepted}
       />
-      {facts?.knocks !== undefined && <Knocks session={session} group={facts} />}
+      {facts?.knocks !== undefined && isAllowedTo(facts, account.name.value ?? '', 'invite') && (
+        <Knocks session={session} group={facts} />
+      )}
       <Notice session={session} conversation={conversation} facts={facts} onDialog={onDialog} />
       <ChatFiles
         session={session}

@@ -1,7 +1,9 @@
 /** Says what goes with a chat before it is deleted. */
+import { needsSuccessor } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
 import type { Session } from '../page.js'
 import { goTo, route } from '../route.js'
+import { groupAdminWords } from '../words/group-admin-words.js'
 import { words } from '../words/words.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
@@ -35,6 +37,9 @@ export function DeleteChat({ session, conversation: key, onClose }: DeleteChatPr
   return (
     <Modal title={isGroup ? deleting.groupTitle(title) : deleting.title(title)} onClose={onClose}>
       {isGroup && standing === 'open' && <p>{deleting.leaving}</p>}
+      {standing === 'open' && needsSuccessor(facts, session.account.name.value ?? '') && (
+        <p>{groupAdminWords.value.succession}</p>
+      )}
       <p>{deleting.text}</p>
       <p>{isGroup ? deleting.groupLater : deleting.later(title)}</p>
       <Problem text={task.problem} />

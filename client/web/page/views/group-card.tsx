@@ -1,15 +1,18 @@
-/** Who is in a group, and everything that a member can change. */
+/** The details of a group: its members, and everything that the user's role allows her to change. */
 import { ClientError } from '../../../core/errors.js'
+import { isAllowedTo, needsSuccessor } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
 import type { Rookery } from '../../../library/rookery.js'
+import type { RoleChange } from '../../../messaging/talk/groups/role-changes.js'
 import type { Session } from '../page.js'
 import { expectPerson, namesIn } from '../typed-names.js'
+import { groupAdminWords } from '../words/group-admin-words.js'
 import { words } from '../words/words.js'
-import { PersonAvatar, PersonName } from './avatar.js'
 import { ConfirmButton } from './confirm-button.js'
 import { submitted } from './form.js'
 import { GroupLink } from './group-link.js'
-import { Icon } from './icon.js'
+import { GroupMembers } from './group-members.js'
+import { GroupPermissions } from './group-permissions.js'
 import { LikenessWarning } from './likeness-warning.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
@@ -25,7 +28,7 @@ interface GroupCardProps {
 }
 
 export function GroupCard({ session, conversation: key, onClose, onOpen }: GroupCardProps) {
-  const { group, chats: said } = words.value
+  const { group } = words.value
   const { account, chats } = session
   const task = useTask()
   const likenesses = useLikenesses(chats)
@@ -41,87 +44,81 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
       const names = typed.map(expectPerson)
       if (likenesses.areHeeded(names)) await groups.invite(key, names).catch(letGoOn)
     })
+  const changeRoles = (wanted: RoleChange) =>
+    change((groups) => groups.changeRoles(key, wanted).catch(letGoOn))
+  const ownName = account.name.value ?? ''
+  const mayInvite = isAllowedTo(facts, ownName, 'invite')
+  const succession = needsSuccessor(facts, ownName) ? ` ${groupAdminWords.value.succession}` : ''
   const title = titleOf(facts)
   const isMember = facts.standing === 'open'
   return (
     <Modal title={group.title(title)} onClose={onClose}>
-      {facts.creator !== account.name.value && <p>{group.madeBy(facts.creator)}</p>}
+      {facts.creator !== ownName && <p>{group.madeBy(facts.creator)}</p>}
       <h3>{group.members}</h3>
-      <ul class="members">
-        {isMember && (
-          <li>
-            <span class="person">
-              <PersonAvatar session={session} name={account.name.value ?? ''} />
-              {said.you}
-            </span>
-          </li>
-        )}
-        {facts.members.map((name) => (
-          <li key={name}>
-            <span class="person">
-              <PersonAvatar session={session} name={name} />
-              <PersonName session={session} name={name} />
-            </span>
-            {isMember && (
-              <ConfirmButton
-                class="icon"
-                label={group.remove(name)}
-                question={group.removeSure(name)}
-                action={group.remove(name)}
-                isDisabled={task.isRunning}
-                onConfirm={() => change((groups) => groups.remove(key, name).catch(letGoOn))}
-              >
-                <Icon name="close" />
-              </ConfirmButton>
-            )}
-          </li>
-        ))}
-      </ul>
+      <GroupMembers
+        session={session}
+        group={facts}
+        isBusy={task.isRunning}
+        onRemove={(name) => change((groups) => groups.remove(key, name).catch(letGoOn))}
+        onChangeRoles={changeRoles}
+      />
       {(task.isRunning || facts.changesWaiting > 0) && <p role="status">{group.waiting}</p>}
       <Problem text={task.problem} />
       {isMember && (
         <>
-          <form class="one-line" onSubmit={submitted(({ names }) => invite(namesIn(names)))}>
-            <NameField account={account} label={group.invited} name="names" isList />
-            <button type="submit" disabled={task.isRunning}>
-              {group.invite}
-            </button>
-          </form>
+          {mayInvite && (
+            <form class="one-line" onSubmit={submitted(({ names }) => invite(namesIn(names)))}>
+              <NameField account={account} label={group.invited} name="names" isList />
+              <button type="submit" disabled={task.isRunning}>
+                {group.invite}
+              </button>
+            </form>
+          )}
           <LikenessWarning likenesses={likenesses} />
-          <GroupLink session={session} facts={facts} />
-          <form
-            class="one-line"
-            onSubmit={submitted(({ name }) => change((groups) => groups.rename(key, name ?? '')))}
-          >
-            <label>
-              {group.name}
-              <input name="name" required defaultValue={title} autocomplete="off" />
-            </label>
-            <button type="submit" disabled={task.isRunning}>
-              {group.rename}
-            </button>
-          </form>
-          <details>
-            <summary>{group.stuck}</summary>
-            <p>{group.recreateText}</p>
-            <button
-              type="button"
-              disabled={task.isRunning}
-              onClick={() =>
-                change(async (groups) => {
-                  const { key: next } = await groups.recreate(key, '')
-                  await chats.refresh(next)
-                  onOpen(next)
-                })
-              }
+          <GroupPermissions
+            group={facts}
+            ownName={ownName}
+            isBusy={task.isRunning}
+            onChange={changeRoles}
+          />
+          {mayInvite && <GroupLink session={session} facts={facts} />}
+          {isAllowedTo(facts, ownName, 'rename') && (
+            <form
+              class="one-line"
+              onSubmit={submitted(({ name }) => change((groups) => groups.rename(key, name ?? '')))}
             >
-              {group.recreate}
-            </button>
-          </details>
+              <label>
+                {group.name}
+                <input name="name" required defaultValue={title} autocomplete="off" />
+              </label>
+              <button type="submit" disabled={task.isRunning}>
+                {group.rename}
+              </button>
+            </form>
+          )}
+          {isAllowedTo(facts, ownName, 'manage') && (
+            <details>
+              <summary>{group.stuck}</summary>
+              <p>{group.recreateText}</p>
+              <button
+                type="button"
+                disabled={task.isRunning}
+                onClick={() =>
+                  change(async (groups) => {
+                    const { key: next } = await groups.recreate(key, '')
+                    await chats.refresh(next)
+                    onOpen(next)
+                  })
+                }
+              >
+                {group.recreate}
+              </button>
+            </details>
+          )}
           <section>
             <ConfirmButton
               class="danger"
-              question={group.sure}
+              question={group.sure + succession}
               action={group.leave}
               isDisabled={task.isRunning}
               onConfirm={() => change((groups) => groups.leave(key))}

@@ -1,5 +1,6 @@
 /** The link of a group, in its card: as text and for cameras, and who comes in with it. */
 import { useEffect, useState } from 'preact/hooks'
+import { isAllowedTo, isInvitingRestricted } from '../../../library/chats/roles.js'
 import { type GroupEntry, groupEntries } from '../../../messaging/content/group-door.js'
 import type { Conversation } from '../../../messaging/talk/events.js'
 import type { LinkChange } from '../../../messaging/talk/groups/group-link.js'
@@ -33,6 +34,22 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
       setLink(await (await account.speaking()).groups.changeLink(key, wanted))
       await chats.refresh(key)
     })
+  const shownLink = link !== undefined && (
+    <ShownLink session={session} title={said.title} path={hrefOfGroupLink(link)} />
+  )
+  const entries = isInvitingRestricted(facts) ? said.restrictedEntries : said.entries
+  if (!isAllowedTo(facts, account.name.value ?? '', 'manage')) {
+    if (entry === undefined) return null
+    return (
+      <section>
+        {shownLink}
+        <p>
+          {said.who}: {entries[entry]}
+        </p>
+        <Problem text={task.problem} />
+      </section>
+    )
+  }
   if (entry === undefined) {
     return (
       <section>
@@ -47,9 +64,7 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
   }
   return (
     <section>
-      {link !== undefined && (
-        <ShownLink session={session} title={said.title} path={hrefOfGroupLink(link)} />
-      )}
+      {shownLink}
       <fieldset>
         <legend>{said.who}</legend>
         {groupEntries.map((one) => (
@@ -64,7 +79,7 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
                 setChosen(undefined)
               }}
             />
-            {said.entries[one]}
+            {entries[one]}
           </label>
         ))}
       </fieldset>

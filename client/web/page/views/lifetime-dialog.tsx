@@ -1,5 +1,7 @@
-/** How long the messages of a chat stay: everybody in it can set that. */
+/** How long the messages of a chat stay: everybody in it can set that, unless the admins of a group restrict it. */
+import { isAllowedTo } from '../../../library/chats/roles.js'
 import type { Session } from '../page.js'
+import { groupAdminWords } from '../words/group-admin-words.js'
 import { words } from '../words/words.js'
 import { submitted } from './form.js'
 import { Modal } from './modal.js'
@@ -18,11 +20,19 @@ interface LifetimeDialogProps {
 }
 
 export function LifetimeDialog({ session, conversation: key, onClose }: LifetimeDialogProps) {
-  const { lifetime, talk } = words.value
+  const { lifetime, notes, talk } = words.value
   const { account, chats } = session
   const task = useTask()
   const facts = chats.byKey.value.get(key)?.conversation
   if (facts === undefined) return null
+  if (!isAllowedTo(facts, account.name.value ?? '', 'timer')) {
+    return (
+      <Modal title={lifetime.title} onClose={onClose}>
+        <p>{notes.lifetimeIs(facts.lifetimeMs > 0 ? durationText(facts.lifetimeMs) : undefined)}</p>
+        <p>{groupAdminWords.value.onlyAdmins(notes.actions.timer)}</p>
+      </Modal>
+    )
+  }
   // Programs can set any other.
   const all = [...new Set([...choicesMs, facts.lifetimeMs])].sort((a, b) => a - b)
   const save = async (chosen = '0') => {

@@ -1,6 +1,7 @@
 /** What was said in a conversation, as it scrolls: days, messages, and the way to earlier and to the newest ones. */
 import type { Signal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import { isAdminOf } from '../../../library/chats/roles.js'
 import { shownAtMs } from '../../../library/chats/titles.js'
 import type { Conversation as Facts, Message } from '../../../messaging/talk/events.js'
 import type { OpenChat } from '../account/open-chat.js'
@@ -174,6 +175,7 @@ export function MessageLog(props: MessageLogProps) {
           isShort={menu.value.isShort}
           isWritable={isWritable}
           isChangeable={isChangeable(shown)}
+          isAdmin={isAdminOf(facts, ownName)}
           actions={actions.current}
           onClose={() => {
             menu.value = undefined

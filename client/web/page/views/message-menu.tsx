@@ -25,6 +25,8 @@ export interface MessageMenuProps {
   readonly isShort: boolean
   readonly isWritable: boolean
   readonly isChangeable: boolean
+  /** An admin of a group can delete the messages of others. */
+  readonly isAdmin: boolean
   readonly actions: MessageActions
   readonly onClose: () => void
 }
@@ -53,7 +55,7 @@ export function MessageMenu(props: MessageMenuProps) {
         <div class="question">
           <h2>{talk.deleteTitle}</h2>
           <p class="reacted">{saidText(message).slice(0, excerptLength)}</p>
-          <p>{talk.deleteText}</p>
+          <p>{isOwn ? talk.deleteText : talk.deleteAsAdminText(message.sender)}</p>
           <p class="buttons">
             <button type="button" onClick={() => dialog.current?.close()}>
               {talk.cancel}
@@ -116,20 +118,20 @@ export function MessageMenu(props: MessageMenuProps) {
             </button>
           )}
           {isOwn && isChangeable && (
-            <>
-              <button type="button" class="item" onClick={() => act(() => actions.edit(message))}>
-                <Icon name="edit" /> {talk.edit}
-              </button>
-              <button
-                type="button"
-                class="item danger"
-                onClick={() => {
-                  view.value = 'delete'
-                }}
-              >
-                <Icon name="delete" /> {talk.delete}
-              </button>
-            </>
+            <button type="button" class="item" onClick={() => act(() => actions.edit(message))}>
+              <Icon name="edit" /> {talk.edit}
+            </button>
+          )}
+          {(isOwn || props.isAdmin) && isChangeable && (
+            <button
+              type="button"
+              class="item danger"
+              onClick={() => {
+                view.value = 'delete'
+              }}
+            >
+              <Icon name="delete" /> {talk.delete}
+            </button>
           )}
         </>
       )}

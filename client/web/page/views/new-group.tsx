@@ -25,7 +25,7 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
   const make = async (title: string, names: readonly string[]) => {
     if (!likenesses.areHeeded(names.map(expectPerson))) return
     const rookery = await session.account.online()
-    const { key } = await rookery.groups.create(title, names)
+    const { key } = await rookery.groups.create(title, names, { hasAdmins: true })
     await session.chats.refresh(key)
     onOpen(key)
   }

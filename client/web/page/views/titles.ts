@@ -75,7 +75,26 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
     case 'recreated':
       return notes.recreated(who)
     case 'deleted':
-      return notes.deleted(who)
+      return names[0] === undefined
+        ? notes.deleted(who)
+        : notes.deletedByAdmin(whoIs(names[0]), who)
+    case 'promoted':
+    case 'demoted': {
+      const others = names.filter((name) => name !== sender)
+      const you = note === 'promoted' ? notes.you : notes.youAfterWith
+      const whom = listText(others.map((name) => whoIs(name) ?? you))
+      const ofSender = note === 'promoted' ? notes.becameAdmin(who) : notes.steppedDown(who)
+      return [
+        ...(names.includes(sender) ? [ofSender] : []),
+        ...(others.length > 0 ? [notes[note](who, whom, others.length)] : []),
+      ].join(' ')
+    }
+    case 'rights': {
+      const restricted = restrictedActions(text.split(','))
+      return restricted.length === 0
+        ? notes.allowed(who, listText(Object.values(notes.actions)))
+        : notes.restricted(who, listText(restricted))
+    }
     case 'lifetime': {
       const time = text === '0' ? undefined : durationText(Number(text) * 1_000)
       return names.length === 0 ? notes.lifetimeIs(time, who) : notes.lifetime(who, time)
@@ -89,6 +108,13 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
     default:
       return text
   }
+}
+
+/** Returns the actions that only admins can take, in words, if the other members have these rights. */
+export function restrictedActions(rights: readonly string[]): string[] {
+  return Object.entries(words.value.notes.actions)
+    .filter(([right]) => !rights.includes(right))
+    .map(([, action]) => action)
 }
 
 /** @param reason undefined or empty: nobody knows */

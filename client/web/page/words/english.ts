@@ -227,6 +227,8 @@ export const english = {
     deleteTitle: 'Delete for everyone?',
     deleteText:
       'The chat will show that you deleted a message. Others may have read or saved it already, and older versions of Rookery still show it.',
+    deleteAsAdminText: (name: string) =>
+      `The chat will show that you deleted a message from ${name}. Others may have read or saved it already, and older versions of Rookery still show it.`,
     deleteForAll: 'Delete for everyone',
     cancel: 'Cancel',
     left: 'You left this group.',
@@ -360,6 +362,23 @@ export const english = {
     renamed: (who: Who, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
     recreated: (who: Who) => `${who ?? 'You'} created this chat again.`,
     deleted: (who: Who) => `${who ?? 'You'} deleted this message.`,
+    deletedByAdmin: (admin: Who, author: Who) =>
+      `${admin ?? 'You'} deleted a message from ${author ?? 'you'}.`,
+    becameAdmin: (who: Who) => `${who ?? 'You'} became an admin.`,
+    steppedDown: (who: Who) => `${who ?? 'You'} stepped down as admin.`,
+    promoted: (who: Who, whom: string, count: number) =>
+      `${who ?? 'You'} made ${whom} ${count === 1 ? 'an admin' : 'admins'}.`,
+    demoted: (who: Who, whom: string) => `${who ?? 'You'} dismissed ${whom} as admin.`,
+    /** The rights of members. Each completes a sentence such as "Only admins can …". */
+    actions: {
+      invite: 'add people',
+      rename: 'rename the group',
+      timer: 'set disappearing messages',
+    },
+    allowed: (who: Who, actions: string) =>
+      `${who ?? 'You'} changed the permissions: all members can ${actions}.`,
+    restricted: (who: Who, actions: string) =>
+      `${who ?? 'You'} changed the permissions: only admins can ${actions}.`,
     /** @param time undefined: they stay */
     lifetime: (who: Who, time: string | undefined) =>
       time === undefined

@@ -95,5 +95,15 @@ export const germanSentences: Sentences = {
   'This file is not a readable picture.': 'Diese Datei ist kein lesbares Bild.',
   'The message is empty.': 'Die Nachricht ist leer.',
   'You can only edit your own messages.': 'Du kannst nur deine eigenen Nachrichten bearbeiten.',
+  'You can only delete your own messages.': 'Du kannst nur deine eigenen Nachrichten löschen.',
+  'Only admins of this group can {}.': 'Das können in dieser Gruppe nur Admins.',
+  "Only '{}', who created this group, can turn admins on.":
+    'Nur $1 kann Admins einschalten, denn $1 hat diese Gruppe erstellt.',
+  'A group needs at least one admin. Appoint another one first.':
+    'Eine Gruppe braucht mindestens einen Admin. Ernenne zuerst einen anderen.',
+  "A device of '{}' is being removed. Try again in a few minutes.":
+    'Ein Gerät von $1 wird gerade entfernt. Versuche es in ein paar Minuten noch einmal.',
+  "'{}' tried a change of this group that only admins can make. It was ignored.":
+    '$1 hat eine Änderung versucht, die in dieser Gruppe nur Admins machen können. Sie wurde ignoriert.',
   "'{}' is not in this group.": '$1 ist nicht in dieser Gruppe.',
 }

@@ -222,6 +222,8 @@ export const german: Words = {
     deleteTitle: 'Für alle löschen?',
     deleteText:
       'Im Chat steht dann, dass du eine Nachricht gelöscht hast. Vielleicht hat sie schon jemand gelesen oder gespeichert, und ältere Versionen von Rookery zeigen sie weiter an.',
+    deleteAsAdminText: (name) =>
+      `Im Chat steht dann, dass du eine Nachricht von ${name} gelöscht hast. Vielleicht hat sie schon jemand gelesen oder gespeichert, und ältere Versionen von Rookery zeigen sie weiter an.`,
     deleteForAll: 'Für alle löschen',
     cancel: 'Abbrechen',
     left: 'Du hast diese Gruppe verlassen.',
@@ -362,6 +364,21 @@ export const german: Words = {
     renamed: (who, title) => `${did(who)} die Gruppe in „${title}“ umbenannt.`,
     recreated: (who) => `${did(who)} diesen Chat neu erstellt.`,
     deleted: (who) => `${did(who)} diese Nachricht gelöscht.`,
+    deletedByAdmin: (admin, author) =>
+      `${did(admin)} eine Nachricht von ${author ?? 'dir'} gelöscht.`,
+    becameAdmin: (who) => (who === undefined ? 'Du bist jetzt Admin.' : `${who} ist jetzt Admin.`),
+    steppedDown: (who) => `${did(who)} die Adminrolle abgegeben.`,
+    promoted: (who, whom, count) =>
+      `${did(who)} ${whom} ${count === 1 ? 'zum Admin' : 'zu Admins'} gemacht.`,
+    demoted: (who, whom) => `${did(who)} ${whom} die Adminrolle entzogen.`,
+    actions: {
+      invite: 'Personen hinzufügen',
+      rename: 'die Gruppe umbenennen',
+      timer: 'verschwindende Nachrichten einstellen',
+    },
+    allowed: (who, actions) => `${did(who)} die Berechtigungen geändert: Alle können ${actions}.`,
+    restricted: (who, actions) =>
+      `${did(who)} die Berechtigungen geändert: Nur Admins können ${actions}.`,
     lifetime: (who, time) =>
       time === undefined
         ? `${did(who)} verschwindende Nachrichten ausgeschaltet.`

@@ -13,6 +13,12 @@ const english = {
     'by-hand': 'Only people a member approves',
     anybody: 'Anyone with the link',
   } as Readonly<Record<GroupEntry, string>>,
+  /** For a group in which only admins can add people. */
+  restrictedEntries: {
+    known: 'Admins’ contacts right away, others with approval',
+    'by-hand': 'Only people an admin approves',
+    anybody: 'Anyone with the link',
+  } as Readonly<Record<GroupEntry, string>>,
   renew: 'Reset link',
   renewSure: 'Reset the link? The old one will stop working.',
   end: 'Turn off link',
@@ -49,6 +55,11 @@ const german: typeof english = {
   entries: {
     known: 'Kontakte der Mitglieder sofort, andere nach Zustimmung',
     'by-hand': 'Nur mit Zustimmung eines Mitglieds',
+    anybody: 'Alle mit dem Link',
+  },
+  restrictedEntries: {
+    known: 'Kontakte der Admins sofort, andere nach Zustimmung',
+    'by-hand': 'Nur mit Zustimmung eines Admins',
     anybody: 'Alle mit dem Link',
   },
   renew: 'Link zurücksetzen',

@@ -1,0 +1,92 @@
+/** The rights of a group's members: admins choose them, and the other members read what they cannot do. */
+import { useState } from 'preact/hooks'
+import { isAdminOf } from '../../../library/chats/roles.js'
+import { type MemberRight, memberRights } from '../../../messaging/mls/roles.js'
+import type { Conversation } from '../../../messaging/talk/events.js'
+import type { RoleChange } from '../../../messaging/talk/groups/role-changes.js'
+import { groupAdminWords } from '../words/group-admin-words.js'
+import { ConfirmButton } from './confirm-button.js'
+import { listText, restrictedActions } from './titles.js'
+
+interface GroupPermissionsProps {
+  readonly group: Conversation
+  readonly ownName: string
+  readonly isBusy: boolean
+  readonly onChange: (change: RoleChange) => Promise<unknown>
+}
+
+export function GroupPermissions(props: GroupPermissionsProps) {
+  const { group, ownName } = props
+  const labels = groupAdminWords.value
+  const { roles } = group
+  const older = roles?.olderClients.filter((name) => name !== ownName) ?? []
+  return (
+    <section>
+      <h3>{labels.title}</h3>
+      {roles === undefined ? (
+        <WithoutAdmins {...props} />
+      ) : isAdminOf(group, ownName) ? (
+        <RightChoices {...props} rights={roles.rights} />
+      ) : (
+        <p>
+          {labels.onlyAdmins(
+            listText([...labels.adminActions, ...restrictedActions(roles.rights)]),
+          )}
+        </p>
+      )}
+      {older.length > 0 && <p class="older-clients">{labels.olderClients(listText(older))}</p>}
+      {roles?.olderClients.includes(ownName) && (
+        <p class="older-clients">{labels.ownOlderClient}</p>
+      )}
+    </section>
+  )
+}
+
+function WithoutAdmins({ group, ownName, isBusy, onChange }: GroupPermissionsProps) {
+  const labels = groupAdminWords.value
+  return (
+    <>
+      <p>{labels.none}</p>
+      {group.members.includes(group.creator) && <p>{labels.onlyCreator(group.creator)}</p>}
+      {group.creator === ownName && (
+        <ConfirmButton
+          question={labels.turnOnSure}
+          action={labels.turnOn}
+          isDisabled={isBusy}
+          onConfirm={() => onChange({})}
+        >
+          {labels.turnOn}
+        </ConfirmButton>
+      )}
+    </>
+  )
+}
+
+function RightChoices(props: GroupPermissionsProps & { readonly rights: readonly MemberRight[] }) {
+  const { rights, isBusy, onChange } = props
+  const labels = groupAdminWords.value
+  // The checkboxes show the user's choice until the group has accepted or refused it.
+  const [chosen, setChosen] = useState<readonly MemberRight[] | undefined>(undefined)
+  const toggle = async (right: MemberRight) => {
+    const isAllowed = rights.includes(right)
+    setChosen(isAllowed ? rights.filter((one) => one !== right) : [...rights, right])
+    await onChange(isAllowed ? { restrict: [right] } : { allow: [right] })
+    setChosen(undefined)
+  }
+  return (
+    <fieldset class="rights">
+      <legend>{labels.othersCan}</legend>
+      {memberRights.map((right) => (
+        <label key={right} class="check">
+          <input
+            type="checkbox"
+            checked={(chosen ?? rights).includes(right)}
+            disabled={isBusy}
+            onChange={() => toggle(right)}
+          />
+          {labels.rights[right]}
+        </label>
+      ))}
+    </fieldset>
+  )
+}
