@@ -19,7 +19,6 @@ import { nameOfKey, ownerWords, recoverName } from './devices/recovery.js'
 import { replaceDevices } from './devices/replace-devices.js'
 import { homeNodesOf } from './home-nodes/home-nodes.js'
 import { homesSettled, isPassing } from './home-nodes/homes.js'
-import { backupFile } from './homes/backing-up.js'
 import { ActiveName, type ActiveNameParts } from './messenger/active-name.js'
 import { fetchWaiting } from './messenger/fetching.js'
 import type { InHand } from './messenger/incoming.js'
@@ -148,6 +147,7 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     async *backup(passphrase) {
       activeName.expectOpen()
       try {
+        const { backupFile } = await import('./homes/backing-up.js')
         yield* backupFile(place, passphrase)
       } catch (error) {
         // What was closed meanwhile cannot be read to its end.

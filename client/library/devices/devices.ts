@@ -6,7 +6,6 @@ import { normalName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import { expectGoingOn, pause } from '../../core/waiting.js'
 import { canRepeat } from '../../messaging/talk/state/messenger-parts.js'
-import { ownerKeysIn } from '../homes/restoring.js'
 import type { Place } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
@@ -130,6 +129,7 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
       const call = timed(given)
       let held: Registration | undefined
       if (backup !== undefined) {
+        const { ownerKeysIn } = await import('../homes/restoring.js')
         const found = await ownerKeysIn(place.cipher, backup, passphrase, name)
         held = await heldNow(client, name, call)
         await takeOwnerKey(place, held, found, 'backup')

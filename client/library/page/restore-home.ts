@@ -2,9 +2,8 @@
 import { text } from '../../../proto/basics/input-kinds.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { restore } from '../../store/restoring.js'
 import { takeInput, takeOptions } from '../checked-calls.js'
-import { type BackupFile, type RestoredHome, restoredFrom } from '../homes/restoring.js'
+import type { BackupFile, RestoredHome } from '../homes/restoring.js'
 import { restoringOptions } from '../option-kinds.js'
 import { makePageHomeWhole } from './home.js'
 
@@ -35,6 +34,11 @@ export async function restoreHome(
   takeInput(text, home, 'The home that restoreHome() makes')
   takeInput(text, passphrase, 'The passphrase of the new home')
   takeInput(text, backupPassphrase, 'The passphrase of the backup')
+  // Few visits restore a backup, so a page's first load leaves this code out.
+  const [{ restoredFrom }, { restore }] = await Promise.all([
+    import('../homes/restoring.js'),
+    import('../../store/restoring.js'),
+  ])
   return restoredFrom(portableCipher, file, backupPassphrase, (parts) => {
     const options = { name: home, passphrase, scryptCost }
     return makePageHomeWhole(options, (place) => restore(place, parts))
