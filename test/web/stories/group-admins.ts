@@ -6,7 +6,7 @@ import type { Stage } from '../stage.js'
 
 /** Ada creates a group on the page and hands it over to Abe, a library user. Then she sees it as an ordinary member. */
 export async function groupAdmins(t: Test, { browser, site, register }: Stage): Promise<void> {
-  const { abe, amy } = await register('abe', 'amy')
+  const { abe, avis } = await register('abe', 'avis')
   const ada = await ChatUser.open(browser, site.url)
   await ada.register('ada')
   const { page } = ada
@@ -34,7 +34,7 @@ export async function groupAdmins(t: Test, { browser, site, register }: Stage): 
   await ada.button('New chat')
   await ada.button('New group')
   await ada.fill('Group name', 'Choir')
-  await ada.fill('Names, separated by spaces', 'abe amy')
+  await ada.fill('Names, separated by spaces', 'abe avis')
   await ada.button('Create group')
   await until(async () => (await atAbe()) !== undefined)
   const { key = '', roles } = (await atAbe()) ?? {}
@@ -78,16 +78,16 @@ export async function groupAdmins(t: Test, { browser, site, register }: Stage): 
   await card.getByText('Only admins can set disappearing messages.').waitFor()
   await ada.button('Close')
 
-  await amy.groups.create('Band', ['ada'])
+  await avis.groups.create('Band', ['ada'])
   await ada.open('Band')
   await openCard()
-  await ada.see('Only amy can turn on admins.')
+  await ada.see('Only avis can turn on admins.')
   // A group that the page creates again keeps the rule of the old one, and has a new creator.
   await card.getByText('Changes not going through?').click()
   await ada.button('Create again')
   await card.waitFor({ state: 'detached' })
   await openCard()
   await confirm('Turn on admins')
-  await card.getByRole('button', { name: 'Make admin: amy' }).waitFor()
+  await card.getByRole('button', { name: 'Make admin: avis' }).waitFor()
   t.strictSame(ada.faults, [], 'the page had no error')
 }
