@@ -245,7 +245,7 @@ export type WarningCode =
   | 'given-up'
   /** A group cannot go on as it is; `recreate` can. */
   | 'group-stuck'
-  /** A change that was taken had no place in the order: the group was put right. */
+  /** A change of a member does not count: it had no place in the order, or the member's role does not allow it. */
   | 'change-undone'
   /** Somebody could not be added or removed. */
   | 'not-changed'

@@ -170,14 +170,20 @@ export function keepAllowed(
 ): GroupChangeRow[] {
   const allowed = changes.filter((change) => isAllowed(parts, transaction, group, change))
   for (const change of changes.filter((one) => !allowed.includes(one))) {
-    const isByUser = change.want === 'add' && change.deviceKey === undefined
-    if (isByUser)
-      giveUpChange(parts, transaction, change, 'Only admins of this group can invite people.')
-    else transaction.remove('wishes', change.key)
+    if (isByUser(group, parts.name, change)) {
+      giveUpChange(parts, transaction, change, 'Only admins of this group can do that.')
+    } else transaction.remove('wishes', change.key)
   }
   // A successor's commit may change nothing else.
   const succession = allowed.filter(({ want }) => want === 'succeed')
   return succession.length > 0 ? succession : allowed
+}
+
+function isByUser(group: GroupRow, ownName: string, change: GroupChangeRow): boolean {
+  const { want, name, deviceKey } = change
+  if (want === 'add') return deviceKey === undefined
+  if (want !== 'remove') return want in opposites
+  return group.removals?.some((one) => one.name === name && one.by === ownName) ?? false
 }
 
 function isAllowed(

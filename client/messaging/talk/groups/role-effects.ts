@@ -71,7 +71,7 @@ export function noteRefusedCommit(
 ): void {
   const { conversation, olderDevices = [] } = group
   const sentence = `'${committer.name}' tried a change of this group that only admins can make. It was ignored.`
-  transaction.tell({ kind: 'warning', code: 'not-changed', sentence, conversation })
+  transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
   const unaware = [...olderDevices, ...(summary.claim === undefined ? [committer.deviceKey] : [])]
   if (unaware.length === 0 || !isAdmin(group, parts.name)) return
   putChange(parts, transaction, group.key, { want: 'refresh', name: parts.name })
