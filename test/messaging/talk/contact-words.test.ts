@@ -31,13 +31,9 @@ t.test('whoever is written to can get through', async (t) => {
   ]
   const first = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Tea?'))
   t.notOk(first.includes(true), 'bob does not know her yet')
-  // His first leaf update follows the acceptance, and is not counted below.
-  await bob.messenger.acceptRequest('@alice')
   await clock.pass(hourMs)
   const answer = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'At five'))
   t.strictSame(answer, [true])
-  // Her receipt leaves in this time, and is not counted below.
-  await clock.pass(hourMs)
   const next = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Fine'))
   t.strictSame(next, [true])
   await alice.messenger.block('bob')
@@ -86,8 +82,6 @@ t.test('a flood that uses the word brings a new one, and friends hear of it', as
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
-  // His first leaf update follows the acceptance, and is not counted below.
-  await bob.messenger.acceptRequest('@alice')
   const numbers = () => (office.words.get('alice') ?? []).map(({ number }) => number)
   t.strictSame(numbers(), [1])
   office.flooded.add('alice')

@@ -1,4 +1,4 @@
-/** What a stolen home can decrypt of recorded envelopes, and when devices replace their keys. */
+/** What a stolen home can decrypt of recorded envelopes, and when the secret of a last resort is deleted. */
 import t from 'tap'
 import { decodeContent } from '../../../client/messaging/content/content.js'
 import { decodeInner } from '../../../client/messaging/content/envelope-content.js'
@@ -13,8 +13,7 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { Device, federationId, one, register, type World, world } from './people.js'
 
 const minuteMs = 60_000
-const hourMs = 60 * minuteMs
-const dayMs = 24 * hourMs
+const dayMs = 86_400_000
 
 /** Returns a person whose one-time key packages are used up, and a function that copies the home as a thief would. */
 async function victim(place: World, name: string) {
@@ -60,12 +59,10 @@ async function stealHome(
   }
 }
 
-const epochsOf = async ({ memory }: Device) =>
-  (await memory.all('groups')).map(({ epoch }) => epoch)
 const lastResortsOf = async ({ memory }: Device) =>
   (await memory.all('packages')).filter(({ isLastResort }) => isLastResort)
 
-t.test('a chat that began with the last resort is closed to a thief, step by step', async (t) => {
+t.test('a chat that began with the last resort is closed to a thief after a month', async (t) => {
   const place = world(701)
   const alice = await one(place, 'alice')
   const { device: bob, steal } = await victim(place, 'bob')
@@ -75,23 +72,13 @@ t.test('a chat that began with the last resort is closed to a thief, step by ste
   }
   await write('first', minuteMs)
   await bob.messenger.acceptRequest('@alice')
-  const beforeUpdate = await steal()
-  await place.clock.pass(26 * minuteMs)
-  await write('second', hourMs)
-  const afterUpdate = await steal()
-  await write('third', 28 * dayMs)
-  await write('fourth', hourMs)
-  await write('fifth', 3 * dayMs)
+  await write('second', 27 * dayMs)
+  const beforeDeletion = await steal()
+  t.strictSame(await beforeDeletion(), ['first', 'second'], 'Welcomes may still be on their way')
+  await write('third', 4 * dayMs)
   const afterDeletion = await steal()
-
-  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
-  t.strictSame(await beforeUpdate(), ['first'], 'the first update locks an early thief out')
-  t.strictSame(
-    await afterUpdate(),
-    ['first', 'third', 'fourth'],
-    'the monthly update locks a later one out',
-  )
-  t.strictSame(await afterDeletion(), [], 'the secret of the last resort is gone')
+  t.strictSame(await afterDeletion(), [])
+  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third'])
   t.strictSame([alice.warnings(), bob.warnings()], [[], []])
 })
 
@@ -166,42 +153,4 @@ t.test('strangers cause at most one new last resort a day', async (t) => {
     (await lastResortsOf(bob)).map(({ isUsed }) => isUsed),
     [true, true],
   )
-})
-
-t.test('a request and a blocked name see no commit', async (t) => {
-  const place = world(705)
-  const bob = await one(place, 'bob')
-  await (await one(place, 'mallory')).messenger.send('bob', 'hi')
-  await (await one(place, 'trudy')).messenger.send('bob', 'hi')
-  await place.clock.pass(minuteMs)
-  await bob.messenger.acceptRequest('@trudy')
-  await bob.messenger.block('trudy')
-  await place.clock.pass(dayMs)
-  t.strictSame(await epochsOf(bob), [1, 1])
-  await bob.messenger.acceptRequest('@mallory')
-  await place.clock.pass(minuteMs)
-  t.strictSame((await epochsOf(bob)).sort(), [1, 2], 'the update follows the acceptance')
-})
-
-t.test('each member updates after joining, then monthly while others answer', async (t) => {
-  const place = world(706)
-  const alice = await one(place, 'alice')
-  const others = [await one(place, 'bob'), await one(place, 'carol')]
-  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
-  await place.clock.pass(minuteMs)
-  for (const { messenger } of others) await messenger.acceptRequest(key)
-  await place.clock.pass(36 * minuteMs)
-  t.strictSame(await epochsOf(alice), [3])
-  const write = async (text: string, thenMs: number) => {
-    await alice.messenger.sendGroup(key, text)
-    await place.clock.pass(thenMs)
-    return epochsOf(alice)
-  }
-  t.strictSame(await write('one', 20 * dayMs), [3])
-  t.strictSame(await write('two', 9 * dayMs), [3], 'nothing is due before three weeks')
-  t.strictSame(await write('three', 2 * hourMs), [6], 'also the members who only read')
-  for (const device of others) t.strictSame(await device.texts(key), ['one', 'two', 'three'])
-  for (const device of others) await device.messenger.close()
-  await place.clock.pass(30 * dayMs)
-  t.strictSame(await write('four', dayMs), [6], 'absent members miss no commit')
 })

@@ -27,7 +27,6 @@ import { decline } from './declining.js'
 import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { consumeKeyPackage } from './key-packages.js'
-import { firstLeafUpdate } from './leaf-updates.js'
 import { resendInNewPair } from './new-devices.js'
 import { isAdmin, isLongInDoubt, recordNewAdmins } from './permissions.js'
 
@@ -91,8 +90,7 @@ async function follow(
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
-  const leafUpdate = firstLeafUpdate(parts, facts.members.length)
-  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked, leafUpdate }
+  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked }
   if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
     const conversation = conversationKey(parts, facts)
     if (facts.kind === 'pair' && known === undefined) {

@@ -312,8 +312,6 @@ export interface GroupRow extends Row {
   readonly isSuperseded: boolean
   /** Messages that this device encrypted since it last renewed its keys. */
   readonly encrypted: number
-  /** When this device next replaces its leaf key (`../groups/leaf-updates.ts`). Until `isReady`, it waits for another member to write. */
-  readonly leafUpdate?: { readonly dueAtMs: number; readonly isReady: boolean }
 }
 
 /** Secret: `encodeGroup` of the engine. */

@@ -25,7 +25,6 @@ import { acceptRemoval } from '../groups/announced-removals.js'
 import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
-import { releaseLeafUpdate } from '../groups/leaf-updates.js'
 import { newPair } from '../groups/new-pair.js'
 import { offerSuccessor, sequencerGoneReason } from '../groups/successors.js'
 import { isOfItsName } from '../groups/unknown-members.js'
@@ -115,7 +114,6 @@ export async function takeApplication(
   }
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
-  releaseLeafUpdate(parts, transaction, group.key, sender)
   if (content.kind === 'profile') return takeProfile(parts, transaction, group, sender, content)
   if (content.kind === 'group-note' && content.note === 'removed') {
     const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }

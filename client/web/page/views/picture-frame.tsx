@@ -1,8 +1,8 @@
 /** The place of a picture in a chat. It has its size before the picture is there, so that nothing jumps. */
 import type { ComponentChildren, RefObject } from 'preact'
-import { useMemo } from 'preact/hooks'
-import { previewOf } from '../picture-types.js'
-import { useObjectUrl } from './use-object-url.js'
+import { later } from './later.js'
+
+const PicturePreview = later(async () => (await import('./picture-preview.js')).PicturePreview)
 
 const widthMax = 300
 const heightMax = 360
@@ -22,8 +22,6 @@ interface PictureFrameProps {
 
 export function PictureFrame(props: PictureFrameProps) {
   const { frame, id, preview, width, height, children } = props
-  const small = useMemo(() => preview && previewOf(preview), [id])
-  const url = useObjectUrl(small)
   const isKnown = width !== undefined && height !== undefined
   return (
     <div
@@ -31,7 +29,7 @@ export function PictureFrame(props: PictureFrameProps) {
       class="picture"
       style={frameSize(isKnown ? { width, height } : unknownSize, isKnown)}
     >
-      {url !== undefined && <img class="preview" src={url} alt="" />}
+      {preview !== undefined && <PicturePreview id={id} preview={preview} />}
       {children}
     </div>
   )
