@@ -51,7 +51,16 @@ t.test('three devices: who is in a group, and what it is, is the same for all', 
   }))
   for (const [ownLeaf, group] of [next, bobs.group, phones.group].entries()) {
     const told = describe(group)
-    t.strictSame(told, { ...facts, groupId, epoch: 1, members, ownLeaf, isActive: true })
+    t.strictSame(told, {
+      ...facts,
+      groupId,
+      epoch: 1,
+      members,
+      ownLeaf,
+      isActive: true,
+      roles: undefined,
+      olderDevices: [],
+    })
   }
   const [, hello] = await say(bobsPhone, phones.group, 'hello')
   const heard = await hear(ada, next, hello, 'application')

@@ -28,6 +28,7 @@ import type {
   Profile,
 } from './events.js'
 import { noteRead, rememberLastRead } from './groups/absence.js'
+import { updateCapabilities } from './groups/capability-updates.js'
 import type { GroupOptions } from './groups/change-group.js'
 import type { LinkChange } from './groups/group-link.js'
 import { keySupply } from './groups/key-packages.js'
@@ -270,7 +271,10 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   })
   mailbox = opened
   const homes = watchHomes(parts, opened, tell)
-  await transactions.step(async (transaction) => goOn(parts, transaction))
+  await transactions.step(async (transaction) => {
+    goOn(parts, transaction)
+    await updateCapabilities(parts, transaction)
+  })
   poke = () => workers.poke()
   poke()
   return {

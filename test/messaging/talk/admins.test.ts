@@ -363,7 +363,7 @@ t.test('a group with admins and a client of f24a687', async (t) => {
 
   await t.test('after its update, it gets the roles', async (t) => {
     await update(olga)
-    await clock.pass(40 * dayMs)
+    await clock.pass(6 * hourMs)
     t.strictSame(olga.messenger.conversation(key)?.roles, {
       admins: ['alice'],
       rights: ['invite', 'timer'],
