@@ -12,20 +12,11 @@ import { createContext, type OpenAnother } from './create-context.js'
 import { nodeShareMsDefault, timeoutMsDefault } from './default-timeouts.js'
 import { ClientError } from './errors.js'
 import type { ClientEvent, Tell } from './events.js'
-import {
-  type ClaimWishes,
-  type OwnResult,
-  register,
-  retire,
-  rotate,
-  type ServiceWishes,
-  update,
-} from './names/change-name.js'
+import type { ClaimWishes, OwnResult, ServiceWishes } from './names/change-name.js'
 import { keepInvitation } from './names/invitation.js'
 import { type FriendInvites, inviteFriends } from './names/invite-friends.js'
 import { type Assurance, type LookupResult, lookup, normalName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
-import { lookupWithQuorum } from './names/quorum.js'
 import { createMeeting, followNode } from './nodes/discover-members.js'
 import { Federation } from './nodes/federation.js'
 import { askNodes } from './nodes/nodes.js'
@@ -243,6 +234,9 @@ interface ClientParts {
   readonly close: () => Promise<void>
 }
 
+/** Most runs change no name, so the chat page fetches this code only when it is needed. */
+const nameChanges = () => import('./names/change-name.js')
+
 function clientOf(context: Context, { exchange, until, assurance, close }: ClientParts): Client {
   const { federation } = context
   // Two drafts of one name at once would make their owner its own rival.
@@ -259,26 +253,35 @@ function clientOf(context: Context, { exchange, until, assurance, close }: Clien
       return exchange.state
     },
     lookup: async (text, call = {}) => {
-      const look = (call.assurance ?? assurance) === 'quorum' ? lookupWithQuorum : lookup
+      const look =
+        (call.assurance ?? assurance) === 'quorum'
+          ? (await import('./names/quorum.js')).lookupWithQuorum
+          : lookup
       const name = normalName(text)
       const deadline = until(call)
       return context.about(name, deadline, (about) => look(about, name, deadline))
     },
     register: async (text, call = {}) => {
       const name = normalName(text)
-      return inTurn(name, () => register(context, name, call, until(call)))
+      return inTurn(name, async () =>
+        (await nameChanges()).register(context, name, call, until(call)),
+      )
     },
     update: async (text, call) => {
       const name = normalName(text)
-      return inTurn(name, () => update(context, name, call, until(call)))
+      return inTurn(name, async () =>
+        (await nameChanges()).update(context, name, call, until(call)),
+      )
     },
     rotate: async (text, call = {}) => {
       const name = normalName(text)
-      return inTurn(name, () => rotate(context, name, call, until(call)))
+      return inTurn(name, async () =>
+        (await nameChanges()).rotate(context, name, call, until(call)),
+      )
     },
     retire: async (text, call) => {
       const name = normalName(text)
-      return inTurn(name, () => retire(context, name, until(call)))
+      return inTurn(name, async () => (await nameChanges()).retire(context, name, until(call)))
     },
     inviteFriends: async (name, call = {}) =>
       inviteFriends(context, normalName(name), call.count ?? 1, until(call)),

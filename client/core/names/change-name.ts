@@ -8,6 +8,7 @@ import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import { clockSkewMs, timeAtNodeMs } from '../nodes/nodes-time.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
+import { isRefusedFor } from '../requests/failures.js'
 import { showDuration, showTime } from '../show-time.js'
 import { type Deadline, notCounting, withRetries } from '../waiting.js'
 import { drawHomes } from './drawing-homes.js'
@@ -21,7 +22,7 @@ import {
 import { foundIn, type LookupResult, settledLookupAt } from './lookup.js'
 import { isOurs } from './own-keys.js'
 import { expectSigner, type Intent, intentOf, makeDraft } from './sign-registration.js'
-import { isRefusedFor, isSameWish, submit, takenError } from './submit-registration.js'
+import { isSameWish, submit, takenError } from './submit-registration.js'
 
 export interface OwnResult {
   readonly name: string

@@ -5,7 +5,6 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
-import type { RefusalCode } from '../../../proto/errors.js'
 import type { Voucher } from '../../../proto/members/voucher.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Registration } from '../../../proto/names/registration.js'
@@ -14,6 +13,7 @@ import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
+import { isRefusedFor } from '../requests/failures.js'
 import { showTime } from '../show-time.js'
 import { type Deadline, remainingMs, within } from '../waiting.js'
 import { holderOf, lookupAt, verifyAndRemember } from './lookup.js'
@@ -93,12 +93,6 @@ async function offer(
       if (!isRefusedFor(error, 'bad-challenge') || attempt === challengesMax) throw error
     }
   }
-}
-
-export function isRefusedFor(error: unknown, ...codes: readonly RefusalCode[]): boolean {
-  if (!(error instanceof ClientError)) return false
-  const { refusal } = error.details
-  return refusal !== undefined && codes.includes(refusal.code)
 }
 
 async function settleOutcome(

@@ -67,3 +67,9 @@ export function worstOf(failures: readonly ClientError[]): ClientError {
   }
   return new ClientError('timeout', 'No node can be reached.')
 }
+
+export function isRefusedFor(error: unknown, ...codes: readonly RefusalCode[]): boolean {
+  if (!(error instanceof ClientError)) return false
+  const { refusal } = error.details
+  return refusal !== undefined && codes.includes(refusal.code)
+}

@@ -9,9 +9,9 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import { lookupAt } from '../names/lookup.js'
-import { isRefusedFor } from '../names/submit-registration.js'
 import type { AnswerTo, IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
+import { isRefusedFor } from './failures.js'
 
 export interface Session {
   readonly name: string

@@ -13,7 +13,7 @@ import { Chats } from './account/chats.js'
 import { currentHome } from './account/current-home.js'
 import { keepNote } from './account/disk.js'
 import { Drafts, takeFormerDrafts } from './account/drafts.js'
-import { lockHome, type OpenedHome } from './account/home-lock.js'
+import type { OpenedHome } from './account/home-lock.js'
 import { replaceHomeBy } from './account/home-restore.js'
 import {
   isLocked,
@@ -238,7 +238,8 @@ export class Page {
     await this.#start(opened, session.invite).catch((error: unknown) => this.#refuse(error))
   }
 
-  #lockHome(opened: OpenedHome, passphrase: string): Promise<OpenedHome> {
+  async #lockHome(opened: OpenedHome, passphrase: string): Promise<OpenedHome> {
+    const { lockHome } = await import('./account/home-lock.js')
     return lockHome(
       this.#federation().id,
       opened,
