@@ -170,5 +170,5 @@ t.test('what is signed for a challenge has one reading', async (t) => {
     registerSigningBytes(federation, key, labelBytes('c', 47), labelBytes('id')),
   ]
   t.equal(new Set(texts.map(String)).size, texts.length)
-  t.equal(Object.keys(requests).length, 45)
+  t.equal(Object.keys(requests).length, 46)
 })
