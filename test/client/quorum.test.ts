@@ -97,7 +97,8 @@ t.test('a forger is caught, and a spare is asked', async (t) => {
         : { kind: 'lookup', outcome: 'found', certificate: forged, epoch: 0, settled: true },
     )
     place.hold(certificate)
-    const client = await place.enter()
+    // With a short share, a timer would ask the spare too, which could then answer before the forger.
+    const client = await place.enter({ nodeShareMs: 600_000 })
     const found = await client.lookup('alice', quorum)
     matches(t, found, { certificate: { registration: { id: certificate.registration.id } } })
     const said = found.quorum?.members.map((one) => one.said)
