@@ -87,7 +87,7 @@ function fitting(png: Uint8Array, { columns, rows }: Size): string {
   return width * rows * 2 > height * columns ? `c=${columns}` : `r=${rows}`
 }
 
-/** What comes from a terminal until it is enough, the time is up, or the signal fires. */
+/** Reads terminal input until it is complete, the timeout passes, or the signal aborts. */
 function heard(
   input: Ends['input'],
   isEnough: (all: string) => boolean,

@@ -108,7 +108,7 @@ export async function createGroup(
 export function describe(group: Group): GroupDescription {
   const state = liveState(group)
   const members = membersOf(state.ratchetTree)
-  const older = members.filter(({ leafIndex }) => {
+  const older = (state.roles ? members : []).filter(({ leafIndex }) => {
     const node = state.ratchetTree[leafIndex * 2]
     return node?.nodeType === 'leaf' && !node.leaf.capabilities.extensions.includes(rolesType)
   })
@@ -118,7 +118,7 @@ export function describe(group: Group): GroupDescription {
     epoch: Number(state.groupContext.epoch),
     members,
     roles: state.roles,
-    olderDevices: state.roles ? older.map(({ deviceKey }) => deviceKey) : [],
+    olderDevices: older.map(({ deviceKey }) => deviceKey),
     ownLeaf: state.privatePath.leafIndex,
     isActive: state.groupActiveState.kind === 'active',
   }

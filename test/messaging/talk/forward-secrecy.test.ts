@@ -1,4 +1,4 @@
-/** What a stolen home can decrypt of recorded envelopes, and when the secret of a last resort is deleted. */
+/** Checks which recorded envelopes a thief can decrypt with a stolen home, and when a last-resort key package is deleted. */
 import t from 'tap'
 import { decodeContent } from '../../../client/messaging/content/content.js'
 import { decodeInner } from '../../../client/messaging/content/envelope-content.js'

@@ -1,4 +1,4 @@
-/** What a user does with groups. `permissions.ts` says who may do what. */
+/** Implements the user's group operations, such as inviting and leaving. `permissions.ts` checks the user's role. */
 import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupTitleLengthMax } from '../../../../proto/limits.js'

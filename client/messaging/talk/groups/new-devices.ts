@@ -5,7 +5,7 @@
  */
 import type { Member } from '../../mls/group.js'
 import { queueRow } from '../outgoing/outgoing-messages.js'
-import { amendmentsShelf } from '../records/amendments.js'
+import { amendmentsShelf } from '../records/amendment-shelf.js'
 import { hasKey, leavesOf, namesOf } from '../records/group-states.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'

@@ -1,5 +1,5 @@
 /**
- * What members may do in a group with admins. All members must judge a commit alike, or the group would split. So the rules
+ * Checks permissions in a group with admins. All members must judge a commit alike, or the group would split. So the rules
  * for commits use only the group's agreed state and the commit itself. The one exception is the succession of admins, which
  * also depends on who has left and on registrations, and happens only when no admin is there any more.
  */

@@ -1,4 +1,4 @@
-/** What a device does after a commit in a group with admins, or after a commit that was not allowed there. */
+/** Handles accepted and refused commits in a group with admins: adds notes, and queues the changes that an admin must make. */
 import type { Member } from '../../mls/group.js'
 import type { Received } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'

@@ -2,7 +2,7 @@
  * Texts of ours that a recipient's program holds back, since its user has not accepted us. They are said again once it asks for
  * them, or shows otherwise that it holds nothing back any more.
  */
-import { amendmentsShelf } from '../records/amendments.js'
+import { amendmentsShelf } from '../records/amendment-shelf.js'
 import { deliveryBy } from '../records/early-answers.js'
 import { answeringGroup } from '../records/group-states.js'
 import { putDelivery, rowsOf } from '../records/history.js'

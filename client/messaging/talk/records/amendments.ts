@@ -12,8 +12,6 @@ import { amendmentsShelf, editKeysOf } from './amendment-shelf.js'
 import { putEnding } from './endings.js'
 import { placeOf } from './history.js'
 
-export { amendmentsShelf }
-
 export interface Amendment {
   readonly conversation: string
   /** Whom it is for. */
