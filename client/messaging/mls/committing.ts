@@ -19,9 +19,9 @@ import {
   membersOf,
   using,
 } from './group.js'
-import { factsOf } from './group-facts.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
-import { encodeRoles, type RoleClaim, type Roles, rolesAfter, rolesType } from './roles.js'
+import { rolesAfter } from './role-transition.js'
+import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
 import { expectStillSound, expectUniqueKeys, leavesOf } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
@@ -69,7 +69,7 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
   expectNewKeys(state, change)
   const context = { state: withPresentAbilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const roles = nextRoles(state, change)
+  const roles = rolesAfter(state, summaryOf(state, change))
   const options = {
     extraProposals,
     ratchetTreeExtension: true,
@@ -104,15 +104,16 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
   }
 }
 
-function nextRoles(state: GroupState, { add = [], remove = [], claim }: Change): Roles | undefined {
-  if (state.roles === undefined && claim === undefined) return undefined
+/** Describes our commit as its receivers will see it. */
+function summaryOf(state: GroupState, { add = [], remove = [], claim }: Change): CommitSummary {
   const members = membersOf(state.ratchetTree)
-  const staying = members.filter(({ leafIndex }) => !remove.includes(leafIndex))
-  const added = add.map((bytes) => memberOf(0, decodeKeyPackage(bytes).leafNode))
   const own = members.find(({ leafIndex }) => leafIndex === state.privatePath.leafIndex)
-  const isByCreator = own?.name === factsOf(state.groupContext).creatorName
-  const names = [...staying, ...added].map(({ name }) => name)
-  return rolesAfter(state.roles, { claim, isByCreator, names })
+  return {
+    sender: own?.name ?? '',
+    added: add.map((bytes) => memberOf(0, decodeKeyPackage(bytes).leafNode)),
+    removed: members.filter(({ leafIndex }) => remove.includes(leafIndex)),
+    claim,
+  }
 }
 
 /**

@@ -33,8 +33,8 @@ import {
   using,
   wipeTree,
 } from './group.js'
-import { factsOf } from './group-facts.js'
-import { type CommitSummary, rolesAfter } from './roles.js'
+import { rolesAfter } from './role-transition.js'
+import type { CommitSummary } from './roles.js'
 import { expectStillSound, leavesOf } from './tree-checks.js'
 
 /** What anybody can see of an MLS message who has opened its envelope. */
@@ -81,6 +81,8 @@ export type Received =
    */
   | { readonly kind: 'own' }
   | { readonly kind: 'old-epoch' | 'replayed' | 'undecryptable'; readonly reason: string }
+
+export type Commit = Extract<Received, { kind: 'commit' }>
 
 /** @returns undefined for what is no MLS message that we use */
 export function messageFacts(bytes: Uint8Array): MessageFacts | undefined {
@@ -313,14 +315,7 @@ async function receiveCommit(
   if (leavesOf(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
   expectStillSound(state.ratchetTree, ratchetTree)
   const added = addedBy(proposals, ratchetTree)
-  const staying = membersOf(state.ratchetTree).filter(
-    (one) => !removed.some((gone) => isSameDevice(one, gone)),
-  )
-  const roles = rolesAfter(state.roles, {
-    claim,
-    isByCreator: committer.name === factsOf(state.groupContext).creatorName,
-    names: [...staying, ...proposed].map(({ name }) => name),
-  })
+  const roles = rolesAfter(state, summary)
   wipeAfterCommit(state, result)
   return {
     kind: 'commit',

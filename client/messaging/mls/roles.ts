@@ -103,33 +103,6 @@ export function rolesIn(extensions: readonly Extension[]): Roles | undefined {
   return found && decodeRoles(found.extensionData)
 }
 
-export interface RoleTransition {
-  readonly claim: RoleClaim | 'malformed' | undefined
-  /** Only the creator of a group can turn admins on. */
-  readonly isByCreator: boolean
-  /** The names of the members who stay, by leaf, and then of those who are added, in the order of the proposals. */
-  readonly names: readonly string[]
-}
-
-/** Returns the roles after a commit. It does not check that the committer was allowed to change them. */
-export function rolesAfter(
-  before: Roles | undefined,
-  { claim, isByCreator, names }: RoleTransition,
-): Roles | undefined {
-  const claimed = claim === 'malformed' ? undefined : claim
-  const first = claimed?.isFirst && isByCreator ? claimed : undefined
-  const settings = before === undefined ? first : (claimed ?? before)
-  const isMember = (name: string): boolean => names.includes(name)
-  if (settings === undefined || (before === undefined && !settings.admins.some(isMember))) {
-    return undefined
-  }
-  return {
-    admins: settings.admins.filter(isMember),
-    rights: settings.rights,
-    seniority: [...new Set([...(before?.seniority ?? []).filter(isMember), ...names])],
-  }
-}
-
 export function areSameSettings(a: RoleSettings, b: RoleSettings): boolean {
   return a.admins.join() === b.admins.join() && a.rights.join() === b.rights.join()
 }

@@ -9,7 +9,7 @@ import { three } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-const allRights = ['invite', 'rename', 'timer']
+const allRights = ['invite', 'rename', 'timer'] as const
 const refused = { code: 'refused' }
 
 /** Returns a group whose only admin is its creator. */
@@ -230,6 +230,65 @@ t.test('a forged Welcome gives its sender no power over existing messages', asyn
   t.equal((await bob.texts(key))[0], 'Minutes', 'in a group that the victim has left')
 })
 
+t.test('forged Welcomes cannot move a member to another group with the same id', async (t) => {
+  const cases = {
+    'by a member, in a new group': { isSilent: true, admins: ['eve'] },
+    'by a member, with herself as the admin': { admins: ['eve'] },
+    'by a member, with the same roles': { admins: ['alice'] },
+    'by a member, while nobody answers for a day': { isAlone: true, admins: ['eve'] },
+    'by a former member, while nobody answers for a day': {
+      isAlone: true,
+      isRemoved: true,
+      admins: ['eve'],
+    },
+  }
+  for (const [title, given] of Object.entries(cases)) {
+    await t.test(title, async (t) => {
+      const place = world(5112)
+      const { clock } = place
+      const [alice, bob, eve] = await people(t, place, 'alice', 'bob', 'eve')
+      const key = await groupOf(place, alice, bob, eve)
+      if (!('isSilent' in given)) await unheard(place, key, [alice, bob])
+      if ('isRemoved' in given) await alice.messenger.remove(key, 'eve')
+      await clock.pass(hourMs)
+      await eve.messenger.close()
+      if ('isAlone' in given) await bob.messenger.close()
+      const claim = { admins: given.admins, rights: allRights, isFirst: true, requests: [] }
+      const forged = { kind: 'group', groupId: hexToBytes(key), creatorName: 'eve', claim } as const
+      await forgeGroup(eve, alice, forged)
+      await clock.pass(30 * hourMs)
+      await forgeGroup(eve, alice, forged)
+      if ('isAlone' in given) await bob.open()
+      await clock.pass(hourMs)
+      t.strictSame(adminsAt(alice, key), ['alice'])
+      t.strictSame(await unheard(place, key, [alice, bob]), [])
+    })
+  }
+})
+
+t.test('messages with a forged epoch cost a group one empty commit a day', async (t) => {
+  const place = world(5114)
+  const { clock, random } = place
+  const [alice, bob, carol, eve] = await people(t, place, 'alice', 'bob', 'carol', 'eve')
+  const key = await groupOf(place, alice, bob, carol, eve)
+  await alice.messenger.remove(key, 'eve')
+  await unheard(place, key, [alice, bob, carol])
+  await Promise.all([eve.messenger.close(), alice.messenger.close()])
+  const epoch = async () => (await bob.memory.get('groups', key))?.epoch ?? Number.NaN
+  const before = await epoch()
+  const claim = { admins: ['eve'], rights: [], isFirst: true, requests: [] }
+  const forged = { kind: 'group', groupId: hexToBytes(key), creatorName: 'eve', claim } as const
+  const forger = await forgeGroup(eve, bob, forged)
+  const forge = () => forger(bob, { kind: 'deletion', id: random(16), of: random(16) })
+  for (let hour = 0; hour < 6; hour++) {
+    await forge()
+    t.strictSame(await unheard(place, key, [bob, carol]), [])
+  }
+  t.equal(await epoch(), before + 1)
+  await clock.pass(5 * dayMs)
+  t.equal(await epoch(), before + 2, 'the later messages are checked together, once')
+})
+
 t.test('a member whom a non-admin invites learns the link and the timer', async (t) => {
   const place = world(5111)
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
@@ -241,6 +300,22 @@ t.test('a member whom a non-admin invites learns the link and the timer', async 
   await bob.messenger.invite(key, ['carol'])
   await place.clock.pass(hourMs)
   matches(t, carol.messenger.conversation(key), { entry: 'by-hand', lifetimeMs: dayMs })
+})
+
+t.test("an admin repeats a member's invitation that has expired", async (t) => {
+  const place = world(5113)
+  const { clock } = place
+  const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
+  const key = await groupOf(place, alice, bob)
+  await carol.messenger.close()
+  await bob.messenger.invite(key, ['carol'])
+  await clock.pass(20 * dayMs)
+  await carol.open()
+  await clock.pass(dayMs)
+  await alice.messenger.sendGroup(key, 'Hi')
+  await clock.pass(3 * dayMs)
+  await carol.messenger.acceptRequest(key)
+  t.strictSame(await unheard(place, key, [alice, bob, carol]), [])
 })
 
 t.test('an admin deletes a message of another member for all', async (t) => {

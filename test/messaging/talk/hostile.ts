@@ -91,14 +91,13 @@ export async function forgeGroup(
     { ...facts, sequencerNodeKey, title: '' },
     sender.world.clock.nowMs(),
   )
-  group = (await commit(engine, group, { claim })).next
-  for (let epoch = 0; epoch < 8; epoch++) group = (await commit(engine, group, {})).next
+  for (let epoch = 0; epoch < 30; epoch++) group = (await commit(engine, group, {})).next
   const packages = await victim.memory.all('packages')
   const add = packages
     .filter(({ isLastResort }) => isLastResort)
     .slice(0, 1)
     .map((row) => row.package)
-  const { next, welcome = new Uint8Array() } = await commit(engine, group, { add })
+  const { next, welcome = new Uint8Array() } = await commit(engine, group, { add, claim })
   // The first Welcome makes a member ask whether its state is current. The second one is meant to replace that state.
   for (let times = 0; times < 2; times++) await deliver(victim, welcome, sender.world.clock.nowMs())
   return forgerOf(engine, next)

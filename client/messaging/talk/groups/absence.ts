@@ -69,7 +69,9 @@ export async function noteRead(
     const awayMs = Math.min(sinceLast(atMs, byNodes), sinceLast(readAtOwnMs, byUs))
     if (awayMs <= parts.timings.awayMs) return
     const sinceMs = Math.min(atMs, parts.timeMs())
-    for (const group of livingGroups(transaction)) putDoubt(parts, transaction, group.key, sinceMs)
+    for (const { key } of livingGroups(transaction)) {
+      putDoubt(parts, transaction, key, sinceMs, { isAfterAbsence: true })
+    }
   })
 }
 

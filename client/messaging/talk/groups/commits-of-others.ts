@@ -1,7 +1,7 @@
 /** Commits of others: taken as they come, or shown by the sequencer in place of ours. */
 
 import type { Group } from '../../mls/group.js'
-import { type Received, receive } from '../../mls/messages.js'
+import { type Commit, receive } from '../../mls/messages.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
 import { resendToReturned } from '../outgoing/repeats.js'
@@ -29,8 +29,6 @@ import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
 import { followRoles, sendMissedRoles } from './role-effects.js'
 
-export type Commit = Extract<Received, { kind: 'commit' }>
-
 /** @throws NotAsked */
 export async function takeCommit(
   parts: MessengerParts,
@@ -39,7 +37,8 @@ export async function takeCommit(
   received: Commit,
 ): Promise<void> {
   dropCommits(transaction, before.key)
-  if (received.isSelfRenewed) return awaitWelcome(parts, transaction, before.key)
+  if (received.isSelfRenewed)
+    return awaitWelcome(parts, transaction, before.key, received.committer.name)
   const conversation = transaction.find('conversations', before.conversation)
   if (received.isSelfRemoved) return beRemoved(parts, transaction, before, received.committer.name)
   for (const { name } of received.added) pinContact(parts, transaction, name)
@@ -105,11 +104,16 @@ function checkedGroup(
 }
 
 /** The Welcome that belongs to a commit brings us back. If none comes, members are asked. */
-function awaitWelcome(parts: MessengerParts, transaction: Transaction, key: string): void {
+function awaitWelcome(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  renewedBy: string,
+): void {
   fallBehind(parts, transaction, key)
   const doubt = transaction.find('doubts', key)
   const dueAtMs = parts.clock.nowMs() + parts.timings.catchUpMs
-  if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs })
+  if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
 }
 
 /** What waited for this epoch can be read now. */

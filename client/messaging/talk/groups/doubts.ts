@@ -31,9 +31,10 @@ import {
 import { backoffMs } from '../state/timings.js'
 import type { WorkQueue } from '../state/work-queues.js'
 import type { DoubtRow, GroupRow, LeafRow } from '../storage/message-store.js'
-import type { Reading, Transaction } from '../storage/transactions.js'
+import type { Transaction } from '../storage/transactions.js'
 import { recreate } from './change-group.js'
 import { dropChanges } from './commit-order.js'
+import { isBehind, recordFalseAlarm } from './missed-commits.js'
 import { byName } from './new-group.js'
 
 /** @param sinceMs by the nodes' clocks */
@@ -42,6 +43,7 @@ export function putDoubt(
   transaction: Transaction,
   group: string,
   sinceMs: number,
+  cause: Pick<DoubtRow, 'isAfterAbsence'> = {},
 ): void {
   // A commit that was made before would take a place that we know nothing of.
   transaction.remove('pendings', group)
@@ -54,16 +56,7 @@ export function putDoubt(
   }
   const dueAtMs = parts.clock.nowMs()
   const row = { key: group, sinceMs, asked: [], isForgotten: false, attempts: 0, dueAtMs }
-  transaction.put('doubts', row)
-}
-
-/** Others speak in a later state of the group, and what leads there has not come for a while. */
-export function isBehind({ timeMs, timings }: MessengerParts, reading: Reading, key: string) {
-  const epoch = reading.find('groups', key)?.epoch ?? 0
-  return reading
-    .list('waiting')
-    .filter((row) => row.group === key && row.why === 'future-epoch' && row.epoch > epoch)
-    .some(({ arrivedAtMs }) => arrivedAtMs + timings.catchUpMs <= timeMs())
+  transaction.put('doubts', { ...row, ...cause })
 }
 
 /**
@@ -92,6 +85,7 @@ export function fallBehind(parts: MessengerParts, transaction: Transaction, key:
 
 /** The state of the group is current: its changes go on. */
 export function settleDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
+  if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(parts, transaction, key)
   transaction.remove('doubts', key)
   const nowMs = parts.clock.nowMs()
   for (const change of transaction.list('wishes')) {

@@ -30,7 +30,7 @@ import {
 import { stepAsking } from '../state/step-asking.js'
 import { soonest, type WorkQueue } from '../state/work-queues.js'
 import type { GroupChangeRow, GroupRow, LeafRow, PendingRow } from '../storage/message-store.js'
-import type { Transaction } from '../storage/transactions.js'
+import type { Reading, Transaction } from '../storage/transactions.js'
 import { tellLifetime } from '../texts/set-lifetime.js'
 import { isUpToDate } from './absence.js'
 import { admissionsOf, tellAdmissions } from './admissions.js'
@@ -39,9 +39,10 @@ import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-o
 import { askForSlot, type Slot } from './commit-slots.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
 import { followDepartures, isOnlyUnlisted } from './departures.js'
-import { fallBehind, isBehind, mayChange } from './doubts.js'
+import { fallBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
+import { isBehind } from './missed-commits.js'
 import { resendToNewDevices } from './new-devices.js'
 import { type Addable, byName, packagesOfName } from './new-group.js'
 import { isCommitAllowed } from './permissions.js'
@@ -277,14 +278,26 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
     return putOffPending(parts, silent, canRepeat(error), sentenceOf(error))
   }
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
-    // Nobody would follow us: the others have gone on from there, so long ago that the node has forgotten it.
-    if (!ordered.isLater && isBehind(parts, parts.transactions, row.key))
-      return parts.transactions.step(loseTrack)
-    await parts.transactions.step((transaction) => takeOwnCommit(parts, transaction, pending))
+    // The others may have gone on from this place so long ago that the node has forgotten it. Then nobody follows our commit.
+    const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
+    await parts.transactions.step(async (transaction) => {
+      if (!isSuspect || isHarmless(transaction, row.key))
+        await takeOwnCommit(parts, transaction, pending)
+      if (isSuspect) await loseTrack(transaction)
+    })
   } else {
     const { envelope } = ordered
     await stepAsking(parts, (transaction) => takeConflict(parts, transaction, pending, envelope))
   }
+}
+
+/**
+ * Whether we keep our commit although the group seems to have gone on. Without an absence, the messages that say so are probably
+ * forged, and the others will follow the commit. If they do not, an empty one has shown the user no change that did not happen.
+ */
+function isHarmless(reading: Reading, key: string): boolean {
+  if (reading.find('doubts', key)?.isAfterAbsence) return false
+  return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
 }
 
 /** Our commit has its place: the group is the next one, and all others are told. */

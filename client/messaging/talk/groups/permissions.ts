@@ -43,10 +43,19 @@ export function expectAllowed(group: GroupRow, name: string, action: Action, wha
   }
 }
 
-/** Whether we have asked the members for a day whether our state is current. It may be so old that we do not know them. */
+/** Whether we have asked the members for a day whether our state is current. */
 export function isLongInDoubt(parts: MessengerParts, reading: Reading, key: string): boolean {
   const doubt = reading.find('doubts', key)
   return doubt !== undefined && parts.timeMs() - doubt.sinceMs > parts.timings.doubtMs / 2
+}
+
+/** Whether no member has answered for a day since our long absence. All members whom we knew may have left meanwhile. */
+export function isUnansweredAfterAbsence(
+  parts: MessengerParts,
+  reading: Reading,
+  key: string,
+): boolean {
+  return reading.find('doubts', key)?.isAfterAbsence === true && isLongInDoubt(parts, reading, key)
 }
 
 const adminsSinceKey = (group: string): string => `${group}/admins-since`

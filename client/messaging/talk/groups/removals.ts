@@ -18,7 +18,7 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
-import { isLongInDoubt, may } from './permissions.js'
+import { isUnansweredAfterAbsence, may } from './permissions.js'
 
 /** @param by the name of who removed us */
 export async function beRemoved(
@@ -90,7 +90,11 @@ export async function takeRemovalNotice(parts: MessengerParts, message: Uint8Arr
     const isAnswer = doubt?.asked.some((id) => equalBytes(id, notice.request))
     const member = group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey))
     if (group === undefined || !isAnswer || member === undefined) return
-    if (!may(group, member.name, 'manage') && !isLongInDoubt(parts, transaction, group.key)) return
+    if (
+      !may(group, member.name, 'manage') &&
+      !isUnansweredAfterAbsence(parts, transaction, group.key)
+    )
+      return
     await beRemoved(parts, transaction, group, member.name)
   })
 }

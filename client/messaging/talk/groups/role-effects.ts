@@ -1,6 +1,6 @@
 /** Handles accepted and refused commits in a group with admins: adds notes, and queues the changes that an admin must make. */
 import type { Member } from '../../mls/group.js'
-import type { Received } from '../../mls/messages.js'
+import type { Commit } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'
 import { hasKey, namesOf } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
@@ -11,8 +11,6 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { isAdmin } from './permissions.js'
-
-type Commit = Extract<Received, { kind: 'commit' }>
 
 /** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
 export function followRoles(

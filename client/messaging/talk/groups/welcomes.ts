@@ -10,7 +10,7 @@ import { pinContact } from '../records/contacts.js'
 import { dropCommits, dropGroup, groupsOf, hasKey, keepGroup } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
 import { followRegistration, unseenSequence } from '../records/pending-changes.js'
-import { forgetRemovals, removedAtMs } from '../records/removed-senders.js'
+import { forgetRemovals } from '../records/removed-senders.js'
 import { conversationOf } from '../records/views.js'
 import {
   conversationsMax,
@@ -19,7 +19,7 @@ import {
   requestsOfInviterMax,
 } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
-import type { ConversationRow, GroupRow, PackageRow } from '../storage/message-store.js'
+import type { ConversationRow, PackageRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { wantHeld } from '../texts/receipts.js'
 import { wake } from './commits-of-others.js'
@@ -28,7 +28,8 @@ import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { consumeKeyPackage } from './key-packages.js'
 import { resendInNewPair } from './new-devices.js'
-import { isAdmin, isLongInDoubt, recordNewAdmins } from './permissions.js'
+import { recordNewAdmins } from './permissions.js'
+import { trustInWelcome } from './welcome-trust.js'
 
 /**
  * Joins a group. The secrets of the key package go in the same step, unless it is the last resort.
@@ -67,13 +68,10 @@ async function follow(
   const key = bytesToHex(facts.groupId)
   const known = transaction.find('groups', key)
   const isInDoubt = transaction.find('doubts', key) !== undefined
-  // An admin adds a device again to give it the roles that it has missed.
-  const bringsRoles = known?.roles === undefined && isAdmin(facts, joined.inviter.name)
-  const mayReplace =
-    known &&
-    isToReplace(known, facts.epoch, isInDoubt || bringsRoles) &&
-    isByMember(parts, transaction, known, joined.inviter)
-  if (known !== undefined && !mayReplace) {
+  const trust = known
+    ? trustInWelcome(parts, transaction, known, facts, joined.inviter.name)
+    : 'full'
+  if (known !== undefined && trust === 'none') {
     // Somebody believes that we do not follow the group any more. Other members know whether that is so.
     if (facts.epoch > known.epoch && !isInDoubt) putDoubt(parts, transaction, key, parts.timeMs())
     return
@@ -90,7 +88,13 @@ async function follow(
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
-  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked }
+  const fresh = {
+    isConfirmed: false,
+    isSuperseded: false,
+    encrypted: 0,
+    unchecked,
+    ...(trust === 'full' && { inviter }),
+  }
   if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
     const conversation = conversationKey(parts, facts)
     if (facts.kind === 'pair' && known === undefined) {
@@ -164,30 +168,6 @@ async function follow(
 async function hasBrought(transaction: Transaction, conversation: string): Promise<boolean> {
   const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   return last.some(({ isBrought }) => isBrought)
-}
-
-/**
- * Whether a second Welcome to a group counts. It does when the commit of the first one got no place, and its maker invites
- * us again, or when we may have fallen behind. It does not for an epoch that we know, whose keys would encrypt twice, nor
- * otherwise once others have written there.
- */
-function isToReplace(known: GroupRow, epoch: number, isInDoubt: boolean): boolean {
-  return (isInDoubt || !known.isConfirmed) && epoch > known.epoch
-}
-
-/**
- * A former member knows the group's id, and could send a Welcome to a group of her own with that id. A sender whom we do not know
- * as a member may have joined while we were away, and counts only if no known member has answered us for a day.
- */
-function isByMember(
-  parts: MessengerParts,
-  reading: Reading,
-  known: GroupRow,
-  { name }: Member,
-): boolean {
-  const leaves = known.members.filter((leaf) => leaf.name === name)
-  if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
-  return name === parts.name || isLongInDoubt(parts, reading, known.key)
 }
 
 function hasOtherDevices({ name, engine }: MessengerParts, { members }: GroupDescription): boolean {

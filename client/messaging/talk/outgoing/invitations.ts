@@ -5,6 +5,7 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { Member } from '../../mls/group.js'
 import { knowsTextStates } from '../../mls/versions.js'
+import { may } from '../groups/permissions.js'
 import { isChanged } from '../records/contacts.js'
 import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
 import { livingGroups, othersBefore, putChange } from '../records/pending-changes.js'
@@ -56,7 +57,10 @@ export async function takeBack(
     const isUnread = letter.group === group.key && letter.recipient === name
     if (isUnread) await settleUnread(transaction, letter)
   }
-  const sentence = `'${name}' could not be added: the invitation expired. You can invite '${name}' again.`
+  const advice = may(group, parts.name, 'manage')
+    ? `You can invite '${name}' again.`
+    : `An admin can remove '${name}' and invite them again.`
+  const sentence = `'${name}' could not be added: the invitation expired. ${advice}`
   transaction.tell({
     kind: 'warning',
     code: 'not-changed',

@@ -308,6 +308,8 @@ export interface GroupRow extends Row {
   readonly awaited?: readonly string[]
   /** Another member has written in it. */
   readonly isConfirmed: boolean
+  /** Until then, the member whose Welcome told us the roles. That member may replace it with another one. */
+  readonly inviter?: string
   /** Read, but not written in any more. */
   readonly isSuperseded: boolean
   /** Messages that this device encrypted since it last renewed its keys. */
@@ -543,6 +545,10 @@ export interface DoubtRow extends Row {
   readonly asked: readonly Uint8Array[]
   /** We miss changes, and the node that orders them has forgotten them. */
   readonly isForgotten: boolean
+  /** The cause is our own long absence. Other members can bring about every other cause. */
+  readonly isAfterAbsence?: true
+  /** The member whose commit has removed this device and added it again. */
+  readonly renewedBy?: string
   readonly attempts: number
   readonly dueAtMs: number
 }

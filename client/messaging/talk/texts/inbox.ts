@@ -8,12 +8,13 @@ import { ClientError } from '../../../core/errors.js'
 import { decodeInner } from '../../content/envelope-content.js'
 import { open } from '../../envelope/envelope.js'
 import type { Received as Arrived } from '../../mail/mail.js'
-import { type MessageFacts, messageFacts, receive } from '../../mls/messages.js'
+import { type Commit, type MessageFacts, messageFacts, receive } from '../../mls/messages.js'
 import { doubt, holdsNextCommit, unprovenOf, withLater } from '../groups/commit-order.js'
-import { type Commit, takeCommit } from '../groups/commits-of-others.js'
+import { takeCommit } from '../groups/commits-of-others.js'
 import { takeKnockRefusal } from '../groups/joining.js'
 import { takeKnock } from '../groups/knocks.js'
 import { repeatLeftNote, tellNewDevicesWeLeft } from '../groups/left-notes.js'
+import { isOverdue } from '../groups/missed-commits.js'
 import { isCommitAllowed } from '../groups/permissions.js'
 import { takeRejoinRequest } from '../groups/rejoin-requests.js'
 import { takeRemovalNotice } from '../groups/removals.js'
@@ -308,7 +309,7 @@ export function dueWaiting(parts: MessengerParts): WorkQueue[] {
 
 /** Reads what waits in a queue, by epoch, commits first: each may make the next readable. */
 export async function runWaiting(parts: MessengerParts, queue: string): Promise<void> {
-  const { transactions, clock, timings, signal } = parts
+  const { transactions, clock, signal } = parts
   const nowMs = clock.nowMs()
   const rows = transactions
     .list('waiting')
@@ -329,8 +330,7 @@ export async function runWaiting(parts: MessengerParts, queue: string): Promise<
     }
   }
   const missing = transactions.list('waiting').filter((row) => row.group === queue)
-  const late = missing.some(({ arrivedAtMs }) => arrivedAtMs + timings.catchUpMs <= parts.timeMs())
-  if (!late) return
+  if (!missing.some((row) => isOverdue(parts, transactions, row))) return
   const group = transactions.find('groups', queue)
   await transactions.step(async (transaction) => {
     if (group === undefined) return askOwnDevices(parts, transaction, queue)
