@@ -18,6 +18,7 @@ import { build } from 'esbuild'
 import { buildDashboard } from './build-dashboard.mjs'
 import { buildWeb } from './build-web.mjs'
 import { bundledPackages, licensesOf } from './bundled-licenses.mjs'
+import { writeNymBindings } from './nym-bindings.mjs'
 import { packageStamp, root, wholeStamp } from './setup.mjs'
 import { removeStaleOutputs } from './stale-outputs.mjs'
 
@@ -64,6 +65,7 @@ mkdirSync(join(root, 'dist/proto/generated'), { recursive: true })
 for (const file of ['rookery.js', 'rookery.d.ts']) {
   copyFileSync(join(root, 'proto/generated', file), join(root, 'dist/proto/generated', file))
 }
+writeNymBindings(root)
 const inputs = await Promise.all([buildWeb(root), buildDashboard(root)])
 if (isPackage) {
   // The bundles contain these modules now.

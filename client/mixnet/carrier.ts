@@ -37,10 +37,18 @@ export interface CarrierEvents {
   readonly signal?: AbortSignal
 }
 
-/** Bytes to and from the gateway since the opening, websocket frames as they are. */
+/** Bytes to and from the gateway since the opening, as websocket frames, and the downloads from nym-api. */
 export interface CarrierTraffic {
   readonly sentBytes: number
   readonly receivedBytes: number
+}
+
+/** Hints for a carrier whose packets wait for slots. Other carriers ignore them. */
+export interface SendOptions {
+  /** Withdraws the message if it is still waiting. The send then rejects with `closed`. */
+  readonly signal?: AbortSignal | undefined
+  /** The message belongs to a file transfer, and may start a burst. */
+  readonly isBulk?: boolean
 }
 
 /** Sends bytes with reply SURBs and receives what comes back (as frames without a sender tag). */
@@ -50,13 +58,14 @@ export interface Asker {
   readonly state: CarrierState
   /**
    * Hands one message to the mixnet. Resolves when it was accepted, which is not delivery: an address
-   * that nobody has any more is accepted too. The caller may reuse `bytes` once it resolved.
+   * that nobody has any more is accepted too. A paced carrier accepts a message when its packets have left.
+   * The caller may reuse `bytes` once it resolved.
    * @param replySurbs how many single-use reply blocks travel along, 0 to `replySurbsMax`; 0 sends
    *   without any sender tag
    * @throws CarrierError `invalid-address`, `oversized`, `disconnected` (the bounded wait is over),
    *   `overloaded`, `failed`, `closed`
    */
-  send(address: string, bytes: Uint8Array, replySurbs: number): Promise<void>
+  send(address: string, bytes: Uint8Array, replySurbs: number, options?: SendOptions): Promise<void>
   /**
    * Stops and releases everything; safe to call twice. Messages already accepted get a moment to leave;
    * sends still waiting are rejected with `closed`.

@@ -3,8 +3,6 @@ import { replySurbsKeptMinDefault } from './settings.js'
 
 /** Settings of a Nym client that we change; what is absent keeps Nym's default. */
 export interface NymClientTuning {
-  /** Send dummy packets, so that an observer cannot tell when we talk. On by default; off in tests. */
-  readonly coverTraffic?: boolean
   /** Mean delay at each mix, ms; Nym's default when absent. */
   readonly averageHopDelayMs?: number
   /**
@@ -13,11 +11,6 @@ export interface NymClientTuning {
    * faster from loss.
    */
   readonly ackPatienceMs?: number
-  /**
-   * The even flow so many times as slow, 1 when absent: for measurements where one machine is the whole network,
-   * and would be busy with the dummy packets of a few clients.
-   */
-  readonly slowMotion?: number
   /** SURBs to keep per sender before asking for more; see settings.ts. */
   readonly replySurbsKeptMin?: number
 }
@@ -47,32 +40,28 @@ export function withTopology(
   }
 }
 
-/** Nym's defaults: a packet in 20 ms, and a loop of cover traffic in 200 ms beside them. */
-const sendingMs = 20
-const loopCoverMs = 200
+/** A user's client gives a packet up after so many repeats, so that a node which is gone does not occupy the stream. */
+const repeatsMax = 10
 
-export function clientOverride(tuning: NymClientTuning): ClientOverride {
+/** The SDK sends no dummies, and writes its packets at once: `stream/pacer.ts` paces them. */
+export function clientOverride(
+  tuning: NymClientTuning,
+  { isUser }: { readonly isUser: boolean },
+): ClientOverride {
   const delayMs = tuning.averageHopDelayMs
   const patienceMs = tuning.ackPatienceMs
-  const bare = tuning.coverTraffic === false
-  const slow = bare ? undefined : tuning.slowMotion
   return {
     traffic: {
       ...(delayMs !== undefined && { averagePacketDelayMs: delayMs }),
-      ...(bare && {
-        disableMainPoissonPacketDistribution: true,
-        messageSendingAverageDelayMs: 1,
-      }),
-      ...(slow !== undefined && { messageSendingAverageDelayMs: sendingMs * slow }),
+      ...(isUser && { maximumNumberOfRetransmissions: repeatsMax }),
+      disableMainPoissonPacketDistribution: true,
+      messageSendingAverageDelayMs: 1,
     },
     acknowledgements: {
       ...(delayMs !== undefined && { averageAckDelayMs: delayMs }),
       ...(patienceMs !== undefined && { ackWaitAdditionMs: patienceMs }),
     },
-    ...(bare && { coverTraffic: { disableLoopCoverTrafficStream: true } }),
-    ...(slow !== undefined && {
-      coverTraffic: { loopCoverTrafficAverageDelayMs: loopCoverMs * slow },
-    }),
+    coverTraffic: { disableLoopCoverTrafficStream: true },
     replySurbs: {
       minimumReplySurbStorageThreshold: tuning.replySurbsKeptMin ?? replySurbsKeptMinDefault,
       freshSenderTags: false,

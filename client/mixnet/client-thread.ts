@@ -1,18 +1,32 @@
-/** A worker thread with one Nym client in it. */
-import { Worker } from 'node:worker_threads'
-import type { ToWorker, WorkerStart } from './nym-wasm-messages.js'
+/** Starts the threads of a carrier in Node.js. */
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
+import type { StartThreads } from './nym-wasm-messages.js'
 
-export interface ClientThread {
-  readonly worker: Worker
-  /** From its creation on, so that nobody who waits for the end can come too late. */
-  readonly exited: Promise<void>
-  /** Its client is connected and takes messages. */
-  serves: boolean
+export const startNodeThreads: StartThreads = (start, { onMessage, onEnd }) => {
+  const channel = start.hasPacerThread ? new MessageChannel() : undefined
+  const pacerPort = channel?.port1
+  const sdk = startWorker('./nym-wasm-worker.js', { start, pacerPort }, pacerPort)
+  const workers = channel
+    ? [sdk, startWorker('./pacer-worker.js', channel.port2, channel.port2)]
+    : [sdk]
+  sdk.on('message', onMessage)
+  for (const worker of workers) {
+    worker
+      .on('error', ({ message }: Error) => onEnd(message))
+      .once('exit', () => onEnd('its thread ended'))
+  }
+  return {
+    post: (message) => sdk.postMessage(message),
+    async terminate() {
+      await Promise.all(workers.map((worker) => worker.terminate()))
+    },
+  }
 }
 
-export function startThread(workerData: WorkerStart): ClientThread {
-  const worker = new Worker(new URL('./nym-wasm-worker.js', import.meta.url), {
+function startWorker(file: string, workerData: unknown, port: MessagePort | undefined): Worker {
+  const worker = new Worker(new URL(file, import.meta.url), {
     workerData,
+    transferList: port ? [port] : [],
     // Flags of this process (an inspector, --input-type) are not meant for the thread.
     execArgv: [],
     stdout: true,
@@ -20,21 +34,5 @@ export function startThread(workerData: WorkerStart): ClientThread {
   })
   worker.stdout.resume()
   worker.stderr.resume()
-  // One that is being given up may still break; without a listener that would end this process.
-  worker.on('error', () => {})
-  const exited = new Promise<void>((resolve) => worker.once('exit', () => resolve()))
-  return { worker, exited, serves: false }
-}
-
-/** Gives the client some time to send what it has taken. */
-export async function endThread(
-  { worker, exited, serves }: ClientThread,
-  graceMs: number,
-): Promise<void> {
-  // A client that is still starting has nothing of ours to send, and does not listen yet.
-  if (!serves) void worker.terminate()
-  else worker.postMessage({ kind: 'close', graceMs } satisfies ToWorker)
-  const timer = setTimeout(() => void worker.terminate(), graceMs + 1_000)
-  await exited
-  clearTimeout(timer)
+  return worker
 }

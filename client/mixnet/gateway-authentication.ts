@@ -35,28 +35,25 @@ export function authenticationFrame(
   })
 }
 
-/**
- * Seals a binary frame (docs/protocol/nym.md, "Packets") for another key.
- * @returns the frame itself when both are the same key; undefined when it does not open
- */
-export function sealedAnew(
-  frame: Uint8Array,
-  from: Uint8Array,
-  to: Uint8Array,
-): Uint8Array | undefined {
-  const head = 2 + nonceBytes
-  if (frame.length < head + 16) return undefined
-  let plaintext: Uint8Array
+const headBytes = 2 + nonceBytes
+
+/** Returns the plaintext of a binary frame (docs/protocol/nym.md, "Packets"), or undefined if it does not open. */
+export function openFrame(frame: Uint8Array, key: Uint8Array): Uint8Array | undefined {
   try {
-    plaintext = gcmsiv(from, frame.subarray(2, head)).decrypt(frame.subarray(head))
+    return gcmsiv(key, frame.subarray(2, headBytes)).decrypt(frame.subarray(headBytes))
   } catch {
     return undefined
   }
-  if (from.every((byte, i) => byte === to[i])) return frame
+}
+
+/** Seals a binary frame with another key. A frame that does not open stays as it is. */
+export function resealed(frame: Uint8Array, from: Uint8Array, to: Uint8Array): Uint8Array {
+  const plaintext = openFrame(frame, from)
+  if (plaintext === undefined) return frame
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes))
-  const anew = new Uint8Array(frame.length)
-  anew.set(frame.subarray(0, 2))
-  anew.set(nonce, 2)
-  anew.set(gcmsiv(to, nonce).encrypt(plaintext), head)
-  return anew
+  const sealed = new Uint8Array(frame.length)
+  sealed.set(frame.subarray(0, 2))
+  sealed.set(nonce, 2)
+  sealed.set(gcmsiv(to, nonce).encrypt(plaintext), headBytes)
+  return sealed
 }

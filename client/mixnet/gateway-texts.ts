@@ -18,29 +18,17 @@ export function isOutOfBandwidth(text: GatewayText | undefined): boolean {
   return isInteger(bandwidth?.required) && isInteger(bandwidth?.available)
 }
 
-/**
- * Whether an authenticated client can hear this without having asked. Everything but an error and what it
- * cannot read: these end its listener for good, and then it never receives anything again.
- */
-export function isBearable(text: GatewayText | undefined): text is GatewayText {
-  switch (text?.type) {
-    case 'send':
-      return isInteger(text.remaining_bandwidth)
-    case 'bandwidth':
-      return isInteger(text.available_total)
-    case 'encryptedResponse':
-      return isBytes(text.ciphertext) && isBytes(text.nonce)
-    case 'typedError':
-      return isOutOfBandwidth(text)
-    default:
-      return false
-  }
+/** The bandwidth that SDK clients are told, so that they never claim more. The connection does that for all of them. */
+export const unlimitedBandwidth = 1e15
+
+/** Returns the bytes that the gateway will still forward, if the text says so. */
+export function bandwidthLeft(text: GatewayText | undefined): number | undefined {
+  if (isOutOfBandwidth(text)) return 0
+  return text?.type === 'send' && isInteger(text.remaining_bandwidth)
+    ? Number(text.remaining_bandwidth)
+    : undefined
 }
 
 function isInteger(value: unknown): boolean {
   return Number.isSafeInteger(value)
-}
-
-function isBytes(value: unknown): boolean {
-  return Array.isArray(value) && value.every((byte) => isInteger(byte) && byte >= 0 && byte <= 255)
 }

@@ -1,19 +1,18 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { authenticationFrame, type GatewayKeys, sealedAnew } from './gateway-authentication.js'
+import { authenticationFrame, type GatewayKeys, openFrame } from './gateway-authentication.js'
 import { explainRefusal } from './gateway-refusal.js'
 import { createRegistration, type Registration } from './gateway-registration.js'
 import {
+  bandwidthLeft,
   type GatewayText,
-  isBearable,
-  isOutOfBandwidth,
   parseGatewayText,
+  unlimitedBandwidth,
 } from './gateway-texts.js'
 
 /** What we use of a standard websocket; `ws` in Node and the browser's own both fit. */
 export interface PlainSocket {
   binaryType: string
   readonly readyState: number
-  readonly bufferedAmount: number
   send(data: string | Uint8Array): void
   close(): void
   onopen: ((event: never) => void) | null
@@ -41,8 +40,11 @@ export interface GatewayHooks {
   onRefusal(reason: string): void
   /** The running client is of no use any more. */
   onUseless(reason: string): void
-  /** Binary frames that left, and acks that came: what closing waits for. */
-  onTraffic(kind: 'sent' | 'ack' | 'other', bytes: number): void
+  /** The client has written a packet. The pacer sends it. */
+  onPacket(packet: Uint8Array): void
+  /** A binary frame has come. It may be for any client of the stream. `plaintext` is undefined until the key is known. */
+  onPush(frame: Uint8Array, plaintext: Uint8Array | undefined): void
+  onReceived(bytes: number): void
 }
 
 type Listener = (event: unknown) => void
@@ -53,15 +55,14 @@ const retryDelays = { firstMs: 100, longestMs: 15_000 }
 const answerMsMax = 10_000
 /** A gateway answers every packet. One that has answered nothing for so long after a packet is gone, ms. */
 const silenceMsMax = 30_000
-/** What the client sends while the link is down, bytes; it repeats whatever gets no ack. */
-const queueBytesMax = 8 * 1024 * 1024
-/** Sealed push of a 21-byte ack: kind, flag, nonce, ciphertext, tag (docs/protocol/nym.md, "Packets"). */
-const ackFrameBytes = 2 + 12 + 21 + 16
+/** Below this many bytes we claim more bandwidth. */
+const bandwidthMin = 1_000_000
+const claimText = JSON.stringify({ type: 'claimFreeTestnetBandwidth' })
 
 /**
  * The websocket of the Nym client, which never notices that its gateway is gone (docs/protocol/nym.md, "Lost
- * connections"). After the client's own login this one reconnects by itself, logs in with the client's keys, and sends
- * what was sent meanwhile. Everything else passes as it is, but for what would end the client's listener for good.
+ * connections"). After the client's own login this one reconnects by itself, logs in with the client's keys, and claims
+ * bandwidth. From then on the client hears only answers to its own questions: other texts could end its listener for good.
  */
 export class GatewayWebSocket {
   readonly url: string
@@ -71,8 +72,6 @@ export class GatewayWebSocket {
   readyState = 0
   readonly #hooks: GatewayHooks
   readonly #listeners = new Map<string, { listener: Listener; once: boolean }[]>()
-  readonly #queue: Uint8Array[] = []
-  #queueBytes = 0
   #socket: PlainSocket
   /** The client has logged in: from here on it does not see the link go down. */
   #isLoggedIn = false
@@ -82,14 +81,13 @@ export class GatewayWebSocket {
   #protocolVersion = 4
   /** The unix second of the last login: the gateway takes later ones only. */
   #loginSecond = 0
-  /** What the running client seals with, and what the gateway does: another one after a new registration. */
-  #clientKey: Uint8Array | undefined
+  /** The key of the connection. It changes with a new registration. */
   #gatewayKey: Uint8Array | undefined
   /** The gateway does not know us any more: the next connection registers. */
   #isForgotten = false
   #registration: Registration | undefined
-  /** What the client has asked its gateway and waits for; asked again on the next connection. */
-  #question: string | undefined
+  /** What we or the client have asked the gateway and wait for; asked again on the next connection. */
+  #question: { readonly text: string; readonly isByClient: boolean } | undefined
   /** Connections that came to nothing since the last good one. */
   #failures = 0
   #reconnection: ReturnType<typeof setTimeout> | undefined
@@ -103,8 +101,22 @@ export class GatewayWebSocket {
     this.#socket = this.#open()
   }
 
-  get bufferedAmount(): number {
-    return this.#queueBytes + this.#socket.bufferedAmount
+  get key(): Uint8Array | undefined {
+    return this.#gatewayKey
+  }
+
+  get isUp(): boolean {
+    return this.#isUp
+  }
+
+  /** Gives the client a binary frame that is sealed with its key. */
+  deliver(frame: Uint8Array): void {
+    this.#emit('message', { type: 'message', data: frame.buffer })
+  }
+
+  /** A packet has left, and the gateway owes an answer. */
+  noteSent(): void {
+    if (this.#isUp) this.#unansweredSinceMs ??= performance.now()
   }
 
   addEventListener(
@@ -130,7 +142,7 @@ export class GatewayWebSocket {
   send(data: string | Uint8Array | ArrayBuffer): void {
     if (typeof data === 'string') this.#sendText(data)
     // It may be a view into WASM memory, so it is copied before anything is deferred.
-    else this.#sendPacket(new Uint8Array(data).slice())
+    else this.#hooks.onPacket(new Uint8Array(data).slice())
   }
 
   close(): void {
@@ -148,19 +160,16 @@ export class GatewayWebSocket {
       this.#socket.send(text)
       return
     }
-    this.#question = text
+    this.#ask(text, true)
+  }
+
+  #ask(text: string, isByClient: boolean): void {
+    this.#question = { text, isByClient }
     if (this.#isUp) this.#socket.send(text)
   }
 
-  #sendPacket(packet: Uint8Array): void {
-    this.#hooks.onTraffic('sent', packet.length)
-    if (this.#isUp && this.#socket.readyState === 1) {
-      this.#unansweredSinceMs ??= performance.now()
-      this.#socket.send(this.#forGateway(packet))
-    } else if (this.#queueBytes + packet.length <= queueBytesMax) {
-      this.#queue.push(packet)
-      this.#queueBytes += packet.length
-    }
+  #claimIfLow(bytesLeft: number): void {
+    if (bytesLeft < bandwidthMin && this.#question === undefined) this.#ask(claimText, false)
   }
 
   #open(): PlainSocket {
@@ -198,13 +207,11 @@ export class GatewayWebSocket {
 
   #receive(data: string | ArrayBuffer): void {
     this.#unansweredSinceMs = undefined
+    this.#hooks.onReceived(typeof data === 'string' ? data.length : data.byteLength)
     if (typeof data !== 'string') this.#receivePush(data)
-    else {
-      this.#hooks.onTraffic('other', data.length)
-      if (!this.#isLoggedIn) this.#receiveAtStart(data)
-      else if (this.#isUp) this.#receiveText(data)
-      else this.#receiveAnswerToLogin(data)
-    }
+    else if (!this.#isLoggedIn) this.#receiveAtStart(data)
+    else if (this.#isUp) this.#receiveText(data)
+    else this.#receiveAnswerToLogin(data)
   }
 
   /** The client's own start hears everything. */
@@ -222,8 +229,7 @@ export class GatewayWebSocket {
     this.#socket.watch?.()
     this.#silence = setInterval(() => this.#checkSilence(), silenceMsMax / 2)
     try {
-      this.#clientKey = (await this.#hooks.loadKeys()).gatewayKey
-      this.#gatewayKey = this.#clientKey
+      this.#gatewayKey = (await this.#hooks.loadKeys()).gatewayKey
     } catch {
       // Not stored yet: pushes go unchecked until the first reconnection reads the keys again.
     }
@@ -231,13 +237,16 @@ export class GatewayWebSocket {
 
   #receiveText(data: string): void {
     const text = parseGatewayText(data)
-    const isAnswer = this.#question !== undefined && text?.type !== 'send'
-    // It has noticed, and is claiming: this is about a packet that left before.
-    if (isAnswer && isOutOfBandwidth(text)) return
-    if (!isAnswer && !isBearable(text)) return
-    if (isAnswer) this.#question = undefined
-    this.#emit('message', { type: 'message', data: isAnswer ? data : JSON.stringify(text) })
-    // Without bandwidth it stops sending for good after a hundred packets.
+    const bytesLeft = bandwidthLeft(text)
+    if (bytesLeft !== undefined) this.#claimIfLow(bytesLeft)
+    const question = this.#question
+    if (bytesLeft !== undefined || question === undefined) return
+    this.#question = undefined
+    const answer =
+      text?.type === 'bandwidth'
+        ? JSON.stringify({ ...text, available_total: unlimitedBandwidth })
+        : data
+    if (question.isByClient) this.#emit('message', { type: 'message', data: answer })
     if (text?.type === 'error') {
       this.#hooks.onUseless(explainRefusal(String(text.message)).reason)
     }
@@ -245,19 +254,10 @@ export class GatewayWebSocket {
 
   /** A frame that does not decrypt would end the listener too: then the link is broken, not the client. */
   #receivePush(data: ArrayBuffer): void {
-    this.#hooks.onTraffic(data.byteLength === ackFrameBytes ? 'ack' : 'other', data.byteLength)
     const frame = new Uint8Array(data)
-    const [from, to] = [this.#gatewayKey, this.#clientKey]
-    const passed = from === undefined || to === undefined ? frame : sealedAnew(frame, from, to)
-    if (passed === undefined) this.#lost(this.#socket)
-    else this.#emit('message', { type: 'message', data: passed.buffer })
-  }
-
-  #forGateway(packet: Uint8Array): Uint8Array {
-    const [from, to] = [this.#clientKey, this.#gatewayKey]
-    // The same key until the gateway forgot us: then there is nothing to do.
-    if (from === undefined || to === undefined || from === to) return packet
-    return sealedAnew(packet, from, to) ?? packet
+    const plaintext = this.#gatewayKey && openFrame(frame, this.#gatewayKey)
+    if (this.#gatewayKey !== undefined && plaintext === undefined) this.#lost(this.#socket)
+    else this.#hooks.onPush(frame, plaintext)
   }
 
   async #logInAgain(socket: PlainSocket): Promise<void> {
@@ -266,13 +266,12 @@ export class GatewayWebSocket {
       const keys = await this.#hooks.loadKeys()
       if (!this.#isForgotten) await this.#nextLoginSecond()
       if (this.#socket !== socket || socket.readyState !== 1) return
-      this.#clientKey ??= keys.gatewayKey
       if (this.#isForgotten) {
         this.#registration = createRegistration(keys)
         socket.send(this.#registration.greeting)
         return
       }
-      this.#useGatewayKey(keys.gatewayKey)
+      this.#gatewayKey = keys.gatewayKey
       this.#loginSecond = Math.floor(Date.now() / 1_000)
       const nonce = crypto.getRandomValues(new Uint8Array(12))
       socket.send(authenticationFrame(keys, this.#protocolVersion, this.#loginSecond, nonce))
@@ -294,12 +293,6 @@ export class GatewayWebSocket {
   async #nextLoginSecond(): Promise<void> {
     const waitMs = (this.#loginSecond + 1) * 1_000 - Date.now()
     if (waitMs > 0 && waitMs <= 1_000) await new Promise((resolve) => setTimeout(resolve, waitMs))
-  }
-
-  /** The same array where it is the client's own, so that nothing has to be sealed anew. */
-  #useGatewayKey(key: Uint8Array): void {
-    const isOurs = this.#clientKey?.every((byte, i) => byte === key[i]) ?? false
-    this.#gatewayKey = isOurs ? this.#clientKey : key
   }
 
   #receiveAnswerToLogin(data: string): void {
@@ -349,12 +342,8 @@ export class GatewayWebSocket {
     this.#isUp = true
     this.#failures = 0
     this.#socket.watch?.()
-    // What it has left, so that the client claims more before its packets are dropped.
-    const left = { type: 'send', remaining_bandwidth: bandwidth }
-    if (isBearable(left)) this.#emit('message', { type: 'message', data: JSON.stringify(left) })
-    if (this.#question !== undefined) this.#socket.send(this.#question)
-    for (const packet of this.#queue.splice(0)) this.#socket.send(this.#forGateway(packet))
-    this.#queueBytes = 0
+    if (this.#question !== undefined) this.#socket.send(this.#question.text)
+    this.#claimIfLow(Number(bandwidth))
     this.#hooks.onLink({ isUp: true })
   }
 

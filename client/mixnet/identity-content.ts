@@ -65,12 +65,18 @@ export function withGatewayKey(content: DatabaseContent, key: Uint8Array): Datab
   return { ...content, stores }
 }
 
-/** The same keys without any gateway: with these a client registers, and keeps its address. */
-export function withoutRegistration(content: DatabaseContent): DatabaseContent {
-  const stores = content.stores.map((store) =>
-    registrationStores.includes(store.name) ? { ...store, rows: [] } : store,
+/** Returns the key of the gateway at which the identity is registered, if any. */
+export function registeredGateway(content: DatabaseContent | undefined): string | undefined {
+  const active = content?.stores.find(({ name }) => name === 'active_gateway')
+  return content && active?.rows.length ? identityFacts(content).gateway : undefined
+}
+
+/** Returns the secret X25519 key to which others encrypt their messages. @throws CarrierError `identity` */
+export function encryptionSecret(content: DatabaseContent): Uint8Array {
+  return keyBytes(
+    lookUp(content, 'keys', 'x25519_encryption_keypair').private_key,
+    'encryption key',
   )
-  return { ...content, stores }
 }
 
 function parseJson(text: string): unknown {

@@ -1,6 +1,6 @@
 /**
- * What nym-api says about the network, from several addresses. The Nym client asks through this, too: so it
- * gets documents that belong together, and keeps those it has while no address answers.
+ * What nym-api says about the network, from several addresses. It is downloaded on a timer, once for all Nym
+ * clients of a stream: a download for each new client would tell nym-api when we write to somebody.
  */
 import { fetchReason } from './fetch-reason.js'
 
@@ -71,8 +71,11 @@ const paths: Readonly<Record<keyof Documents, string>> = {
 const documentNames = Object.keys(paths) as (keyof Documents)[]
 
 const answerMsMaxDefault = 15_000
-/** The client asks for three documents at once, and gets them from one answer. */
-const freshMs = 5_000
+/** A node has to know new gateways soon. Mixes accept their former key for an epoch, so a user's copy may be older. */
+const downloadsPerEpoch = { node: 12, user: 4 }
+/** The age is checked this often, so that a download follows soon when the machine wakes up. */
+const checkMsMax = 30_000
+const downloadMsMin = 500
 /** For who misses something in them, they are old sooner. */
 const askedAgainMs = 1_000
 
@@ -88,6 +91,7 @@ export class NetworkDirectory {
   #known: Documents | undefined
   #knownAtMs = Number.NEGATIVE_INFINITY
   #loading: Promise<Documents> | undefined
+  #receivedBytes = 0
 
   constructor(parts: NetworkDirectoryParts) {
     this.#parts = parts
@@ -96,6 +100,22 @@ export class NetworkDirectory {
   /** @throws DirectoryError when no address answers, also when older documents are known */
   async refresh(): Promise<void> {
     await this.#load()
+  }
+
+  /** The bytes of all downloads, as compressed where the server has stated that size. */
+  get receivedBytes(): number {
+    return this.#receivedBytes
+  }
+
+  /** Downloads the documents regularly, for as long as this thread lives. */
+  keepFresh({ isUser }: { readonly isUser: boolean }): void {
+    const epochMs = this.rotations?.epochMs ?? 3_600_000
+    const periodMs = Math.max(downloadMsMin, epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'])
+    const checkMs = Math.min(checkMsMax, periodMs)
+    setInterval(() => {
+      // Mixes keep their keys for a day, and gateways their addresses: after a failure, the old documents still lead somewhere.
+      if (this.#ageMs >= periodMs - checkMs) this.#load().catch(() => {})
+    }, checkMs)
   }
 
   /** Asks again in the background, unless that was done just now. */
@@ -129,7 +149,7 @@ export class NetworkDirectory {
     const url = input instanceof Request ? input.url : String(input)
     const name = documentNames.find((one) => new URL(url).pathname.endsWith(`/${paths[one]}`))
     if (name === undefined) return this.#parts.fetch(input, init)
-    const documents = await this.#current()
+    const documents = this.#known ?? (await this.#load())
     const response = new Response(JSON.stringify(documents[name]), {
       headers: { 'content-type': 'application/json' },
     })
@@ -137,20 +157,9 @@ export class NetworkDirectory {
     return Object.defineProperty(response, 'url', { value: url })
   }
 
-  /** @throws DirectoryError when nothing was ever known */
-  async #current(): Promise<Documents> {
-    if (this.#known !== undefined && this.#ageMs < freshMs) return this.#known
-    try {
-      return await this.#load()
-    } catch (error) {
-      // Mixes keep their keys for a day, and gateways their addresses: what was true still leads somewhere.
-      if (this.#known !== undefined) return this.#known
-      throw error
-    }
-  }
-
+  /** By the wall clock, which also runs while the machine sleeps. */
   get #ageMs(): number {
-    return performance.now() - this.#knownAtMs
+    return Math.abs(Date.now() - this.#knownAtMs)
   }
 
   #load(): Promise<Documents> {
@@ -169,7 +178,7 @@ export class NetworkDirectory {
           documents.gateways.nodes.data.map((node) => node.ed25519_identity_pubkey),
         )
         this.#known = withAbsentGateways(documents, this.#known)
-        this.#knownAtMs = performance.now()
+        this.#knownAtMs = Date.now()
         this.#parts.onRefreshed?.(this)
         return this.#known
       } catch (error) {
@@ -190,7 +199,9 @@ export class NetworkDirectory {
         if (!response.ok) {
           throw new Error(`${paths[name]} gives status ${response.status}${adviceFor(base)}`)
         }
-        return [name, await jsonOf(response, base)] as const
+        const text = await response.text()
+        this.#receivedBytes += Number(response.headers.get('content-length')) || text.length
+        return [name, jsonOf(text, base)] as const
       }),
     )
     const documents = Object.fromEntries(entries) as unknown as Documents
@@ -251,11 +262,10 @@ function keyRotations(rotation: Documents['rotation']): KeyRotations {
 }
 
 /** A web site that is no nym-api may answer everything, with a page. */
-async function jsonOf(response: Response, base: string): Promise<unknown> {
+function jsonOf(text: string, base: string): unknown {
   try {
-    return await response.json()
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
+    return JSON.parse(text)
+  } catch {
     throw new Error(`its answer is not that of a nym-api${adviceFor(base)}`)
   }
 }

@@ -4,6 +4,7 @@ import { gatewayOf } from './address.js'
 import { type Answerer, CarrierError, type CarrierEvents, type IdentityStore } from './carrier.js'
 import { bestGateway } from './gateway-choice.js'
 import { type NymWasmCarrierOptions, openNymWasmCarrier } from './nym-wasm-carrier.js'
+import { openLaneAt } from './sdk-carrier.js'
 import {
   ackPatienceLocalMs,
   messageBytesMaxDefault,
@@ -11,6 +12,14 @@ import {
   replySurbsMax,
   timerMsMax,
 } from './settings.js'
+import {
+  isTrafficMode,
+  type TrafficChoice,
+  type TrafficControl,
+  type TrafficMode,
+  trafficModeOf,
+  trafficModes,
+} from './traffic-modes.js'
 
 export { nymApiUrls }
 
@@ -24,7 +33,7 @@ export interface CommonCarrierConfiguration {
   readonly messageBytesMax?: number
 }
 
-interface WasmCarrierConfiguration extends CommonCarrierConfiguration {
+interface WasmCarrierConfiguration extends CommonCarrierConfiguration, TrafficChoice {
   /** Base58 key of the gateway for a new identity; `best`: a reliable one, with wss where there is one. */
   readonly preferredGateway?: string
   /** Connect to the gateway by wss only. */
@@ -35,8 +44,8 @@ interface WasmCarrierConfiguration extends CommonCarrierConfiguration {
    */
   readonly mayMove?: boolean
   /**
-   * Dummy packets and an even flow, which hide from an observer when we talk. Clients want that; a node,
-   * whose address everybody knows, gains nothing by it and answers a fraction of what it could.
+   * Dummy packets and an even flow, which hide from an observer when we talk. `true` is the
+   * `trafficMode` `maximum`, and `false` is `save-data`. A node, whose address everybody knows, gains nothing by them.
    */
   readonly coverTraffic?: boolean
   readonly replySurbsKeptMin?: number
@@ -45,7 +54,7 @@ interface WasmCarrierConfiguration extends CommonCarrierConfiguration {
 /**
  * The way into the mixnet, by `kind`.
  *
- * nym: the public Nym network, with cover traffic unless told; local: a network of one's own, without cover
+ * nym: the public Nym network, in the traffic mode `balanced` unless told; local: a network of one's own, without cover
  * traffic or delays unless told; nym-client: a native nym-client (or its drop-in) that runs beside us. Of
  * several addresses of nym-api the first that answers is asked.
  */
@@ -79,6 +88,7 @@ const wasmOptions = [
   'preferredGateway',
   'forceTls',
   'coverTraffic',
+  'trafficMode',
   'mayMove',
   'replySurbsKeptMin',
 ]
@@ -90,13 +100,15 @@ const optionsOf: Record<CarrierConfiguration['kind'], readonly string[]> = {
 
 /**
  * Opens the carrier that a configuration asks for (Node only). With a nym-client the identity is that
- * program's, and the store is not used.
+ * program's, and neither the store nor the control is used.
+ * @param trafficControl steers the stream, in place of the configuration's `trafficMode`
  * @throws CarrierError `configuration`, and as the carrier's own opening
  */
 export async function openCarrier(
   configuration: CarrierConfiguration,
   events: CarrierEvents,
   identityStore?: IdentityStore,
+  trafficControl?: TrafficControl,
 ): Promise<Answerer> {
   checkCarrierConfiguration(configuration)
   if (configuration.kind === 'nym-client') {
@@ -107,22 +119,33 @@ export async function openCarrier(
       events,
     )
   }
-  return openNymWasmCarrier(wasmOptionsOf(configuration, identityStore), events)
+  const options = wasmOptionsOf(configuration, identityStore)
+  return openNymWasmCarrier({ ...options, ...(trafficControl && { trafficControl }) }, events)
+}
+
+/** Returns the traffic mode that a configuration asks for. A nym-client has settings of its own, and gets `undefined`. */
+export function configuredTrafficMode(
+  configuration: CarrierConfiguration,
+): TrafficMode | undefined {
+  if (configuration.kind === 'nym-client') return undefined
+  return trafficModeOf(configuration, configuration.kind === 'nym' ? 'balanced' : 'save-data')
 }
 
 /**
- * How a user's further Nym clients are opened: under an identity that is never stored, at the gateway that serves
- * the user anyway unless it takes no new clients, and without dummy packets, since each would send as much as the
- * first one. Undefined for a nym-client, which has one identity.
+ * Returns a function that opens a further lane of the user's carrier: the same connection and stream, with other sender tags. If
+ * that carrier is of another kind, the function opens a client of its own at the same gateway, without dummy packets.
+ * Undefined for a nym-client, which has one set of tags.
  */
 export function openSeparateCarrier(
   configuration: CarrierConfiguration,
 ): ((events: CarrierEvents, ownAddress: string) => Promise<Answerer>) | undefined {
   if (configuration.kind === 'nym-client') return undefined
   const { preferredGateway: _chosen, ...others } = configuration
-  const separate = { ...others, mayMove: true, coverTraffic: false }
+  const separate = { ...others, mayMove: true, trafficMode: 'save-data' } as const
   checkCarrierConfiguration(separate)
-  return (events, ownAddress) => {
+  return async (events, ownAddress) => {
+    const lane = openLaneAt(ownAddress, events)
+    if (lane !== undefined) return lane
     const suggestedGateway = gatewayOf(ownAddress)
     return openNymWasmCarrier({ ...wasmOptionsOf(separate, undefined), suggestedGateway }, events)
   }
@@ -153,6 +176,11 @@ export function checkCarrierConfiguration(
   checkBoolean(options, 'forceTls')
   checkBoolean(options, 'coverTraffic')
   checkBoolean(options, 'mayMove')
+  if (options.trafficMode !== undefined && !isTrafficMode(options.trafficMode)) {
+    throw wrong(
+      `trafficMode must be one of ${trafficModes.join(', ')}, not ${quoted(options.trafficMode)}`,
+    )
+  }
   checkUrls(options, 'apiUrl', ['http:', 'https:'], {
     isRequired: kind === 'local',
   })
@@ -174,7 +202,7 @@ function wasmOptionsOf(
   return {
     ...shared,
     apiUrl: configuration.apiUrl,
-    coverTraffic: configuration.coverTraffic ?? false,
+    trafficMode: trafficModeOf(configuration, 'save-data'),
     averageHopDelayMs: configuration.averageHopDelayMs ?? 0,
     ackPatienceMs: configuration.ackPatienceMs ?? ackPatienceLocalMs,
   }

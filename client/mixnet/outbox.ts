@@ -17,6 +17,8 @@ export interface OutboxOptions {
   readonly waitMsMax: number
   /** How often one job may be handed over when the other side vanished meanwhile. */
   readonly attemptsMax: number
+  /** A job that was handed over has been withdrawn. */
+  readonly onWithdrawn?: (id: number) => void
 }
 
 /**
@@ -41,20 +43,34 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   }
 
   /** Resolves when the job was accepted. @throws CarrierError as `Asker.send` says */
-  submit(job: Job): Promise<void> {
+  submit(job: Job, signal?: AbortSignal): Promise<void> {
+    if (signal?.aborted) return Promise.reject(withdrawn())
     if (this.#ended !== undefined) return Promise.reject(this.#ended)
     const count = this.#waiting.length + this.#inFlight.size
     if (count >= queueMessagesMax || this.#bytes + job.bytes.length > queueBytesMax) {
       const text = `${count} messages with ${this.#bytes} bytes are waiting already: slow down`
       return Promise.reject(new CarrierError('overloaded', text))
     }
-    return new Promise((resolve, reject) => {
-      const id = this.#nextId++
+    const id = this.#nextId++
+    const withdraw = (): void => this.#withdraw(id)
+    signal?.addEventListener('abort', withdraw)
+    const accepted = new Promise<void>((resolve, reject) => {
       this.#bytes += job.bytes.length
       const waitingSince = performance.now()
       this.#waiting.push({ id, job, resolve, reject, waitingSince, attempts: 0 })
       this.#pump()
     })
+    return signal ? accepted.finally(() => signal.removeEventListener('abort', withdraw)) : accepted
+  }
+
+  #withdraw(id: number): void {
+    if (this.#inFlight.has(id)) {
+      this.#options.onWithdrawn?.(id)
+      this.refused(id, withdrawn())
+      return
+    }
+    const job = this.#waiting.find((entry) => entry.id === id)?.job
+    this.refuseWaiting((one) => one === job, withdrawn())
   }
 
   openGate(): void {
@@ -171,4 +187,8 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     }
     this.#watchHead()
   }
+}
+
+function withdrawn(): CarrierError {
+  return new CarrierError('closed', 'the message was withdrawn')
 }

@@ -1,5 +1,3 @@
-import type { CarrierTraffic } from './carrier.js'
-
 /** Nothing new left for this long: whatever was accepted is on its way, ms. */
 const quietMs = 60
 /** The client repeats what gets no ack after about 1.5 s: idle for longer, nothing is left to do, ms. */
@@ -10,24 +8,15 @@ const lookMs = 10
 export class PacketTraffic {
   #sent = 0
   #acks = 0
-  #sentBytes = 0
-  #receivedBytes = 0
   #lastSentAt = Number.NEGATIVE_INFINITY
 
-  /** In websocket frames, as they are. */
-  get bytes(): CarrierTraffic {
-    return { sentBytes: this.#sentBytes, receivedBytes: this.#receivedBytes }
+  noteSent(): void {
+    this.#sent += 1
+    this.#lastSentAt = performance.now()
   }
 
-  note(kind: 'sent' | 'ack' | 'other', bytes: number): void {
-    if (kind === 'sent') {
-      this.#sent += 1
-      this.#sentBytes += bytes
-      this.#lastSentAt = performance.now()
-      return
-    }
-    if (kind === 'ack') this.#acks += 1
-    this.#receivedBytes += bytes
+  noteAck(): void {
+    this.#acks += 1
   }
 
   /** Resolves when all packets are acked and no new ones leave, at the latest after the grace. */

@@ -1,6 +1,6 @@
 /**
- * A page's further Nym clients, for `openSeparateCarrier` of `connect`: each has an identity of its own, which goes with
- * it. What a page that was closed left behind is removed by the next one.
+ * A page's further lanes, for `openSeparateCarrier` of `connect`, and carriers whose identity goes with them. What a page that
+ * was closed left behind is removed by the next one.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { gatewayOf } from './address.js'
@@ -8,19 +8,25 @@ import { type BrowserCarrierOptions, identityLock, openBrowserCarrier } from './
 import { databaseName } from './browser-messages.js'
 import type { Asker, CarrierEvents } from './carrier.js'
 import { removeDatabase } from './indexed-db-content.js'
+import { openLaneAt } from './sdk-carrier.js'
 
 const idPrefix = 'rookery-separate-'
 
 /**
- * At the gateway that serves the user anyway, and without dummy packets, since each would send as much as the first one.
+ * Opens a lane of the page's carrier. If that carrier is of another kind, it opens a client of its own at the same gateway,
+ * without dummy packets.
  * @param options those of the page's first client
  */
 export function openSeparateBrowserCarrier(
   options: Omit<BrowserCarrierOptions, 'clientId'>,
 ): (events: CarrierEvents, ownAddress: string) => Promise<Asker> {
-  return (events, ownAddress) => {
-    const separate = { coverTraffic: false, preferredGateway: gatewayOf(ownAddress) }
-    return openPassingBrowserCarrier({ ...options, ...separate }, events)
+  const { trafficControl: _, ...others } = options
+  return async (events, ownAddress) => {
+    const separate = { trafficMode: 'save-data', preferredGateway: gatewayOf(ownAddress) } as const
+    return (
+      openLaneAt(ownAddress, events) ??
+      openPassingBrowserCarrier({ ...others, ...separate }, events)
+    )
   }
 }
 
@@ -41,7 +47,7 @@ export async function openPassingBrowserCarrier(
       get state() {
         return asker.state
       },
-      send: (address, bytes, replySurbs) => asker.send(address, bytes, replySurbs),
+      send: (...message) => asker.send(...message),
       async close() {
         await asker.close()
         await forget()

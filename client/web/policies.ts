@@ -49,7 +49,7 @@ export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies
     'media-src': 'blob:',
     'manifest-src': "'self'",
     'worker-src': "'self'",
-    'connect-src': ["'self'", ...apis].join(' '),
+    'connect-src': "'self'",
     'base-uri': "'none'",
     'form-action': "'none'",
   })
@@ -61,7 +61,7 @@ export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies
     mixnetWorker: policy({
       'default-src': "'none'",
       'script-src': "'self' 'wasm-unsafe-eval'",
-      'connect-src': `'self' ${gateways}`,
+      'connect-src': ["'self'", gateways, ...apis].join(' '),
     }),
     serviceWorker: policy({ 'default-src': "'none'", 'connect-src': "'self'" }),
   }

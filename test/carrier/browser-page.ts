@@ -21,10 +21,7 @@ let kept: Kept | undefined
 
 function open(options: PageOptions, inbox: Inbox): Promise<Asker> {
   const { peerAddress, ...asked } = options
-  return openBrowserCarrier(
-    { ...asked, workerUrl: 'worker.js', coverTraffic: false, averageHopDelayMs: 0 },
-    inbox,
-  )
+  return openBrowserCarrier({ ...asked, workerUrl: 'worker.js', averageHopDelayMs: 0 }, inbox)
 }
 
 async function runCase(index: number, options: PageOptions): Promise<void> {
@@ -33,7 +30,6 @@ async function runCase(index: number, options: PageOptions): Promise<void> {
     open: (events) => open(options, events as Inbox),
     peerAddress,
     messageBytesMax,
-    canSendWithoutTag: false,
   })
 }
 
@@ -76,14 +72,18 @@ async function untilState(state: CarrierState, from: number): Promise<readonly C
   return kept?.inbox.states ?? []
 }
 
-/** A question by each of two further clients, while the page's own is open. */
+/** Asks through a lane of the page's carrier, and then through a client for an address that no carrier of the page has. */
 async function askSeparately(options: PageOptions) {
   const { apiUrl } = options
   const open = openSeparateBrowserCarrier({ apiUrl, workerUrl: 'worker.js', averageHopDelayMs: 0 })
   const addresses: string[] = []
-  for (const text of ['one', 'two']) {
+  const own = keptAddress()
+  for (const [text, address] of Object.entries({
+    one: own,
+    two: own.replace(/^(.*)\.(.*)@/, '$2.$1@'),
+  })) {
     const inbox = new Inbox()
-    const asker = await open(inbox, kept?.asker.address ?? '')
+    const asker = await open(inbox, address)
     await echoOf({ asker, inbox }, options, text)
     addresses.push(asker.address)
     await asker.close()

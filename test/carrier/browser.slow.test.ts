@@ -5,10 +5,9 @@ import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { chromium, type Page, type Worker } from 'playwright-core'
+import { chromium, type Page } from 'playwright-core'
 import t from 'tap'
 import { gatewayOf } from '../../client/mixnet/address.js'
-import { type BrowserWorkerStart, startParameter } from '../../client/mixnet/browser-messages.js'
 import type { Answerer } from '../../client/mixnet/carrier.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
 import { browserOptions, skip } from '../support/chromium.js'
@@ -102,7 +101,7 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
     t.equal(after, before)
     t.equal(await asked(page, options, 'a question'), 'a question')
   })
-  await t.test('further clients have identities of their own, which go with them', async (t) => {
+  await t.test('lanes share the identity, and a passing identity is removed', async (t) => {
     // A page that was closed abruptly leaves its database behind, but no connection that would block the deletion.
     await page.evaluate(async () => {
       const request = indexedDB.open('wasm-client-storage-rookery-separate-00')
@@ -114,7 +113,10 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
       options,
     )
     const own = await page.evaluate(() => pageApi.keptAddress())
-    t.equal(new Set([own, ...addresses]).size, 3)
+    t.strictSame(
+      addresses.map((address) => address === own),
+      [true, false],
+    )
     t.equal(new Set([own, ...addresses].map(gatewayOf)).size, 1, 'all at one gateway')
     t.strictSame(databases, ['wasm-client-storage-rookery'])
   })
@@ -139,13 +141,20 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
     const own = keys.indexOf(gatewayOf(await open(120_000)))
     await page.evaluate(() => pageApi.closeKept())
     const asked: (string | undefined)[] = []
-    page.on('worker', (worker) => asked.push(gatewayAskedBy(worker)))
+    page.on('websocket', (socket) => {
+      const port = new URL(socket.url()).port
+      const key = network.gateways.find(({ url }) => new URL(url).port === port)?.identity
+      // A client that registers connects twice.
+      if (asked.at(-1) !== key || key === muted) asked.push(key)
+    })
+    let muted = keys[own]
     const first = await muteGateway(network, own)
     await open(120_000)
     await page.evaluate(() => pageApi.closeKept())
     await first.end()
     t.strictSame(asked.splice(0), [keys[own], keys[1 - own]])
 
+    muted = keys[1 - own]
     const second = await muteGateway(network, 1 - own)
     await t.rejects(open(5_000), /does not answer/)
     await open(120_000)
@@ -166,10 +175,4 @@ function asked(page: Page, options: PageOptions, text: string): Promise<string> 
     options,
     text,
   ] as const)
-}
-
-/** Each attempt has a worker of its own. */
-function gatewayAskedBy(worker: Worker): string | undefined {
-  const start = new URL(worker.url()).searchParams.get(startParameter)
-  return start === null ? undefined : (JSON.parse(start) as BrowserWorkerStart).gateway.identity
 }

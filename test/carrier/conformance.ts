@@ -21,8 +21,6 @@ export interface AskerSubject {
   open(events: CarrierEvents): Promise<Asker>
   readonly peerAddress: string
   readonly messageBytesMax: number
-  /** The SDK in the browser shows its sender tag even with 0 SURBs. */
-  readonly canSendWithoutTag: boolean
 }
 
 /** An implementation as answerer; `openAsker` opens any carrier on the same network. */
@@ -76,7 +74,6 @@ export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
     name: 'sends without SURBs and then shows no tag',
     run: (subject) =>
       withAsker(subject, async (asker, inbox) => {
-        if (!subject.canSendWithoutTag) return
         await asker.send(subject.peerAddress, utf8(asker.address), 0)
         await inbox.frame(
           ({ bytes }) => sameBytes(bytes, utf8('came without a tag')),

@@ -17,7 +17,6 @@ t.test('conformance, as asker', async (t) => {
         open: (events) => network.open(events),
         peerAddress: peer.address,
         messageBytesMax: messageBytesMaxDefault,
-        canSendWithoutTag: true,
       }),
     )
   }

@@ -99,9 +99,7 @@ t.test('conformance of the nym-client carrier, on the drop-in', async (t) => {
   const peer: Answerer = await openWasm(network, new Inbox(answerEchoes(() => peer)))
   const peerAddress = peer.address
   for (const { name, run } of askerCases) {
-    await t.test(`as asker: ${name}`, () =>
-      run({ open, peerAddress, messageBytesMax, canSendWithoutTag: true }),
-    )
+    await t.test(`as asker: ${name}`, () => run({ open, peerAddress, messageBytesMax }))
   }
   const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
   const openKept = (events: CarrierEvents) => openWithClient(network, events, { dataDirectory })

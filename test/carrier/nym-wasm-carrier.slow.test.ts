@@ -31,7 +31,7 @@ t.test('conformance of the Nym WASM carrier', async (t) => {
   await t.test('as asker', async (t) => {
     for (const { name, run } of askerCases) {
       const peerAddress = peer.address
-      await t.test(name, () => run({ open, peerAddress, messageBytesMax, canSendWithoutTag: true }))
+      await t.test(name, () => run({ open, peerAddress, messageBytesMax }))
     }
   })
   await t.test('as answerer', async (t) => {

@@ -67,7 +67,9 @@ t.test('a gateway that does not answer is tried again after 10 s', async (t) => 
     onSilence: () => undefined,
     onRefusal: () => undefined,
     onUseless: () => undefined,
-    onTraffic: () => undefined,
+    onPacket: () => undefined,
+    onPush: () => undefined,
+    onReceived: () => undefined,
   })
   t.teardown(() => socket.close())
   let isIn = false

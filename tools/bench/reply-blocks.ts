@@ -2,7 +2,6 @@
  * What a node's carrier keeps of a user who is logged in and idle: the Nym client holds its reply blocks (SURBs) in
  * WASM memory, where no figure of the node's own heap shows them.
  */
-import { once } from 'node:events'
 import { BroadcastChannel, Worker } from 'node:worker_threads'
 import { clientOverride } from '../../client/mixnet/client-override.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
@@ -68,16 +67,21 @@ async function logIn(apiUrl: string, answerer: MeasuredClient, user: number): Pr
 
 /** A node's Nym client without a node: it takes what comes and answers nothing. */
 async function openMeasuredClient(apiUrl: string) {
-  const workerData: WorkerStart = {
+  const start: WorkerStart = {
+    clientId: 'rookery',
+    failedBefore: [],
+    pace: undefined,
+    hasPacerThread: false,
+    isUser: false,
     apiUrls: [apiUrl],
     wish: { tls: false },
     attempt: 0,
     identity: undefined,
     isForgotten: false,
-    clientOverride: clientOverride(tuning),
+    clientOverride: clientOverride(tuning, { isUser: false }),
   }
   const worker = new Worker(new URL('./measured-nym-worker.js', import.meta.url), {
-    workerData,
+    workerData: { start },
     execArgv: [],
     stdout: true,
     stderr: true,
@@ -110,9 +114,7 @@ async function openMeasuredClient(apiUrl: string) {
       }),
     async close() {
       channel.close()
-      const exited = once(worker, 'exit')
-      worker.postMessage({ kind: 'close', graceMs: 500 })
-      await exited
+      await worker.terminate()
     },
   }
 }

@@ -1,0 +1,520 @@
+/** Starts the threads that run Nym's SDK, replaces them when they fail, and shares their connection among lanes. */
+import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
+import { gatewayOf } from './address.js'
+import {
+  type Answerer,
+  type Asker,
+  CarrierError,
+  type CarrierEvents,
+  type CarrierState,
+  type CarrierTraffic,
+  type SenderTag,
+  type SendOptions,
+} from './carrier.js'
+import { CarrierLane } from './carrier-lane.js'
+import { closedError } from './checks.js'
+import { clientOverride, type NymClientTuning } from './client-override.js'
+import { type GatewayWish, nextAttempt, ownAttempts, SilentGatewayError } from './gateway-choice.js'
+import { outageMsMax } from './gateway-outage.js'
+import { explainStart } from './gateway-refusal.js'
+import type { KeyRotations } from './network-directory.js'
+import {
+  type FromWorker,
+  mainLane,
+  type StartThreads,
+  type Threads,
+  type ToWorker,
+  type WorkerStart,
+} from './nym-wasm-messages.js'
+import {
+  closeGraceMsDefault,
+  connectTimeoutMsDefault,
+  messageBytesMaxDefault,
+  timerMsMax,
+  waitMsMaxDefault,
+} from './settings.js'
+import {
+  type Pace,
+  type TrafficChange,
+  type TrafficChoice,
+  TrafficControl,
+  trafficModeOf,
+} from './traffic-modes.js'
+
+export interface SdkCarrierOptions extends NymClientTuning, TrafficChoice {
+  /** Base URL of the nym-api, for example http://127.0.0.1:8000/api; several are tried in their order. */
+  readonly apiUrl: string | readonly string[]
+  /** Steers the stream, in place of `trafficMode`. Without it, every send counts as activity of the user. */
+  readonly trafficControl?: TrafficControl
+  /** Stretches all slots by this factor, for measurements in which one machine is the whole network. */
+  readonly slowMotion?: number
+  /** How long a client that may move waits for a gateway that is away, ms. */
+  readonly outageMsMax?: number
+  /** Connect to the gateway by wss only. */
+  readonly forceTls?: boolean
+  readonly connectTimeoutMs?: number
+  /** How long a send waits while the network is out of reach, ms. */
+  readonly waitMsMax?: number
+  /** Largest message, bytes. */
+  readonly messageBytesMax?: number
+  readonly closeGraceMs?: number
+}
+
+/** The parts that differ between Node.js and browsers. */
+export interface CarrierPlatform {
+  /** Names the SDK's database. */
+  readonly clientId: string
+  readonly wish: Pick<GatewayWish, 'preferred' | 'suggested'> & { readonly mayMove: boolean }
+  readonly startThreads: StartThreads
+  /** Needed where the database ends with the thread. */
+  readonly identity?: {
+    readonly stored: Uint8Array | undefined
+    save(identity: Uint8Array): Promise<void>
+  }
+  /** Gateways that failed for earlier carriers. This one updates the set. */
+  readonly failedGateways?: Set<string>
+  readonly onClosed?: () => void
+}
+
+type Ready = Extract<FromWorker, { kind: 'ready' }>
+
+/**
+ * The first attempt of the client, since the client itself waits for ever in some cases; each after it gets twice the
+ * time, up to the most: on a busy machine it may have been about to succeed.
+ */
+const startTimeoutMsMin = 15_000
+const startTimeoutMsMax = 60_000
+const retryDelays = { firstMs: 250, longestMs: 15_000 }
+/** No reply block can be used for longer (Nym's `maximum_reply_key_age`). */
+const replyBlockMsMax = 24 * 3_600_000
+/** Restarts of a broken client within the window before we give up. */
+const restartsMax = 5
+const restartWindowMs = 60_000
+/** The pacer learns of the user's activity at most this often. */
+const activityMs = 1_000
+
+const openCarriers = new Set<SdkCarrier>()
+
+/** Opens a further lane of the carrier that has this address. Returns undefined if this program has no such carrier. */
+export function openLaneAt(address: string, events: CarrierEvents): Answerer | undefined {
+  return [...openCarriers].find((carrier) => carrier.address === address)?.openLane(events)
+}
+
+export class SdkCarrier implements Answerer {
+  readonly #options: SdkCarrierOptions
+  readonly #platform: CarrierPlatform
+  readonly #events: CarrierEvents
+  readonly #control: TrafficControl
+  readonly #unsubscribe: () => void
+  readonly #lanes = new Map<number, CarrierLane>()
+  readonly #main: CarrierLane
+  readonly #aborted = new AbortController()
+  readonly #failedBefore: readonly string[]
+  #nextLane = mainLane
+  #identity: Uint8Array | undefined
+  /** The gateway does not know the identity any more: its next client registers again. */
+  #isForgotten = false
+  #address = ''
+  /** Why the client that is starting cannot go on, in words that say more than its own. */
+  #refusal: string | undefined
+  #connectedAtMs = 0
+  #activityAtMs = Number.NEGATIVE_INFINITY
+  #rotations: KeyRotations | undefined
+  #traffic: CarrierTraffic = { sentBytes: 0, receivedBytes: 0 }
+  #threads: Threads | undefined
+  /** The client of `#threads` is connected and takes messages. */
+  #isServing = false
+  #onClosed: (() => void) | undefined
+  #restarts: number[] = []
+  /** Gateways that were tried in vain since the last connection. */
+  readonly #tried = new Set<string>()
+  /** Where the client panicked, told just before its thread ends. */
+  #panic = ''
+  #closing: Promise<void> | undefined
+
+  constructor(options: SdkCarrierOptions, platform: CarrierPlatform, events: CarrierEvents) {
+    this.#options = options
+    this.#platform = platform
+    this.#events = events
+    this.#identity = platform.identity?.stored
+    this.#failedBefore = [...(platform.failedGateways ?? [])]
+    this.#control = options.trafficControl ?? new TrafficControl(trafficModeOf(options, 'balanced'))
+    this.#unsubscribe = this.#control.subscribe((change) => this.#follow(change))
+    this.#main = this.#addLane(events).lane
+  }
+
+  get address(): string {
+    return this.#address
+  }
+
+  get state(): CarrierState {
+    return this.#main.state
+  }
+
+  get traffic(): CarrierTraffic {
+    return this.#traffic
+  }
+
+  get replyBlocksEndMs(): number | undefined {
+    if (this.#rotations === undefined) return undefined
+    const { startMs, lengthMs } = this.#rotations
+    const nowMs = Date.now()
+    const nextRotationMs = startMs + (Math.floor((nowMs - startMs) / lengthMs) + 1) * lengthMs
+    return Math.min(nextRotationMs, nowMs + replyBlockMsMax)
+  }
+
+  async connect(): Promise<void> {
+    const deadline = performance.now() + (this.#options.connectTimeoutMs ?? connectTimeoutMsDefault)
+    await this.#startUntil(deadline, 0)
+    if (!this.#main.isOver) openCarriers.add(this)
+    this.#connected()
+  }
+
+  renew(): void {
+    this.#replace('nothing came back through the mixnet')
+  }
+
+  send(
+    address: string,
+    bytes: Uint8Array,
+    replySurbs: number,
+    options?: SendOptions,
+  ): Promise<void> {
+    return this.#main.send(address, bytes, replySurbs, options)
+  }
+
+  reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
+    return this.#main.reply(senderTag, bytes)
+  }
+
+  /** Returns a carrier with the same address and connection, and with other sender tags. It gets only answers to its own messages. */
+  openLane(events: CarrierEvents): Answerer {
+    const { id, lane } = this.#addLane(events)
+    const main: Asker = this
+    lane.setState(this.state, this.#main.reason)
+    return {
+      get address() {
+        return main.address
+      },
+      get state() {
+        return lane.state
+      },
+      send: (...message) => lane.send(...message),
+      reply: (...message) => lane.reply(...message),
+      close: async () => {
+        lane.setState('closed', undefined, closedError())
+        if (this.#lanes.delete(id))
+          this.#post({ kind: 'close-lane', lane: id, graceMs: this.#graceMs })
+      },
+    }
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close()
+    return this.#closing
+  }
+
+  async #close(): Promise<void> {
+    this.#end('closed', undefined, closedError())
+    // A client that is still starting has nothing of ours to send.
+    if (this.#isServing && this.#graceMs > 0) {
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(resolve, this.#graceMs + 1_000)
+        this.#onClosed = () => resolve(clearTimeout(timer))
+        this.#post({ kind: 'close', graceMs: this.#graceMs })
+      })
+    }
+    await this.#terminate()
+    this.#platform.onClosed?.()
+  }
+
+  get #graceMs(): number {
+    return this.#options.closeGraceMs ?? closeGraceMsDefault
+  }
+
+  #addLane(events: CarrierEvents): { readonly id: number; readonly lane: CarrierLane } {
+    const {
+      waitMsMax = waitMsMaxDefault,
+      messageBytesMax = messageBytesMaxDefault,
+      trafficControl,
+    } = this.#options
+    const id = this.#nextLane++
+    const post = (message: ToWorker): void => {
+      if (message.kind === 'job' && trafficControl === undefined) this.#control.noteActivity()
+      this.#post(message)
+    }
+    const lane = new CarrierLane({ id, events, post, waitMsMax, messageBytesMax })
+    this.#lanes.set(id, lane)
+    return { id, lane }
+  }
+
+  #post(message: ToWorker): void {
+    if (this.#isServing) this.#threads?.post(message)
+  }
+
+  #follow(change: TrafficChange): void {
+    if (change === 'pace') this.#post({ kind: 'pace', pace: this.#pace() })
+    if (change !== 'activity' || performance.now() - this.#activityAtMs < activityMs) return
+    this.#activityAtMs = performance.now()
+    this.#post({ kind: 'activity' })
+  }
+
+  #pace(): Pace | undefined {
+    const { pace } = this.#control
+    return pace && { ...pace, slotMs: pace.slotMs * (this.#options.slowMotion ?? 1) }
+  }
+
+  /** Tries again and again: the network may come up after us. */
+  async #startUntil(deadline: number, firstAttempt: number): Promise<void> {
+    let timeoutMs = startTimeoutMsMin
+    // A gateway takes one login in a second.
+    const nextLoginMs = (Math.floor(this.#connectedAtMs / 1_000) + 1) * 1_000
+    await this.#pause(Math.min(1_000, nextLoginMs - Date.now()))
+    for (let attempt = firstAttempt; ; ) {
+      const delayMs = retryDelayMs(attempt, retryDelays)
+      try {
+        await this.#keep(await this.#start(attempt, deadline, timeoutMs))
+        return
+      } catch (error) {
+        if (!(error instanceof CarrierError) || error.code !== 'disconnected') throw error
+        for (const gateway of this.#tried) this.#platform.failedGateways?.add(gateway)
+        if (deadline - performance.now() < delayMs) throw error
+        this.#explain(error.message)
+        attempt = nextAttempt(attempt, error, this.#platform.wish)
+      }
+      await this.#pause(delayMs)
+      timeoutMs = Math.min(startTimeoutMsMax, timeoutMs * 2)
+    }
+  }
+
+  /** @throws CarrierError `closed` */
+  async #pause(ms: number): Promise<void> {
+    const { signal } = this.#aborted
+    if (ms > 0 && !signal.aborted) {
+      await new Promise<void>((resolve) => {
+        const end = (): void => {
+          clearTimeout(timer)
+          signal.removeEventListener('abort', end)
+          resolve()
+        }
+        const timer = setTimeout(end, ms)
+        signal.addEventListener('abort', end)
+      })
+    }
+    if (signal.aborted) throw closedError()
+  }
+
+  /** Saves an identity that is new, or newly registered, before anybody hears of its address. */
+  async #keep({ identity, address, isNew }: Ready): Promise<void> {
+    if (isNew) await this.#platform.identity?.save(identity)
+    this.#identity = identity
+    this.#isForgotten = false
+    this.#address = address
+    this.#platform.failedGateways?.delete(gatewayOf(address))
+  }
+
+  /**
+   * Starts the threads and waits until their client is connected. The worker itself waits for the network and the
+   * gateway as long as there is time; only what the client does has a limit of its own.
+   */
+  #start(attempt: number, deadline: number, timeoutMs: number): Promise<Ready> {
+    const { signal } = this.#aborted
+    return new Promise<Ready>((resolve, reject) => {
+      let timer: ReturnType<typeof setTimeout> | undefined
+      const limit = (ms: number): void => {
+        clearTimeout(timer)
+        const leftMs = Math.min(ms, deadline - performance.now())
+        if (leftMs < timerMsMax) timer = setTimeout(() => abandon(this.#tooLate()), leftMs)
+      }
+      const settle = (): void => {
+        clearTimeout(timer)
+        signal.removeEventListener('abort', onAbort)
+      }
+      const abandon = (error: CarrierError): void => {
+        settle()
+        void this.#terminate()
+        reject(error)
+      }
+      const onAbort = (): void => abandon(closedError())
+      const onEnd = (problem: string): void => {
+        if (this.#threads !== threads) return
+        if (this.#isServing) this.#broke(problem)
+        else abandon(disconnected(`the Nym client crashed: ${problem}${this.#panic}`))
+      }
+      const onMessage = (message: FromWorker): void => {
+        if (this.#threads !== threads) return
+        if (message.kind === 'starting') {
+          this.#refusal = undefined
+          this.#tried.add(message.gateway)
+          limit(timeoutMs)
+        } else if (message.kind === 'unready') abandon(this.#startError(message))
+        else if (message.kind === 'silence') abandon(new SilentGatewayError())
+        else if (message.kind === 'crashed') onEnd(message.problem)
+        else if (message.kind !== 'ready') this.#receive(message)
+        else {
+          settle()
+          this.#isServing = true
+          // The mode may have changed during the start.
+          if (JSON.stringify(this.#pace()) !== JSON.stringify(start.pace)) this.#follow('pace')
+          resolve(message)
+        }
+      }
+      const start = this.#workerStart(attempt)
+      const threads = this.#platform.startThreads(start, { onMessage, onEnd })
+      this.#threads = threads
+      signal.addEventListener('abort', onAbort)
+      limit(Number.POSITIVE_INFINITY)
+    })
+  }
+
+  #workerStart(attempt: number): WorkerStart {
+    const { apiUrl, forceTls = false, trafficControl } = this.#options
+    const { clientId, wish, identity } = this.#platform
+    const hasCover = this.#control.mode !== 'save-data'
+    const isUser = hasCover || wish.mayMove
+    return {
+      clientId,
+      apiUrls: [apiUrl].flat(),
+      wish: { ...wish, tried: [...this.#failedBefore, ...this.#tried], tls: forceTls },
+      failedBefore: this.#connectedAtMs === 0 ? this.#failedBefore : [],
+      clientOverride: clientOverride(this.#options, { isUser }),
+      identity: identity && this.#identity,
+      isForgotten: this.#isForgotten,
+      outageMsMax: this.#options.outageMsMax ?? outageMsMax,
+      attempt,
+      pace: this.#pace(),
+      // A control can turn dummies on later. On a local network, where hop delays are off, nobody watches the timing.
+      hasPacerThread:
+        hasCover || (trafficControl !== undefined && this.#options.averageHopDelayMs !== 0),
+      isUser,
+    }
+  }
+
+  #tooLate(): CarrierError {
+    return disconnected(this.#refusal ?? this.#main.reason ?? 'the gateway does not answer')
+  }
+
+  #startError({ reason, isFinal }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
+    if (isFinal) return new CarrierError('configuration', reason)
+    const { isForgotten, reason: explained } = explainStart(reason)
+    this.#isForgotten ||= isForgotten
+    return disconnected(this.#refusal ?? explained)
+  }
+
+  async #terminate(): Promise<void> {
+    const threads = this.#threads
+    this.#threads = undefined
+    this.#isServing = false
+    await threads?.terminate()
+  }
+
+  #broke(problem: string): void {
+    this.#onClosed?.()
+    const now = performance.now()
+    this.#restarts = [...this.#restarts.filter((at) => now - at < restartWindowMs), now]
+    if (this.#restarts.length <= restartsMax) this.#replace(`the Nym client crashed: ${problem}`)
+    else
+      this.#fail(
+        `the Nym client crashed ${restartsMax} times within a minute: ${problem}${this.#panic}`,
+      )
+  }
+
+  /** Ends a client that runs and is of no use, and starts another with the same identity. */
+  #replace(reason: string | undefined, firstAttempt = 0): void {
+    if (this.#main.isOver || !this.#isServing) return
+    void this.#terminate()
+    this.#setState('reconnecting', reason)
+    for (const lane of this.#lanes.values()) lane.forgetThread()
+    this.#startUntil(Number.POSITIVE_INFINITY, firstAttempt).then(
+      () => this.#connected(),
+      (error: unknown) => this.#fail(error instanceof Error ? error.message : String(error)),
+    )
+  }
+
+  #connected(): void {
+    if (!this.#isServing) return
+    this.#connectedAtMs = Date.now()
+    this.#tried.clear()
+    this.#setState('connected')
+  }
+
+  #receive(message: FromWorker): void {
+    switch (message.kind) {
+      case 'accepted':
+      case 'refused':
+      case 'frame':
+        this.#lanes.get(message.lane)?.receive(message)
+        break
+      case 'link':
+        if (message.isUp) this.#connected()
+        else this.#setState('reconnecting', message.reason)
+        break
+      case 'waiting':
+      case 'refusal':
+        this.#refusal = message.reason
+        this.#explain(message.reason)
+        break
+      case 'identity':
+        this.#identity = message.identity
+        // Unsaved it is registered once more after a restart.
+        this.#platform.identity?.save(message.identity).catch(() => {})
+        break
+      case 'useless':
+        this.#replace(message.reason)
+        break
+      case 'gateway-gone':
+        this.#replace(undefined, ownAttempts)
+        break
+      case 'listing':
+        this.#events.onListing?.(message.isListed)
+        break
+      case 'traffic':
+        this.#traffic = {
+          sentBytes: this.#traffic.sentBytes + message.sentBytes,
+          receivedBytes: this.#traffic.receivedBytes + message.receivedBytes,
+        }
+        this.#control.addBytes(message)
+        break
+      case 'rotations':
+        this.#rotations = message.rotations
+        break
+      case 'panicked':
+        this.#panic = ` (panicked at ${message.place})`
+        break
+      case 'closed':
+        this.#onClosed?.()
+        break
+    }
+  }
+
+  /** The state stays, and there is something new to say about it. */
+  #explain(reason: string): void {
+    if (this.state !== 'connected') this.#setState(this.state, reason)
+  }
+
+  #fail(reason: string): void {
+    if (this.#main.isOver) return
+    this.#end(
+      'failed',
+      reason,
+      new CarrierError('failed', `the connection to the mixnet failed permanently: ${reason}`),
+    )
+    void this.#terminate()
+  }
+
+  #end(state: 'closed' | 'failed', reason: string | undefined, error: CarrierError): void {
+    openCarriers.delete(this)
+    this.#unsubscribe()
+    for (const lane of this.#lanes.values()) lane.setState(state, reason, error)
+    this.#aborted.abort()
+  }
+
+  #setState(state: CarrierState, reason?: string): void {
+    if (this.#main.isOver) return
+    for (const lane of this.#lanes.values()) lane.setState(state, reason)
+  }
+}
+
+function disconnected(text: string): CarrierError {
+  return new CarrierError('disconnected', text)
+}

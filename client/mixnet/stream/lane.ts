@@ -1,0 +1,174 @@
+/** A lane is one SDK client of the stream, with sender tags of its own. This class feeds it messages, and follows its packets. */
+import { PacketTraffic } from '../packet-traffic.js'
+import type { PausableClock } from './pausable-clock.js'
+import type { NymClient } from './sdk-bindings.js'
+
+export type LaneJob =
+  | {
+      readonly kind: 'send'
+      address: string
+      bytes: Uint8Array
+      replySurbs: number
+      isBulk: boolean
+    }
+  | { readonly kind: 'reply'; senderTag: string; bytes: Uint8Array }
+
+export interface LaneParts {
+  readonly clock: PausableClock
+  readonly enqueue: (packet: Uint8Array, isBulk: boolean) => void
+  /** Whether packets wait for slots now. A message then counts as accepted only when it has left, so that timeouts start then. */
+  readonly isPaced: () => boolean
+  /** Limits the packets that the client sends unasked: repeats, and reply blocks that a receiver requests. */
+  readonly isLimited: boolean
+  /** Reports that a message was accepted, or why it was refused. */
+  readonly onDone: (id: number, refusal?: unknown) => void
+}
+
+/** See docs/protocol/nym.md, "What a data packet carries". */
+const fragmentBytes = 1_604
+const replyBlockBytes = 460
+/** While more packets wait, the next message stays outside the SDK, where it can still be withdrawn. */
+const waitingMax = 32
+/** The SDK silently drops a message to a gateway that it does not know. */
+const dropMs = 1_000
+/** A hostile node could otherwise request reply blocks without end, to use up our data or to congest the stream. */
+const credit = { max: 200, perMessage: 8, perPacket: 0.5, everyMs: 5_000 }
+
+export class Lane {
+  readonly traffic = new PacketTraffic()
+  readonly #parts: LaneParts
+  readonly #jobs = new Map<number, LaneJob>()
+  /** The messages that the SDK has, each with the count of packets at which it will have left. */
+  #leaving: { readonly id: number; readonly packets: number }[] = []
+  #client: NymClient | undefined
+  #isFeeding = false
+  #written = 0
+  #left = 0
+  #expected = 0
+  #bulkUntil = 0
+  #credit = credit.max / 4
+  #creditAtMs = performance.now()
+  #dropTimer: ReturnType<typeof setTimeout> | undefined
+
+  constructor(parts: LaneParts) {
+    this.#parts = parts
+  }
+
+  /** The client has started. */
+  start(client: NymClient): void {
+    this.#client = client
+    this.proceed()
+  }
+
+  submit(id: number, job: LaneJob): void {
+    this.#jobs.set(id, job)
+    this.proceed()
+  }
+
+  withdraw(id: number): void {
+    this.#jobs.delete(id)
+  }
+
+  /** Refuses the messages that the SDK does not have yet. */
+  refuseWaiting(reason: unknown): void {
+    for (const id of this.#jobs.keys()) this.#parts.onDone(id, reason)
+    this.#jobs.clear()
+  }
+
+  /** Takes a packet that the client has written. */
+  write(packet: Uint8Array): void {
+    if (this.#written >= this.#expected && !this.#spendCredit()) return
+    this.#written += 1
+    this.traffic.noteSent()
+    this.#parts.enqueue(packet, this.#written <= this.#bulkUntil)
+    if (this.#left < this.#written) this.#parts.clock.pause()
+  }
+
+  noteLeft(): void {
+    this.#left += 1
+    if (this.#left === this.#written) this.#parts.clock.resume()
+    this.proceed()
+  }
+
+  /** Reports the messages that have left, and gives the SDK further ones. Call it also when `isPaced` has changed. */
+  proceed(): void {
+    this.#accept(this.#parts.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
+    clearTimeout(this.#dropTimer)
+    if (this.#leaving.length > 0) this.#dropTimer = setTimeout(() => this.#acceptDropped(), dropMs)
+    if (!this.#isFeeding && this.#client !== undefined) void this.#feed(this.#client)
+  }
+
+  #accept(left: number): void {
+    while (this.#leaving[0] !== undefined && this.#leaving[0].packets <= left) {
+      this.#parts.onDone(this.#leaving[0].id)
+      this.#leaving.shift()
+    }
+  }
+
+  #acceptDropped(): void {
+    if (this.#left < this.#written) return
+    this.#expected = this.#written
+    this.#accept(Number.POSITIVE_INFINITY)
+    this.proceed()
+  }
+
+  /** Hands over one message after the other: the client's input channel has room for one, and this keeps their order. */
+  async #feed(client: NymClient): Promise<void> {
+    for (const [id, job] of this.#jobs) {
+      if (
+        this.#parts.isPaced() &&
+        Math.max(this.#written, this.#expected) - this.#left > waitingMax
+      )
+        return
+      this.#jobs.delete(id)
+      this.#isFeeding = true
+      const packets = this.#expect(job)
+      try {
+        await handOver(client, job)
+        this.#leaving.push({ id, packets })
+      } catch (error) {
+        // A trap leaves the instance in an unknown state. Uncaught, it makes the carrier start a new thread.
+        if (error instanceof WebAssembly.RuntimeError) throw error
+        this.#expected -= packetsOf(job)
+        this.#parts.onDone(id, error)
+      }
+      this.proceed()
+      this.#isFeeding = false
+    }
+  }
+
+  /** Returns the count of packets at which the message will have left, at the earliest. */
+  #expect(job: LaneJob): number {
+    const packets = packetsOf(job)
+    this.#expected = Math.max(this.#written, this.#expected) + packets
+    if (job.kind === 'send' && job.isBulk) this.#bulkUntil = this.#expected
+    this.#credit = Math.min(
+      credit.max,
+      this.#credit + credit.perMessage + packets * credit.perPacket,
+    )
+    return this.#expected
+  }
+
+  /** The SDK takes a packet without credit for lost, and repeats it later. */
+  #spendCredit(): boolean {
+    if (!this.#parts.isLimited) return true
+    const nowMs = performance.now()
+    this.#credit = Math.min(credit.max, this.#credit + (nowMs - this.#creditAtMs) / credit.everyMs)
+    this.#creditAtMs = nowMs
+    if (this.#credit < 1) return false
+    this.#credit -= 1
+    return true
+  }
+}
+
+/** Returns a lower bound: headers can add one packet. */
+function packetsOf(job: LaneJob): number {
+  const replySurbs = job.kind === 'send' ? job.replySurbs : 0
+  return Math.max(1, Math.ceil((job.bytes.length + replySurbs * replyBlockBytes) / fragmentBytes))
+}
+
+function handOver(client: NymClient, job: LaneJob): Promise<void> {
+  if (job.kind === 'reply') return client.send_reply(job.bytes, job.senderTag)
+  if (job.replySurbs === 0) return client.send_regular_message(job.bytes, job.address)
+  return client.send_anonymous_message(job.bytes, job.address, job.replySurbs)
+}

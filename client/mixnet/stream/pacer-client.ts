@@ -1,0 +1,67 @@
+/** The side of the SDK's thread of `pacer-service.ts`. */
+import type { PlainSocket } from '../gateway-websocket.js'
+import { type FromPacer, servePacer, type ToPacer } from './pacer-service.js'
+
+type RemoteSocket = Omit<PlainSocket, 'readyState'> & { readyState: number }
+
+export class PacerClient {
+  readonly post: (message: ToPacer) => void
+  readonly #onLeft: (queue: number, bytes: number) => void
+  readonly #sockets = new Map<number, RemoteSocket>()
+  #newest = 0
+
+  /** @param service a port to the pacer's thread. Without one, the service runs here and opens its sockets with this function. */
+  constructor(
+    service: MessagePort | ((url: string) => PlainSocket),
+    onLeft: (queue: number, bytes: number) => void,
+  ) {
+    this.#onLeft = onLeft
+    if (typeof service === 'function') {
+      this.post = servePacer(service, (message) => this.#receive(message))
+    } else {
+      this.post = (message) => service.postMessage(message)
+      service.onmessage = ({ data }: MessageEvent<FromPacer>) => this.#receive(data)
+    }
+  }
+
+  /** Lets packets leave through the socket that was opened last, or holds them back. */
+  setLinkUp(isUp: boolean): void {
+    this.post({ kind: 'use', socket: isUp ? this.#newest : undefined })
+  }
+
+  /** Returns a socket for texts. Packets go through `post`. */
+  readonly openSocket = (url: string): PlainSocket => {
+    const socket = ++this.#newest
+    const remote: RemoteSocket = {
+      binaryType: 'arraybuffer',
+      readyState: 0,
+      send: (text: string) => this.post({ kind: 'text', socket, text }),
+      close: () => this.post({ kind: 'close', socket }),
+      watch: () => this.post({ kind: 'watch', socket }),
+      onopen: null,
+      onmessage: null,
+      onclose: null,
+      onerror: null,
+    }
+    this.#sockets.set(socket, remote)
+    this.post({ kind: 'connect', socket, url })
+    return remote
+  }
+
+  #receive(message: FromPacer): void {
+    if (message.kind === 'left') {
+      this.#onLeft(message.queue, message.bytes)
+      return
+    }
+    const socket = this.#sockets.get(message.socket)
+    if (socket === undefined) return
+    if (message.kind === 'open') socket.readyState = 1
+    if (message.kind === 'closed') {
+      socket.readyState = 3
+      this.#sockets.delete(message.socket)
+    }
+    const { onopen: open, onerror: error, onmessage, onclose: closed } = socket
+    const listener = { open, error, message: onmessage, closed }[message.kind]
+    listener?.(message as never)
+  }
+}

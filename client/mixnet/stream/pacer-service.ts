@@ -1,0 +1,96 @@
+/**
+ * Owns the connection to the gateway, and the pacer that writes to it. A paced stream runs this in a thread of its own: the
+ * SDK computes for up to seconds on a long message, and the gap would show. It holds no keys.
+ */
+import type { PlainSocket } from '../gateway-websocket.js'
+import type { Pace } from '../traffic-modes.js'
+import { Pacer } from './pacer.js'
+
+export type ToPacer =
+  | { readonly kind: 'connect'; socket: number; url: string }
+  | { readonly kind: 'text'; socket: number; text: string }
+  | { readonly kind: 'watch' | 'close'; socket: number }
+  /** Names the socket that is logged in and takes the packets, if any. */
+  | { readonly kind: 'use'; socket: number | undefined }
+  | { readonly kind: 'packet'; queue: number; packet: Uint8Array; isBulk: boolean }
+  | { readonly kind: 'drop'; queue: number }
+  | { readonly kind: 'pace'; pace: Pace | undefined }
+  | { readonly kind: 'activity' | 'discard' }
+
+export type FromPacer =
+  | { readonly kind: 'open' | 'error'; socket: number }
+  | { readonly kind: 'message'; socket: number; data: string | ArrayBuffer }
+  | {
+      readonly kind: 'closed'
+      socket: number
+      code: number | undefined
+      reason: string | undefined
+    }
+  | { readonly kind: 'left'; queue: number; bytes: number }
+
+/** Returns the function that takes the messages for the service. */
+export function servePacer(
+  openSocket: (url: string) => PlainSocket,
+  post: (message: FromPacer) => void,
+): (message: ToPacer) => void {
+  const sockets = new Map<number, PlainSocket>()
+  let used: number | undefined
+  const pacer = new Pacer({
+    send: (packet) => sockets.get(used ?? -1)?.send(packet),
+    onLeft: (queue, bytes) => post({ kind: 'left', queue, bytes }),
+    nowMs: () => performance.now(),
+    random: () => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) / 2 ** 32,
+    startTimer(ms, call) {
+      const timer = setTimeout(call, ms)
+      return () => clearTimeout(timer)
+    },
+  })
+  const use = (socket: number | undefined): void => {
+    used = socket
+    pacer.setOpen(sockets.has(socket ?? -1))
+  }
+  const connect = (socket: number, url: string): void => {
+    const opened = openSocket(url)
+    sockets.set(socket, opened)
+    opened.binaryType = 'arraybuffer'
+    opened.onopen = () => post({ kind: 'open', socket })
+    opened.onerror = () => post({ kind: 'error', socket })
+    opened.onmessage = ({ data }: { data: string | ArrayBuffer }) =>
+      post({ kind: 'message', socket, data })
+    opened.onclose = ({ code, reason }: { code?: number; reason?: string }) => {
+      sockets.delete(socket)
+      if (used === socket) use(undefined)
+      post({ kind: 'closed', socket, code, reason })
+    }
+  }
+  return (message) => {
+    switch (message.kind) {
+      case 'connect':
+        return connect(message.socket, message.url)
+      case 'text':
+        return sockets.get(message.socket)?.send(message.text)
+      case 'watch':
+        return sockets.get(message.socket)?.watch?.()
+      case 'close':
+        return sockets.get(message.socket)?.close()
+      case 'use':
+        return use(message.socket)
+      case 'packet':
+        return pacer.enqueue(message.queue, message.packet, message.isBulk)
+      case 'drop':
+        return pacer.drop(message.queue)
+      case 'pace':
+        return pacer.setPace(message.pace)
+      case 'activity':
+        return pacer.noteActivity()
+      case 'discard':
+        return pacer.discard()
+    }
+  }
+}
+
+/** Runs the service at the end of a message channel, in the pacer's own thread. */
+export function servePacerAt(port: MessagePort, openSocket: (url: string) => PlainSocket): void {
+  const receive = servePacer(openSocket, (message) => port.postMessage(message))
+  port.onmessage = ({ data }: MessageEvent<ToPacer>) => receive(data)
+}

@@ -1,0 +1,73 @@
+/** Starts a client of Nym's unmodified SDK in a WASM instance of its own, with its own clock, random source and websocket. */
+import { base58 } from '@scure/base'
+import type { PausableClock } from './pausable-clock.js'
+import { instantiate, type NymClient, type SdkOptions } from './sdk-bindings.js'
+
+/** The same for all clients of one stream. They share one database, and so one identity and address. */
+export interface SdkEnvironment {
+  readonly module: WebAssembly.Module
+  readonly indexedDB: IDBFactory
+  readonly fetch: typeof fetch
+  readonly options: SdkOptions
+  /** The place in the SDK's source where a client has panicked. The text of a panic could hold anything, so it is dropped. */
+  readonly onPanic: (place: string) => void
+}
+
+export interface SdkClientParts {
+  readonly clock: PausableClock
+  readonly openSocket: (url: string) => object
+  readonly onMessage: (bytes: Uint8Array, senderTag: string | undefined) => void
+  /** Sees all random bytes that the client draws. */
+  readonly onRandom: (bytes: Uint8Array) => void
+  /** Releases the client's connections to the database. */
+  readonly stopped: AbortSignal
+}
+
+/** Where the bytes of a tag lie in WASM memory (docs/protocol/nym.md, "Addresses and sender tags"). */
+const senderTagOffset = 4
+const senderTagBytes = 16
+
+export async function startSdkClient(
+  { module, indexedDB, fetch, options, onPanic }: SdkEnvironment,
+  { clock, openSocket, onMessage, onRandom, stopped }: SdkClientParts,
+): Promise<NymClient> {
+  const silent = (): void => {}
+  const error = (text: unknown): void => {
+    const place = /panicked at ([^\s:]+:\d+)/.exec(String(text))?.[1]
+    if (place !== undefined) onPanic(place)
+  }
+  const scope = {
+    ...clock.globals,
+    fetch,
+    indexedDB: closingAt(stopped, indexedDB),
+    // The client logs every step, with addresses.
+    console: { log: silent, info: silent, debug: silent, warn: silent, error },
+    crypto: {
+      getRandomValues: (bytes: Uint8Array<ArrayBuffer>) => onRandom(crypto.getRandomValues(bytes)),
+    },
+    WebSocket: new Proxy(Object, { construct: (_, [url]) => openSocket(url) }),
+  }
+  // The client looks for this property to find out where it runs.
+  const { memory, start } = await instantiate(module, Object.assign(scope, { global: scope }))
+  return start((bytes, tag) => {
+    const tagBytes =
+      tag && new Uint8Array(memory.buffer, tag.__wbg_ptr + senderTagOffset, senderTagBytes)
+    const senderTag = tagBytes && base58.encode(tagBytes)
+    tag?.free()
+    onMessage(bytes.slice(), senderTag)
+  }, options)
+}
+
+/** An open connection would keep the whole instance in memory, and block the deletion of the database. */
+function closingAt(stopped: AbortSignal, factory: IDBFactory): Pick<IDBFactory, 'open'> {
+  return {
+    open(name, version) {
+      const request = factory.open(name, version)
+      request.addEventListener('success', () => {
+        if (stopped.aborted) request.result.close()
+        else stopped.addEventListener('abort', () => request.result.close())
+      })
+      return request
+    },
+  }
+}

@@ -1,0 +1,171 @@
+/** The thread in which the SDK runs, in Node.js and in browsers. It chooses the gateway, starts the stream, and serves the carrier. */
+import { databaseName } from '../browser-messages.js'
+import { withTopology } from '../client-override.js'
+import { awaitGateway, GatewayChoiceError, ownAttempts } from '../gateway-choice.js'
+import { watchOutage } from '../gateway-outage.js'
+import { gatewayRoute } from '../gateway-route.js'
+import type { PlainSocket } from '../gateway-websocket.js'
+import {
+  type DatabaseContent,
+  decodeIdentity,
+  encodeIdentity,
+  registeredGateway,
+  withGatewayKey,
+} from '../identity-content.js'
+import { forgetRegistration, putRows, readDatabase, writeDatabase } from '../indexed-db-content.js'
+import { NetworkDirectory } from '../network-directory.js'
+import type { FromWorker, ToWorker, WorkerStart } from '../nym-wasm-messages.js'
+import { Stream } from './stream.js'
+
+/** The parts that differ between Node.js and browsers. */
+export interface WorkerPlatform {
+  readonly indexedDB: IDBFactory
+  readonly compileSdk: () => Promise<WebAssembly.Module>
+  /** The port to the pacer's thread. Without such a thread, the function that opens a websocket here. */
+  readonly pacer: MessagePort | ((url: string) => PlainSocket)
+  readonly tell: (message: FromWorker) => void
+  readonly listen: (listener: (message: ToWorker) => void) => void
+}
+
+const trafficMs = 5_000
+
+export async function runStreamWorker(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
+  try {
+    await run(start, platform)
+  } catch (error) {
+    platform.tell({
+      kind: 'unready',
+      reason: describe(error),
+      isFinal: error instanceof GatewayChoiceError,
+    })
+  }
+}
+
+async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
+  const { indexedDB, tell } = platform
+  const name = databaseName(start.clientId)
+  if (start.identity !== undefined) await writeDatabase(indexedDB, decodeIdentity(start.identity))
+  const registered = registeredGateway(await readDatabase(indexedDB, name))
+  let own = registered
+  const directory = new NetworkDirectory({
+    apiUrls: start.apiUrls,
+    fetch: globalThis.fetch.bind(globalThis),
+    onRefreshed(directory) {
+      const { rotations } = directory
+      if (rotations !== undefined) tell({ kind: 'rotations', rotations })
+      if (own !== undefined) tell({ kind: 'listing', isListed: directory.isListed(own) })
+    },
+  })
+  const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
+  const attempt = hasFailed ? Math.max(start.attempt, ownAttempts) : start.attempt
+  const [gateway, module] = await Promise.all([
+    awaitGateway(directory, { ...start.wish, registered }, attempt, (reason) =>
+      tell({ kind: 'waiting', reason }),
+    ),
+    platform.compileSdk(),
+  ])
+  const isRegistered = gateway.identity === registered && !start.isForgotten
+  own = gateway.identity
+  tell({ kind: 'starting', gateway: own })
+  if (registered !== undefined && !isRegistered) await forgetRegistration(indexedDB, name)
+  const loadIdentity = async (): Promise<DatabaseContent> => {
+    const content = await readDatabase(indexedDB, name)
+    if (content === undefined) throw new Error('the client stored no identity')
+    return content
+  }
+  const onOver = (): void => tell({ kind: 'gateway-gone' })
+  const noteLink = start.wish.mayMove
+    ? watchOutage({ directory, msMax: start.outageMsMax, onOver })
+    : undefined
+  const stream = new Stream({
+    sdk: {
+      module,
+      indexedDB,
+      fetch: directory.fetch,
+      options: {
+        clientId: start.clientId,
+        nymApiUrl: start.apiUrls[0] ?? '',
+        // Which URL of the gateway is used is decided where the connection is opened.
+        forceTls: false,
+        clientOverride: withTopology(start.clientOverride, directory.rotations),
+        // With a stored gateway the client must be told that very one.
+        preferredGateway: own,
+      },
+      onPanic: (place) => tell({ kind: 'panicked', place }),
+    },
+    pacer: platform.pacer,
+    gateway: {
+      gatewayUrl: gatewayRoute(directory, gateway, start),
+      async saveGatewayKey(key) {
+        const content = withGatewayKey(await loadIdentity(), key)
+        await putRows(indexedDB, content)
+        tell({ kind: 'identity', identity: encodeIdentity(content) })
+      },
+      onLink({ isUp, reason }) {
+        noteLink?.(isUp)
+        tell({ kind: 'link', isUp, ...(reason && { reason }) })
+      },
+      onSilence: () => tell({ kind: 'silence' }),
+      onRefusal: (reason) => tell({ kind: 'refusal', reason }),
+      onUseless: (reason) => tell({ kind: 'useless', reason }),
+    },
+    loadIdentity,
+    isLimited: start.isUser,
+    onMessage: (lane, bytes, senderTag) =>
+      tell({ kind: 'frame', lane, bytes, ...(senderTag && { senderTag }) }),
+    onDone: (lane, id, refusal) =>
+      tell(
+        refusal === undefined
+          ? { kind: 'accepted', lane, id }
+          : { kind: 'refused', lane, id, reason: describe(refusal) },
+      ),
+  })
+  stream.setPace(start.pace)
+  const address = await stream.connect()
+  const identity = encodeIdentity(await loadIdentity())
+  directory.keepFresh({ isUser: start.isUser })
+  serve(stream, directory, platform)
+  tell({ kind: 'ready', address, identity, isNew: !isRegistered })
+}
+
+function serve(
+  stream: Stream,
+  directory: NetworkDirectory,
+  { tell, listen }: WorkerPlatform,
+): void {
+  let told = { sentBytes: 0, receivedBytes: 0 }
+  const tellTraffic = (): void => {
+    const { sentBytes, receivedBytes } = stream.bytes
+    const total = { sentBytes, receivedBytes: receivedBytes + directory.receivedBytes }
+    if (total.sentBytes === told.sentBytes && total.receivedBytes === told.receivedBytes) return
+    tell({
+      kind: 'traffic',
+      sentBytes: sentBytes - told.sentBytes,
+      receivedBytes: total.receivedBytes - told.receivedBytes,
+    })
+    told = total
+  }
+  setInterval(tellTraffic, trafficMs)
+  listen(async (message) => {
+    switch (message.kind) {
+      case 'job':
+        return stream.lane(message.lane).submit(message.id, message.job)
+      case 'withdraw':
+        return stream.lane(message.lane).withdraw(message.id)
+      case 'close-lane':
+        return stream.closeLane(message.lane, message.graceMs)
+      case 'pace':
+        return stream.setPace(message.pace)
+      case 'activity':
+        return stream.noteActivity()
+      case 'close':
+        await stream.close(message.graceMs)
+        tellTraffic()
+        return tell({ kind: 'closed' })
+    }
+  })
+}
+
+function describe(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}

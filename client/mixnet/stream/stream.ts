@@ -1,0 +1,308 @@
+/** Joins several SDK clients to one gateway connection: their packets go to the pacer, and each frame to the client that expects it. */
+import { equalBytes } from '../../../proto/basics/bytes.js'
+import type { CarrierTraffic } from '../carrier.js'
+import { resealed } from '../gateway-authentication.js'
+import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
+import { type DatabaseContent, encryptionSecret, identityFacts } from '../identity-content.js'
+import { mainLane } from '../nym-wasm-messages.js'
+import type { Pace } from '../traffic-modes.js'
+import { Dummies } from './dummies.js'
+import { Lane } from './lane.js'
+import { LaneSocket } from './lane-socket.js'
+import { replyDummies, supplyDummies } from './pacer.js'
+import { PacerClient } from './pacer-client.js'
+import { PausableClock } from './pausable-clock.js'
+import { ackBytes, PushRoutes } from './push-routes.js'
+import type { NymClient } from './sdk-bindings.js'
+import { type SdkClientParts, type SdkEnvironment, startSdkClient } from './sdk-client.js'
+
+const dummyClient = -1
+
+export interface StreamParts {
+  readonly sdk: SdkEnvironment
+  readonly pacer: MessagePort | ((url: string) => PlainSocket)
+  readonly gateway: Pick<
+    GatewayHooks,
+    'gatewayUrl' | 'saveGatewayKey' | 'onLink' | 'onSilence' | 'onRefusal' | 'onUseless'
+  >
+  readonly loadIdentity: () => Promise<DatabaseContent>
+  /** See `LaneParts`. */
+  readonly isLimited: boolean
+  readonly onMessage: (lane: number, bytes: Uint8Array, senderTag: string | undefined) => void
+  readonly onDone: (lane: number, id: number, refusal?: unknown) => void
+}
+
+interface Running {
+  readonly clock: PausableClock
+  readonly stop: AbortController
+  socket?: { deliver(frame: Uint8Array): void }
+  /** The gateway key that the client read when it started. The connection has another one after a new registration. */
+  key?: Uint8Array
+}
+
+export class Stream {
+  readonly #parts: StreamParts
+  readonly #pacer: PacerClient
+  readonly #routes = new PushRoutes()
+  readonly #running = new Map<number, Running>()
+  readonly #lanes = new Map<number, Lane>()
+  #connection: GatewayWebSocket | undefined
+  #dummies: Dummies | undefined
+  #pace: Pace | undefined
+  #isUp = false
+  #sentBytes = 0
+  #receivedBytes = 0
+
+  constructor(parts: StreamParts) {
+    this.#parts = parts
+    this.#pacer = new PacerClient(parts.pacer, (queue, bytes) => this.#onLeft(queue, bytes))
+  }
+
+  get bytes(): CarrierTraffic {
+    return { sentBytes: this.#sentBytes, receivedBytes: this.#receivedBytes }
+  }
+
+  /** Starts the main client, which registers if it has to, and logs in. Returns our address. */
+  async connect(): Promise<string> {
+    const running = this.#run(mainLane)
+    const lane = this.#addLane(mainLane, running)
+    const client = await this.#startClient(mainLane, running, this.#parts.sdk, {
+      openSocket: (url) => {
+        this.#connection = new GatewayWebSocket(url, this.#hooksFor(lane))
+        running.socket = this.#connection
+        return this.#connection
+      },
+      onMessage: (bytes, senderTag) => this.#parts.onMessage(mainLane, bytes, senderTag),
+    })
+    running.key = identityFacts(await this.#parts.loadIdentity()).gatewayKey
+    lane.start(client)
+    this.#setLinkUp(this.#connection?.isUp ?? false)
+    return client.selfAddress()
+  }
+
+  /** Returns a lane, and starts its client if this is its first use. */
+  lane(id: number): Lane {
+    const known = this.#lanes.get(id)
+    if (known !== undefined) return known
+    const running = this.#run(id)
+    const lane = this.#addLane(id, running)
+    const onMessage = (bytes: Uint8Array): void => this.#parts.onMessage(id, bytes, undefined)
+    this.#startFurther(
+      id,
+      running,
+      this.#parts.sdk,
+      (packet) => lane.write(packet),
+      onMessage,
+    ).then(
+      ({ client }) => lane.start(client),
+      (error: unknown) => {
+        lane.refuseWaiting(error)
+        this.#stop(id)
+      },
+    )
+    return lane
+  }
+
+  /** Gives the packets of a lane some time to leave, and then forgets its client and its tags. */
+  async closeLane(id: number, graceMs: number): Promise<void> {
+    const lane = this.#lanes.get(id)
+    lane?.refuseWaiting('the lane is closed')
+    await lane?.traffic.settled(graceMs)
+    this.#stop(id)
+  }
+
+  async close(graceMs: number): Promise<void> {
+    await Promise.all([...this.#lanes.keys()].map((id) => this.closeLane(id, graceMs)))
+    this.#setLinkUp(false)
+    this.#connection?.close()
+  }
+
+  setPace(pace: Pace | undefined): void {
+    this.#pace = pace
+    this.#pacer.post({ kind: 'pace', pace })
+    this.#adjust()
+  }
+
+  noteActivity(): void {
+    this.#pacer.post({ kind: 'activity' })
+  }
+
+  #isPaced(): boolean {
+    return this.#isUp && this.#pace !== undefined
+  }
+
+  #setLinkUp(isUp: boolean): void {
+    this.#isUp = isUp
+    this.#pacer.setLinkUp(isUp)
+    this.#adjust()
+  }
+
+  /** Dummies are never kept over a pause: the mixes may have changed their keys by its end. */
+  #adjust(): void {
+    if (!this.#isPaced()) this.#stopDummies()
+    else if (this.#dummies === undefined) this.#startDummies()
+    for (const lane of this.#lanes.values()) lane.proceed()
+  }
+
+  #hooksFor(lane: Lane): GatewayHooks {
+    const { gateway, loadIdentity } = this.#parts
+    return {
+      ...gateway,
+      openSocket: this.#pacer.openSocket,
+      loadKeys: async () => identityFacts(await loadIdentity()),
+      saveGatewayKey: (key) => {
+        // The waiting packets are sealed with the former key.
+        this.#pacer.post({ kind: 'discard' })
+        return gateway.saveGatewayKey(key)
+      },
+      onLink: (link) => {
+        this.#setLinkUp(link.isUp)
+        gateway.onLink(link)
+      },
+      onPacket: (packet) => lane.write(packet),
+      onPush: (frame, plaintext) => this.#route(frame, plaintext),
+      onReceived: (bytes) => {
+        this.#receivedBytes += bytes
+      },
+    }
+  }
+
+  #run(id: number): Running {
+    const running = { clock: new PausableClock(), stop: new AbortController() }
+    this.#running.set(id, running)
+    return running
+  }
+
+  #stop(id: number): void {
+    const running = this.#running.get(id)
+    running?.clock.stop()
+    running?.stop.abort()
+    this.#running.delete(id)
+    this.#lanes.delete(id)
+    this.#routes.forget(id)
+    this.#pacer.post({ kind: 'drop', queue: id })
+  }
+
+  #addLane(id: number, running: Running): Lane {
+    const lane = new Lane({
+      clock: running.clock,
+      enqueue: (packet, isBulk) => this.#enqueue(id, running, packet, isBulk),
+      isPaced: () => this.#isPaced(),
+      isLimited: this.#parts.isLimited,
+      onDone: (job, refusal) => this.#parts.onDone(id, job, refusal),
+    })
+    this.#lanes.set(id, lane)
+    return lane
+  }
+
+  #startClient(
+    id: number,
+    { clock, stop }: Running,
+    sdk: SdkEnvironment,
+    parts: Pick<SdkClientParts, 'openSocket' | 'onMessage'>,
+  ): Promise<NymClient> {
+    const onRandom = (bytes: Uint8Array): void => {
+      // The main client gets every frame that no other one expects. Its routes only spare us the check for dummies.
+      const isNeeded = id !== mainLane || this.#dummies !== undefined
+      if (isNeeded && !stop.signal.aborted) this.#routes.noteRandom(id, bytes)
+    }
+    return startSdkClient(sdk, { ...parts, clock, onRandom, stopped: stop.signal })
+  }
+
+  async #startFurther(
+    id: number,
+    running: Running,
+    sdk: SdkEnvironment,
+    onPacket: (packet: Uint8Array) => void,
+    onMessage: SdkClientParts['onMessage'],
+  ): Promise<{ readonly client: NymClient; readonly identity: DatabaseContent }> {
+    const identity = await this.#parts.loadIdentity()
+    const socket = new LaneSocket(onPacket)
+    running.key = identityFacts(identity).gatewayKey
+    running.socket = socket
+    const client = await this.#startClient(id, running, sdk, {
+      openSocket: () => socket,
+      onMessage,
+    })
+    return { client, identity }
+  }
+
+  #startDummies(): void {
+    const running = this.#run(dummyClient)
+    const restart = (): void => {
+      if (running.stop.signal.aborted) return
+      this.#stopDummies()
+      this.#adjust()
+    }
+    const enqueue = (queue: number, packet: Uint8Array): void =>
+      this.#enqueue(queue, running, packet, false)
+    const dummies = new Dummies({ enqueue, onStuck: restart })
+    this.#dummies = dummies
+    const write = (packet: Uint8Array): void => dummies.write(packet)
+    this.#startFurther(dummyClient, running, forDummies(this.#parts.sdk), write, (_, tag) =>
+      dummies.receive(tag),
+    ).then(
+      ({ client, identity }) =>
+        running.stop.signal.aborted || dummies.start(client, encryptionSecret(identity)),
+      () => setTimeout(restart, 1_000),
+    )
+  }
+
+  #stopDummies(): void {
+    if (this.#dummies === undefined) return
+    this.#dummies.stop()
+    this.#dummies = undefined
+    this.#stop(dummyClient)
+    for (const queue of [replyDummies, supplyDummies]) this.#pacer.post({ kind: 'drop', queue })
+  }
+
+  #enqueue(queue: number, { key, stop }: Running, packet: Uint8Array, isBulk: boolean): void {
+    if (stop.signal.aborted) return
+    this.#pacer.post({
+      kind: 'packet',
+      queue,
+      packet: withKey(packet, key, this.#connection?.key),
+      isBulk,
+    })
+  }
+
+  #onLeft(queue: number, bytes: number): void {
+    this.#sentBytes += bytes
+    if (bytes > 0) this.#connection?.noteSent()
+    if (queue === replyDummies || queue === supplyDummies) this.#dummies?.noteLeft(queue)
+    else this.#lanes.get(queue)?.noteLeft()
+  }
+
+  /** @param plaintext undefined while the key is not known yet */
+  #route(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
+    const isAck = plaintext?.length === ackBytes
+    const expecting = plaintext && this.#routes.take(plaintext)
+    const isDummy =
+      expecting === undefined && !isAck && plaintext && this.#dummies?.isSupply(plaintext)
+    const id = expecting ?? (isDummy ? dummyClient : mainLane)
+    if (isAck) this.#lanes.get(id)?.traffic.noteAck()
+    const running = this.#running.get(id)
+    running?.socket?.deliver(withKey(frame, this.#connection?.key, running.key))
+  }
+}
+
+function withKey(
+  frame: Uint8Array,
+  from: Uint8Array | undefined,
+  to: Uint8Array | undefined,
+): Uint8Array {
+  return from === undefined || to === undefined || equalBytes(from, to)
+    ? frame
+    : resealed(frame, from, to)
+}
+
+/** The client of the dummies repeats nothing, and never asks itself for more reply blocks. */
+function forDummies(sdk: SdkEnvironment): SdkEnvironment {
+  const { traffic, replySurbs } = sdk.options.clientOverride
+  const clientOverride = {
+    ...sdk.options.clientOverride,
+    traffic: { ...traffic, maximumNumberOfRetransmissions: 0 },
+    replySurbs: { ...replySurbs, minimumReplySurbStorageThreshold: 0 },
+  }
+  return { ...sdk, options: { ...sdk.options, clientOverride } }
+}

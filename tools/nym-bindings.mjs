@@ -1,0 +1,38 @@
+// The SDK's worker script wraps one client in one WASM instance. The stream needs many, each with globals of its own. This
+// takes the script's JavaScript bindings as they are, and puts them into a function (client/mixnet/stream/sdk-bindings.d.ts).
+import { readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+
+const globals = [
+  'console',
+  'fetch',
+  'WebSocket',
+  'setTimeout',
+  'clearTimeout',
+  'setInterval',
+  'clearInterval',
+]
+
+/** @param root of the repository, whose dist/ the compiler has filled */
+export function writeNymBindings(root) {
+  const sdk = dirname(createRequire(import.meta.url).resolve('@nymproject/sdk/package.json'))
+  const script = readFileSync(join(sdk, 'web-worker-0.js'), 'utf8')
+  const from = script.indexOf('\n  let wasm;\n')
+  const to = script.indexOf('\n  async function __wbg_init(')
+  if (from < 0 || to < from)
+    throw new Error('The worker of @nymproject/sdk has changed. Adapt tools/nym-bindings.mjs.')
+  // The package for Node.js has the same WASM code, and only another name for its imports.
+  const code = `// Generated from @nymproject/sdk (Apache-2.0) by tools/nym-bindings.mjs.
+export async function instantiate(compiled, scope) {
+  const { ${globals.join(', ')} } = scope
+  const global = scope, globalThis = scope, self = scope, window = undefined, module = undefined
+${script.slice(from, to)}
+  const { wbg } = __wbg_get_imports()
+  wasm = (await WebAssembly.instantiate(compiled, { wbg, __wbindgen_placeholder__: wbg })).exports
+  wasm.__wbindgen_start()
+  return { memory: wasm.memory, start: (onMessage, options) => new NymClient(onMessage, options) }
+}
+`
+  writeFileSync(join(root, 'dist/client/mixnet/stream/sdk-bindings.js'), code)
+}
