@@ -1,10 +1,12 @@
 /** What a browser has to fetch before the chat page can do anything. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { brotliCompressSync } from 'node:zlib'
 import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
 const limitKB = 250
+/** With the messenger, which the page fetches once it has a name. */
+const chatLimitKB = 280
 
 const scriptOf = (name: string) =>
   readFileSync(repositoryFile(`dist/client/web/site/${name}`), 'utf8')
@@ -23,8 +25,16 @@ function scriptsFrom(first: string): ReadonlySet<string> {
 t.test('the first load is small: seldom used parts come when they are opened', async (t) => {
   const names = [...scriptsFrom('app.js'), 'worker.js']
   t.ok(names.length > 2, 'the parts that the page shares with later ones are found')
-  const sizes = names.map((name) => brotliCompressSync(scriptOf(name)).length)
-  const sizeKB = sizes.reduce((sum, size) => sum + size, 0) / 1_000
   const advice = 'fetch something later, as client/web/page/views/later.tsx does'
+  const sizeKB = sizeKBOf(names)
   t.ok(sizeKB <= limitKB, `${sizeKB.toFixed(1)} KB of ${limitKB} KB: ${advice}`)
+
+  const files = readdirSync(repositoryFile('dist/client/web/site'))
+  const messenger = scriptsFrom(files.find((name) => name.startsWith('messaging-')) ?? '')
+  const chatKB = sizeKB + sizeKBOf([...messenger].filter((name) => !names.includes(name)))
+  t.ok(chatKB <= chatLimitKB, `${chatKB.toFixed(1)} KB of ${chatLimitKB} KB for chats: ${advice}`)
 })
+
+function sizeKBOf(names: readonly string[]): number {
+  return names.reduce((sum, name) => sum + brotliCompressSync(scriptOf(name)).length, 0) / 1_000
+}

@@ -67,7 +67,7 @@ t.test('every file comes whole, with its type and its policy', async (t) => {
     'content-type': 'text/html; charset=utf-8',
     'content-security-policy':
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; media-src blob:; " +
-      "manifest-src 'self'; worker-src 'self'; connect-src 'self' http://127.0.0.1:8900; base-uri 'none'; " +
+      "manifest-src 'self'; worker-src 'self'; connect-src 'self'; base-uri 'none'; " +
       "form-action 'none'; frame-ancestors 'none'",
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
@@ -77,11 +77,11 @@ t.test('every file comes whole, with its type and its policy', async (t) => {
     'cache-control': 'no-cache',
   })
   for (const worker of ['worker.js', 'nym-sdk-worker.js']) {
-    const { headers } = await ask(`${url}${worker}?start=%7B%7D`)
+    const { headers } = await ask(`${url}${worker}`)
     matches(t, headers, {
       'content-type': 'text/javascript; charset=utf-8',
       'content-security-policy':
-        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https: wss: ws: http:",
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https: wss: ws: http: http://127.0.0.1:8900",
     })
   }
   const told: Configuration = JSON.parse((await ask(`${url}configuration.json`)).body)
@@ -98,20 +98,28 @@ t.test('every file comes whole, with its type and its policy', async (t) => {
   }
 })
 
-t.test('the page may ask the public nym-api, and its workers no http', async (t) => {
-  const files = readSite({ mixnet: { kind: 'nym' } })
-  const page = files.get('index.html')?.policy
-  t.match(page, /connect-src 'self' https:\/\/validator\.nymtech\.net https:\/\/\S+ https:\/\/\S+;/)
-  t.match(files.get('worker.js')?.policy, /connect-src 'self' https: wss: ws:$/)
-})
+t.test(
+  'on the public network, the worker may use http only for the nym-api that it was given',
+  async (t) => {
+    const policyOf = (mixnet) => readSite({ mixnet }).get('worker.js')?.policy
+    t.match(policyOf({ kind: 'nym' }), /connect-src 'self' https: wss: ws:( https:\/\/\S+)+$/)
+    const apiUrl = 'http://127.0.0.1:8900/api'
+    t.match(
+      policyOf({ kind: 'nym', apiUrl }),
+      /connect-src 'self' https: wss: ws: http:\/\/127\.0\.0\.1:8900$/,
+    )
+  },
+)
 
 t.test('what a browser has is not sent again, unless its headers are others', async (t) => {
-  const url = await served(t, { mixnet: local })
+  const url = `${await served(t, { mixnet: local })}worker.js`
   const { etag = '' } = (await ask(url)).headers
   const again = await ask(url, { headers: { 'if-none-match': `"other", W/${etag}` } })
   matches(t, again, { status: 304, body: '' })
   const elsewhere = await served(t, { mixnet: { kind: 'nym' } })
-  matches(t, await ask(elsewhere, { headers: { 'if-none-match': etag } }), { status: 200 })
+  matches(t, await ask(`${elsewhere}worker.js`, { headers: { 'if-none-match': etag } }), {
+    status: 200,
+  })
 })
 
 t.test('only this machine is answered, and only about files', async (t) => {

@@ -12,7 +12,7 @@ import type { Place } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
 import { Incoming } from './incoming.js'
-import { type Messaging, openMessaging } from './messaging.js'
+import type { Messaging, MessagingParts } from './messaging.js'
 import { deviceOf } from './own-names.js'
 import type { Until } from './waiting-for.js'
 
@@ -344,4 +344,9 @@ export class ActiveName {
 function notListed(name: string): ClientError {
   const sentence = `This device has not been added to '${name}'. After a restore, call replaceDevices(); otherwise call devices.add() on the device with the owner key.`
   return new ClientError('not-owner', sentence)
+}
+
+/** MLS and the messenger are needed only once there is a name, so the chat page fetches them then. */
+async function openMessaging(parts: MessagingParts): Promise<Messaging> {
+  return (await import('./messaging.js')).openMessaging(parts)
 }
