@@ -12,13 +12,15 @@ import { showFault } from '../soak/verdict.js'
 import { narrator } from '../start/narrator.js'
 import { openPlace } from '../start/place.js'
 import { type PlayFindings, shareInSeconds, tooMany, type VillageFindings } from './coalitions.js'
+import { type GatewayFindings, observeGateway } from './curious-gateway.js'
+import { chanceMin, type FeatureFindings, leaks } from './gateway-features.js'
 import { type NodeFindings, type Observation, observe } from './observe.js'
 import { observeTimes, observeVotes } from './times.js'
 import type { Guess } from './timing.js'
 import { habits } from './villagers.js'
 import { tooManyVotes, type VoteFindings, type VotePlay } from './votes.js'
 
-const parts = ['names', 'times', 'votes'] as const
+const parts = ['names', 'times', 'votes', 'gateway'] as const
 
 const options = await runOptions(
   yargs(hideBin(process.argv))
@@ -26,7 +28,7 @@ const options = await runOptions(
     .usage(
       '$0 [options]\n\nChecks what nodes can learn about their users. Users write to each other and send files, while each of ' +
         'four nodes records all that it receives and stores. Can a node tell who is in contact (names)? Can one node, or three ' +
-        'together, guess contacts (times) and votes (votes) from when things happen? Exit code 0 when no contact is known, no more are guessed ' +
+        'together, guess contacts (times) and votes (votes) from when things happen? Can a gateway tell in which minutes a user writes (gateway)? Exit code 0 when no contact is known, no more are guessed ' +
         'than expected, and every message has arrived.',
     )
     .option('only', {
@@ -72,6 +74,8 @@ const options = await runOptions(
 
 const patienceMs = 240_000
 const faultsShown = 20
+/** With two users, this gives eight minutes of each kind: enough to reach `chanceMin`. */
+const watchedMinutes = 8
 
 const interrupted = interruption()
 const talk = (text: string): void => {
@@ -88,6 +92,7 @@ async function run(): Promise<number> {
     const named = isAsked('names') ? await observeNames(seed) : undefined
     const guessed = isAsked('times') ? await observeGuesses(seed) : undefined
     const votes = isAsked('votes') ? await observeVotes(villageOf(seed)) : undefined
+    const gateway = isAsked('gateway') ? await observeMinutes(seed) : undefined
     const isNamed = named?.nodes.some(
       ({ named, crowdedMarks, exact }) => named.size + crowdedMarks.length + exact.length,
     )
@@ -95,15 +100,26 @@ async function run(): Promise<number> {
       (village) => village.named > 0 || tooMany(village, options.share).length > 0,
     )
     const isVoteKnown = votes !== undefined && votes.named + tooManyVotes(votes).length > 0
-    const ok = !isNamed && !isGuessed && !isVoteKnown && (named?.run.faults.length ?? 0) === 0
+    const ok =
+      !gateway?.some(isGatewayFault) &&
+      !isNamed &&
+      !isGuessed &&
+      !isVoteKnown &&
+      (named?.run.faults.length ?? 0) === 0
     if (json) {
-      const data = { ...(named && dataOf(named)), ...(guessed && { times: guessed }), votes }
+      const data = {
+        ...(named && dataOf(named)),
+        ...(guessed && { times: guessed }),
+        votes,
+        gateway,
+      }
       process.stdout.write(`${JSON.stringify({ ok, seed, ...data })}\n`)
     } else {
       const lines = [
         ...(named ? textOf(named) : []),
         ...(guessed ?? []).flatMap(linesOf),
         ...(votes ? linesOfVotes(votes) : []),
+        ...(gateway ?? []).flatMap(linesOfGateway),
       ]
       process.stdout.write(`${lines.join('\n')}\n`)
     }
@@ -141,6 +157,45 @@ function observeGuesses(seed: string): Promise<VillageFindings[]> {
   const all = Object.keys(habits) as (keyof typeof habits)[]
   talk(`${hours} hours of ${users} users, who write ${texts} texts an hour each, --seed ${seed}`)
   return observeTimes({ ...villageOf(seed), habits: all })
+}
+
+function observeMinutes(seed: string): Promise<GatewayFindings[]> {
+  talk(
+    `A gateway watches two users of each traffic mode for ${watchedMinutes} minutes, --seed ${seed}`,
+  )
+  const directory = join(place.path, 'gateway')
+  return observeGateway({
+    directory,
+    minutes: watchedMinutes,
+    seed: villageOf(seed).seed,
+    signal: interrupted,
+  })
+}
+
+/** Without dummies the gateway must notice the messages. Otherwise its measures prove nothing. */
+function isGatewayFault({ mode, features }: GatewayFindings): boolean {
+  return leaks(features).length > 0 !== (mode === 'save-data')
+}
+
+function linesOfGateway({ mode, features }: GatewayFindings): string[] {
+  const verdict = ({ chance, isAdmitted }: FeatureFindings): string => {
+    if (chance >= chanceMin) return ''
+    return isAdmitted || mode === 'save-data' ? 'tells, as the manual says' : 'tells'
+  }
+  return [
+    '',
+    `Traffic mode ${mode}: a minute in use, as its gateway sees it.`,
+    ...tableLines<FeatureFindings>(
+      [
+        ['measure', ({ feature }) => feature],
+        ['five messages', ({ meanWith }) => meanWith.toFixed(2)],
+        ['none', ({ meanWithout }) => meanWithout.toFixed(2)],
+        ['by chance', ({ chance }) => chance.toFixed(4)],
+        ['', verdict],
+      ],
+      features,
+    ),
+  ]
 }
 
 function villageOf(seed: string) {

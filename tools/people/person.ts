@@ -14,6 +14,7 @@ import {
   openCarrier,
   openSeparateCarrier,
 } from '../../client/mixnet/open-carrier.js'
+import type { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import { type Home, openHome } from '../../client/store/home.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -36,6 +37,8 @@ export interface PersonOptions {
   readonly gateway: number
   /** Asks for everybody through the Nym client that logs in: its home nodes see whom she knows. */
   readonly isCareless?: boolean
+  /** Without it the person sends no dummies. */
+  readonly trafficControl?: TrafficControl
   readonly signal?: AbortSignal
 }
 
@@ -79,7 +82,12 @@ export async function openPerson(options: PersonOptions): Promise<Person> {
       signatures: nodeSignatures,
       timeoutMs,
       openCarrier: (events) =>
-        openCarrier(configuration, events, fileIdentityStore(home.identityFile)),
+        openCarrier(
+          configuration,
+          events,
+          fileIdentityStore(home.identityFile),
+          options.trafficControl,
+        ),
       openSeparateCarrier: isCareless ? undefined : openSeparateCarrier(configuration),
       ...(signal && { signal }),
     })

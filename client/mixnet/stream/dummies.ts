@@ -23,6 +23,15 @@ const spareBlocksMax = 100
 const writeMsMax = 5_000
 const keyBytes = 32
 
+/**
+ * Returns the bytes with which every dummy of an identity begins. They are secret: a sender who passed for ourselves would
+ * receive our reply dummies, and see the gaps between them.
+ * @param secret the identity's X25519 key
+ */
+export function dummyPrefix(secret: Uint8Array): Uint8Array {
+  return blake3(secret, { context: new TextEncoder().encode('rookery dummy prefix'), dkLen: 16 })
+}
+
 export interface DummyParts {
   readonly enqueue: (queue: number, packet: Uint8Array) => void
   /** The client makes no more packets, and has to be replaced. */
@@ -31,10 +40,11 @@ export interface DummyParts {
 
 export class Dummies {
   readonly #parts: DummyParts
-  readonly #mark = crypto.getRandomValues(new Uint8Array(16))
   readonly #stock = new Map([...stockMax.keys()].map((queue) => [queue, 0]))
   #client: NymClient | undefined
   #secret: Uint8Array | undefined
+  /** The content of our dummies. It differs from that of earlier clients, whose dummies may still arrive. */
+  #mark = new Uint8Array()
   #ownTag = ''
   #blocks = 0
   /** The client makes one dummy at a time, so that we know the kind of each packet. */
@@ -48,6 +58,7 @@ export class Dummies {
   start(client: NymClient, secret: Uint8Array): void {
     this.#client = client
     this.#secret = secret
+    this.#mark = Uint8Array.of(...dummyPrefix(secret), ...crypto.getRandomValues(new Uint8Array(8)))
     this.#refill()
   }
 

@@ -6,7 +6,7 @@ import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gatewa
 import { type DatabaseContent, encryptionSecret, identityFacts } from '../identity-content.js'
 import { mainLane } from '../nym-wasm-messages.js'
 import type { Pace } from '../traffic-modes.js'
-import { Dummies } from './dummies.js'
+import { Dummies, dummyPrefix } from './dummies.js'
 import { Lane } from './lane.js'
 import { LaneSocket } from './lane-socket.js'
 import { replyDummies, supplyDummies } from './pacer.js'
@@ -66,15 +66,27 @@ export class Stream {
   async connect(): Promise<string> {
     const running = this.#run(mainLane)
     const lane = this.#addLane(mainLane, running)
+    // The gateway may hand over dummies of an earlier run. A new identity has none.
+    const prefixOf = (identity: DatabaseContent): Uint8Array =>
+      dummyPrefix(encryptionSecret(identity))
+    let prefix = await this.#parts
+      .loadIdentity()
+      .then(prefixOf)
+      .catch(() => undefined)
     const client = await this.#startClient(mainLane, running, this.#parts.sdk, {
       openSocket: (url) => {
         this.#connection = new GatewayWebSocket(url, this.#hooksFor(lane))
         running.socket = this.#connection
         return this.#connection
       },
-      onMessage: (bytes, senderTag) => this.#parts.onMessage(mainLane, bytes, senderTag),
+      onMessage: (bytes, senderTag) => {
+        const isDummy = prefix !== undefined && equalBytes(bytes.subarray(0, prefix.length), prefix)
+        if (!isDummy) this.#parts.onMessage(mainLane, bytes, senderTag)
+      },
     })
-    running.key = identityFacts(await this.#parts.loadIdentity()).gatewayKey
+    const identity = await this.#parts.loadIdentity()
+    running.key = identityFacts(identity).gatewayKey
+    prefix = prefixOf(identity)
     lane.start(client)
     this.#setLinkUp(this.#connection?.isUp ?? false)
     return client.selfAddress()

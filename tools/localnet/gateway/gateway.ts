@@ -13,6 +13,7 @@ import { Connection } from './connection.js'
 import { type Door, type DoorLimits, type DoorPorts, openDoor } from './door.js'
 import type { SessionLimits, SessionParts } from './gateway-parts.js'
 import type { GatewayStore } from './gateway-store.js'
+import { publishGatewayEvent } from './gateway-view.js'
 import { serveSession } from './session.js'
 
 export interface GatewayLimits extends SessionLimits, DoorLimits {}
@@ -108,6 +109,7 @@ export class Gateway {
       router.acknowledge(counters, ack.firstHop.port, { ...transit, packet: ack.packet })
     }
     const id = final.destination.toString('hex')
+    publishGatewayEvent({ kind: 'received', client: id, version: final.version, message })
     const client = clients.get(id)
     if (client === undefined) {
       if (!store.enqueue(id, message, acknowledge)) counters.dropped('queue-full')

@@ -9,6 +9,7 @@ import { answerRequest, WrongRequestError } from './client-requests.js'
 import type { Connection, Frame } from './connection.js'
 import { admit } from './entrance.js'
 import type { SessionLimits, SessionParts } from './gateway-parts.js'
+import { publishGatewayEvent } from './gateway-view.js'
 
 /**
  * One connection of a client, from its first frame to its end.
@@ -32,6 +33,7 @@ export async function serveSession(
     return
   }
   onAdmitted()
+  publishGatewayEvent({ kind: 'login', client: client.id })
   serveClient(client, parts)
 }
 
@@ -70,6 +72,7 @@ function onPacket(
       connection.say(responses.outOfBandwidth(packet.length, left))
       return
     }
+    publishGatewayEvent({ kind: 'sent', client: id, bytes: frame.length })
     router.inject(counters, firstHop.port, { packet, keyRotation, origin })
     connection.say(responses.sent(left))
   } catch (error) {

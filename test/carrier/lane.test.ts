@@ -1,0 +1,111 @@
+/** A lane with a stand-in for the SDK's client, and the clock that the client gets. */
+import { mock } from 'node:test'
+import t, { type Test } from 'tap'
+import { Lane } from '../../client/mixnet/stream/lane.js'
+import { PausableClock } from '../../client/mixnet/stream/pausable-clock.js'
+
+const packet = new Uint8Array(1)
+const settled = () => new Promise(setImmediate)
+
+function mockTime(t: Test): (ms: number) => void {
+  mock.timers.enable({ apis: ['setTimeout', 'Date'] })
+  mock.method(performance, 'now', () => Date.now())
+  t.teardown(() => mock.reset())
+  return (ms) => {
+    for (let passed = 0; passed < ms; passed += 10) mock.timers.tick(10)
+  }
+}
+
+function openLane({ isLimited = true } = {}) {
+  const seen = { handed: [] as number[], done: [] as number[], bulk: [] as boolean[] }
+  const lane = new Lane({
+    clock: new PausableClock(),
+    enqueue: (_, isBulk) => seen.bulk.push(isBulk),
+    isPaced: () => true,
+    isLimited,
+    onDone: (id) => seen.done.push(id),
+  })
+  lane.start({ send_anonymous_message: async (bytes) => void seen.handed.push(bytes[0]) })
+  const submit = (id: number, packets: number, isBulk = false) => {
+    const bytes = new Uint8Array(packets * 1_604 - 460).fill(id)
+    lane.submit(id, { kind: 'send', address: 'a', bytes, replySurbs: 1, isBulk })
+    return settled()
+  }
+  const times = (count: number, act: () => void) => {
+    for (let i = 0; i < count; i++) act()
+    return settled()
+  }
+  const write = (count: number) => times(count, () => lane.write(packet))
+  const leave = (count: number) => times(count, () => lane.noteLeft())
+  return { lane, seen, submit, write, leave }
+}
+
+t.test('a message is accepted when its last packet has left', async (t) => {
+  const pass = mockTime(t)
+  const { seen, submit, write, leave } = openLane()
+  await submit(1, 2, true)
+  await submit(2, 1)
+  await write(3)
+  await leave(1)
+  pass(10_000)
+  t.strictSame(seen.done, [])
+  await leave(1)
+  t.strictSame(seen.done, [1])
+  await leave(1)
+  t.strictSame(seen, { handed: [1, 2], done: [1, 2], bulk: [true, true, false] })
+  await submit(3, 1)
+  pass(1_000)
+  t.strictSame(seen.done, [1, 2, 3], 'also one that the client drops')
+})
+
+t.test('a message behind a long one can be withdrawn', async (t) => {
+  mockTime(t)
+  const { lane, seen, submit, write, leave } = openLane()
+  await submit(1, 33)
+  await write(33)
+  await submit(2, 1)
+  await submit(3, 1)
+  t.strictSame(seen.handed, [1])
+  lane.withdraw(2)
+  await leave(1)
+  t.strictSame(seen.handed, [1, 3])
+})
+
+t.test("a receiver cannot make a user's client send reply blocks without end", async (t) => {
+  const pass = mockTime(t)
+  const { seen, submit, write, leave } = openLane()
+  const passing = async (count: number) => {
+    await write(count)
+    await leave(seen.bulk.length)
+    return seen.bulk.splice(0).length
+  }
+  t.equal(await passing(1_000), 50)
+  pass(60_000)
+  t.equal(await passing(1_000), 12)
+  await submit(1, 2)
+  t.equal(await passing(1_000), 2 + 9, 'its own message, and the credit for that')
+  const node = openLane({ isLimited: false })
+  await node.write(1_000)
+  t.equal(node.seen.bulk.length, 1_000)
+})
+
+t.test("a client's timers do not count the time of a pause", async (t) => {
+  const pass = mockTime(t)
+  const clock = new PausableClock()
+  const fired: string[] = []
+  const start = (name: string, ms: number) => clock.globals.setTimeout(() => fired.push(name), ms)
+  start('ack', 1_000)
+  start('later', 5_000)
+  clock.globals.clearTimeout(start('cleared', 10))
+  pass(500)
+  clock.pause()
+  start('at once', 0)
+  pass(60_000)
+  clock.resume()
+  pass(490)
+  t.strictSame([fired, clock.globals.performance.now()], [['at once'], 990])
+  pass(10)
+  clock.stop()
+  pass(60_000)
+  t.strictSame(fired, ['at once', 'ack'])
+})

@@ -1,0 +1,115 @@
+/** The measures by which a curious gateway tries to tell a minute with messages from one without. */
+import { ed25519 } from '@noble/curves/ed25519.js'
+import { bytesToNumberLE } from '@noble/curves/utils.js'
+
+/** One frame of a client, as its gateway sees it. */
+export interface Sighting {
+  readonly atMs: number
+  readonly kind: 'login' | 'sent' | 'ack' | 'message'
+  /** Its size, and the Sphinx version where the gateway is the last hop. */
+  readonly form: string
+  /** The first 32 bytes of a message. */
+  readonly head?: Uint8Array
+}
+
+export interface Minute {
+  readonly hasMessages: boolean
+  readonly sightings: readonly Sighting[]
+}
+
+export interface FeatureFindings {
+  readonly feature: string
+  /** The manual says that a gateway learns this. */
+  readonly isAdmitted: boolean
+  readonly meanWith: number
+  readonly meanWithout: number
+  /** The probability of a difference this large if the messages made none. */
+  readonly chance: number
+}
+
+/** With all features of two modes, a run raises a false alarm about once in a hundred. */
+export const chanceMin = 0.001
+
+type Feature = (sightings: readonly Sighting[]) => number
+
+const count = (sightings: readonly Sighting[], kind: Sighting['kind']): number =>
+  sightings.filter((one) => one.kind === kind).length
+
+const hidden: Readonly<Record<string, Feature>> = {
+  logins: (all) => count(all, 'login'),
+  'packets sent': (all) => count(all, 'sent'),
+  'unevenness of the gaps': (all) => {
+    const gaps = gapsOf(all)
+    return gaps.length === 0 ? 0 : Math.sqrt(mean(gaps.map((gap) => gap ** 2))) / mean(gaps)
+  },
+  'longest gap, ms': (all) => Math.max(0, ...gapsOf(all)),
+  'sizes and Sphinx versions': (all) =>
+    new Set(all.map(({ kind, form }) => `${kind} ${form}`)).size,
+  'received packets that may be no replies': (all) =>
+    all.filter(({ head }) => head && isCurvePoint(head)).length,
+}
+
+const admitted: Readonly<Record<string, Feature>> = {
+  'acks minus received packets': (all) => count(all, 'ack') - count(all, 'message'),
+}
+
+export function compareMinutes(minutes: readonly Minute[]): FeatureFindings[] {
+  return Object.entries({ ...hidden, ...admitted }).map(([feature, measure]) => {
+    const valuesOf = (hasMessages: boolean): number[] =>
+      minutes
+        .filter((one) => one.hasMessages === hasMessages)
+        .map(({ sightings }) => measure(sightings))
+    const [some, none] = [valuesOf(true), valuesOf(false)]
+    const isAdmitted = feature in admitted
+    return {
+      feature,
+      isAdmitted,
+      meanWith: mean(some),
+      meanWithout: mean(none),
+      chance: chanceOf(some, none),
+    }
+  })
+}
+
+/** Returns the features that give the messages away, although the manual does not say so. */
+export function leaks(findings: readonly FeatureFindings[]): FeatureFindings[] {
+  return findings.filter(({ isAdmitted, chance }) => !isAdmitted && chance < chanceMin)
+}
+
+/** An exact two-sided permutation test of the difference of the means. */
+function chanceOf(some: readonly number[], none: readonly number[]): number {
+  const all = [...some, ...none]
+  const expected = mean(all) * some.length
+  const seen = Math.abs(mean(some) * some.length - expected)
+  let [asLarge, total] = [0, 0]
+  const choose = (from: number, left: number, sum: number): void => {
+    if (left === 0) {
+      total += 1
+      if (Math.abs(sum - expected) >= seen - 1e-9) asLarge += 1
+      return
+    }
+    for (let at = from; at <= all.length - left; at++)
+      choose(at + 1, left - 1, sum + (all[at] ?? 0))
+  }
+  choose(0, some.length, 0)
+  return asLarge / total
+}
+
+function gapsOf(sightings: readonly Sighting[]): number[] {
+  const times = sightings.filter(({ kind }) => kind === 'sent').map(({ atMs }) => atMs)
+  return times.slice(1).map((atMs, i) => atMs - (times[i] ?? 0))
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length
+}
+
+/** A message that is no reply begins with an X25519 key. A reply begins with a hash, and passes this test one time in four. */
+export function isCurvePoint(head: Uint8Array): boolean {
+  const { Fp } = ed25519.Point
+  const u = bytesToNumberLE(head)
+  return (
+    Fp.isValid(u) &&
+    Fp.pow(Fp.create(u ** 3n + 486_662n * u ** 2n + u), (Fp.ORDER - 1n) / 2n) === 1n
+  )
+}

@@ -1,0 +1,92 @@
+/** The thread with a node and the users whom the curious gateway watches. Their work must not delay the gateway's clock. */
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { parentPort, workerData } from 'node:worker_threads'
+import { base58 } from '@scure/base'
+import { contextOf } from '../../client/core/connect.js'
+import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
+import { openNode } from '../../node/library.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { claimName, openConversing, openPerson } from '../people/person.js'
+import { seededChance } from '../year/seeded-chance.js'
+
+export interface GatewayUsersOptions {
+  readonly apiUrl: string
+  readonly gateways: readonly string[]
+  readonly directory: string
+  readonly modes: readonly TrafficMode[]
+  readonly minutes: number
+  readonly seed: number
+}
+
+/** What one user did in one minute. */
+export interface PlayedMinute {
+  readonly mode: TrafficMode
+  /** As in `GatewayEvent`. */
+  readonly client: string
+  readonly fromMs: number
+  readonly toMs: number
+  readonly hasMessages: boolean
+}
+
+const minuteMs = 60_000
+const messagesPerMinute = 5
+/** No message is sent this late in a minute, so that its packets do not fall into the next one. */
+const marginMs = 10_000
+/** Nym's mean delay at each mix. */
+const meanDelayMs = 15
+
+const { apiUrl, gateways, directory, modes, minutes, seed } = workerData as GatewayUsersOptions
+const chance = seededChance(seed)
+const node = await openNode({
+  data: join(directory, 'node'),
+  mixnet: { kind: 'nym', apiUrl },
+  founding: { admissionBits: 1 },
+})
+
+async function openUser(name: string, mode: TrafficMode) {
+  const trafficControl = new TrafficControl(mode)
+  const surroundings = { apiUrl, gateways, invite: node.invite, meanDelayMs }
+  const person = await openPerson({
+    surroundings,
+    name,
+    folder: join(directory, name),
+    gateway: 0,
+    trafficControl,
+  })
+  await claimName(
+    person,
+    contextOf(person.client).federation.newest.members.map(({ nodeKey }) => nodeKey),
+  )
+  const messenger = await openConversing(person, {})
+  setInterval(() => trafficControl.noteActivity(), marginMs)
+  const client = bytesToHex(base58.decode(person.client.address.split('.')[0] ?? ''))
+  return { mode, client, messenger, close: () => messenger.close().then(person.close) }
+}
+
+const reader = await openUser('reader', 'save-data')
+const writers = []
+for (const [i, mode] of [...modes, ...modes].entries()) {
+  const writer = await openUser(`writer${i}`, mode)
+  await writer.messenger.send('reader', 'Hello')
+  writers.push(writer)
+}
+await pause(2 * marginMs)
+const played: PlayedMinute[] = []
+for (let minute = 0; minute < minutes; minute++) {
+  const fromMs = Date.now()
+  // Of the two users of each mode, one writes.
+  const isFirstWriting = chance.oneIn(2)
+  const sends = writers.flatMap(({ mode, client, messenger }, i) => {
+    const hasMessages = i < modes.length === isFirstWriting
+    played.push({ mode, client, fromMs, toMs: fromMs + minuteMs, hasMessages })
+    return Array.from({ length: hasMessages ? messagesPerMinute : 0 }, async () => {
+      await pause(chance.below(minuteMs - marginMs))
+      await messenger.send('reader', 'Shall we meet at the station at five?')
+    })
+  })
+  await Promise.all([...sends, pause(minuteMs)])
+}
+await Promise.all([reader, ...writers].map((user) => user.close()))
+await node.close()
+parentPort?.postMessage(played)
