@@ -1,5 +1,5 @@
 import type { KeyRotations } from './network-directory.js'
-import { replySurbsKeptMinDefault } from './settings.js'
+import { blocksPerRequestMax, replySurbsKeptMinDefault } from './settings.js'
 
 /** Settings of a Nym client that we change; what is absent keeps Nym's default. */
 export interface NymClientTuning {
@@ -41,7 +41,7 @@ export function withTopology(
 }
 
 /** A user's client gives a packet up after so many repeats, so that a node which is gone does not occupy the stream. */
-const repeatsMax = 10
+const repeatsMax = 4
 
 /** The SDK sends no dummies, and writes its packets at once: `stream/pacer.ts` paces them. */
 export function clientOverride(
@@ -64,6 +64,7 @@ export function clientOverride(
     coverTraffic: { disableLoopCoverTrafficStream: true },
     replySurbs: {
       minimumReplySurbStorageThreshold: tuning.replySurbsKeptMin ?? replySurbsKeptMinDefault,
+      ...(isUser && { maximumAllowedReplySurbRequestSize: blocksPerRequestMax }),
       freshSenderTags: false,
     },
   }

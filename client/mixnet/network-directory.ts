@@ -92,6 +92,7 @@ export class NetworkDirectory {
   #knownAtMs = Number.NEGATIVE_INFINITY
   #loading: Promise<Documents> | undefined
   #receivedBytes = 0
+  #periodMs = Number.POSITIVE_INFINITY
 
   constructor(parts: NetworkDirectoryParts) {
     this.#parts = parts
@@ -111,6 +112,7 @@ export class NetworkDirectory {
   keepFresh({ isUser }: { readonly isUser: boolean }): void {
     const epochMs = this.rotations?.epochMs ?? 3_600_000
     const periodMs = Math.max(downloadMsMin, epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'])
+    this.#periodMs = periodMs
     const checkMs = Math.min(checkMsMax, periodMs)
     setInterval(() => {
       // Mixes keep their keys for a day, and gateways their addresses: after a failure, the old documents still lead somewhere.
@@ -149,12 +151,19 @@ export class NetworkDirectory {
     const url = input instanceof Request ? input.url : String(input)
     const name = documentNames.find((one) => new URL(url).pathname.endsWith(`/${paths[one]}`))
     if (name === undefined) return this.#parts.fetch(input, init)
-    const documents = this.#known ?? (await this.#load())
+    const documents = await this.#current()
     const response = new Response(JSON.stringify(documents[name]), {
       headers: { 'content-type': 'application/json' },
     })
     // The client reads it, and a response made by hand has none.
     return Object.defineProperty(response, 'url', { value: url })
+  }
+
+  /** Downloads only if the timer has missed its turns, as after sleep. @throws DirectoryError when nothing was ever known */
+  async #current(): Promise<Documents> {
+    const known = this.#known
+    if (known === undefined) return this.#load()
+    return this.#ageMs < 2 * this.#periodMs ? known : this.#load().catch(() => known)
   }
 
   /** By the wall clock, which also runs while the machine sleeps. */

@@ -17,7 +17,7 @@ export interface OutboxOptions {
   readonly waitMsMax: number
   /** How often one job may be handed over when the other side vanished meanwhile. */
   readonly attemptsMax: number
-  /** A job that was handed over has been withdrawn. */
+  /** The other side can take a job back. Then jobs that were handed over also wait at most `waitMsMax` while the gate is shut. */
   readonly onWithdrawn?: (id: number) => void
 }
 
@@ -162,12 +162,16 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
 
   /** One timer suffices: the queue is in order of submission, so its head's time is up first. */
   #watchHead(): void {
-    const head = this.#waiting[0]
+    const [head = this.#waiting[0]] = this.#withdrawable()
     if (this.#ended !== undefined || this.#timer !== undefined) return
     if (this.#shutSince === undefined || head === undefined) return
     const since = Math.max(this.#shutSince, head.waitingSince)
     const left = since + this.#options.waitMsMax - performance.now()
     this.#timer = setTimeout(() => this.#expire(), Math.max(0, Math.ceil(left)))
+  }
+
+  #withdrawable(): Entry<Job>[] {
+    return this.#options.onWithdrawn ? [...this.#inFlight.values()] : []
   }
 
   #expire(): void {
@@ -176,13 +180,19 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     if (shutSince === undefined) return
     const now = performance.now()
     const waitMsMax = this.#options.waitMsMax
+    const because = this.#reason === undefined ? '' : `: ${this.#reason}`
+    for (const { id, waitingSince } of this.#withdrawable()) {
+      if (Math.max(shutSince, waitingSince) + waitMsMax > now) break
+      this.#options.onWithdrawn?.(id)
+      const text = `the mixnet has been out of reach for ${waitMsMax} ms; the message has not left`
+      this.#take(id)?.reject(new CarrierError('disconnected', text + because))
+    }
     while (this.#waiting[0] !== undefined) {
       const entry = this.#waiting[0]
       if (Math.max(shutSince, entry.waitingSince) + waitMsMax > now) break
       this.#waiting.shift()
       this.#bytes -= entry.job.bytes.length
       const text = `the mixnet has been out of reach for ${waitMsMax} ms; the message was not sent`
-      const because = this.#reason === undefined ? '' : `: ${this.#reason}`
       entry.reject(new CarrierError('disconnected', text + because))
     }
     this.#watchHead()

@@ -319,6 +319,7 @@ export class SdkCarrier implements Answerer {
    */
   #start(attempt: number, deadline: number, timeoutMs: number): Promise<Ready> {
     const { signal } = this.#aborted
+    if (signal.aborted) return Promise.reject(closedError())
     return new Promise<Ready>((resolve, reject) => {
       let timer: ReturnType<typeof setTimeout> | undefined
       const limit = (ms: number): void => {

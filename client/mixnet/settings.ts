@@ -12,6 +12,9 @@ export const messageBytesMaxDefault = 512 * 1024
 /** Nym's own ceiling of SURBs that one side keeps for another (docs/protocol/nym.md, "Reply blocks"). */
 export const replySurbsMax = 200
 
+/** A user's client sends at most this many SURBs for one request. Nym's clients ask for no more. */
+export const blocksPerRequestMax = 100
+
 /** How long a send waits for a network that is out of reach before it fails loudly, ms. */
 export const waitMsMaxDefault = 30_000
 

@@ -16,13 +16,12 @@ function mockTime(t: Test): (ms: number) => void {
   }
 }
 
-function openLane({ isLimited = true } = {}) {
-  const seen = { handed: [] as number[], done: [] as number[], bulk: [] as boolean[] }
+function openLane({ isPaced = () => true } = {}) {
+  const seen = { handed: [] as number[], done: [] as number[], kinds: [] as string[] }
   const lane = new Lane({
     clock: new PausableClock(),
-    enqueue: (_, isBulk) => seen.bulk.push(isBulk),
-    isPaced: () => true,
-    isLimited,
+    enqueue: (_, kind) => seen.kinds.push(kind),
+    isPaced,
     onDone: (id) => seen.done.push(id),
   })
   lane.start({ send_anonymous_message: async (bytes) => void seen.handed.push(bytes[0]) })
@@ -45,14 +44,18 @@ t.test('a message is accepted when its last packet has left', async (t) => {
   const { seen, submit, write, leave } = openLane()
   await submit(1, 2, true)
   await submit(2, 1)
-  await write(3)
+  await write(4)
   await leave(1)
   pass(10_000)
   t.strictSame(seen.done, [])
   await leave(1)
   t.strictSame(seen.done, [1])
-  await leave(1)
-  t.strictSame(seen, { handed: [1, 2], done: [1, 2], bulk: [true, true, false] })
+  await leave(2)
+  t.strictSame(seen, {
+    handed: [1, 2],
+    done: [1, 2],
+    kinds: ['bulk', 'bulk', 'message', 'unasked'],
+  })
   await submit(3, 1)
   pass(1_000)
   t.strictSame(seen.done, [1, 2, 3], 'also one that the client drops')
@@ -71,23 +74,20 @@ t.test('a message behind a long one can be withdrawn', async (t) => {
   t.strictSame(seen.handed, [1, 3])
 })
 
-t.test("a receiver cannot make a user's client send reply blocks without end", async (t) => {
-  const pass = mockTime(t)
-  const { seen, submit, write, leave } = openLane()
-  const passing = async (count: number) => {
-    await write(count)
-    await leave(seen.bulk.length)
-    return seen.bulk.splice(0).length
-  }
-  t.equal(await passing(1_000), 50)
-  pass(60_000)
-  t.equal(await passing(1_000), 12)
-  await submit(1, 2)
-  t.equal(await passing(1_000), 2 + 9, 'its own message, and the credit for that')
-  const node = openLane({ isLimited: false })
-  await node.write(1_000)
-  t.equal(node.seen.bulk.length, 1_000)
-})
+t.test(
+  'messages that the client has dropped without a pace do not block a paced lane',
+  async (t) => {
+    const pass = mockTime(t)
+    let isPaced = false
+    const { seen, submit } = openLane({ isPaced: () => isPaced })
+    await submit(1, 40)
+    isPaced = true
+    await submit(2, 1)
+    pass(1_000)
+    await settled()
+    t.strictSame(seen.handed, [1, 2])
+  },
+)
 
 t.test("a client's timers do not count the time of a pause", async (t) => {
   const pass = mockTime(t)

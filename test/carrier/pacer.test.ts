@@ -46,8 +46,8 @@ function start(mode: TrafficMode) {
     nowMs += ms
     timer?.call()
   }
-  const enqueue = (lane: number, count: number, isBulk = false) => {
-    for (let i = 0; i < count; i++) pacer.enqueue(lane, packet, isBulk)
+  const enqueue = (lane: number, count: number, kind = 'message') => {
+    for (let i = 0; i < count; i++) pacer.enqueue(lane, packet, kind)
   }
   for (const queue of [replyDummies, supplyDummies]) pacer.enqueue(queue, packet)
   pacer.setPace(new TrafficControl(mode).pace)
@@ -96,21 +96,19 @@ t.test('real packets change neither the times nor the number of supply dummies',
 
 t.test('a burst has a fixed size, and begins for a file or a long backlog', async (t) => {
   const cases = [
-    [4, true, 0],
-    [5, true, 100],
-    [150, true, 200],
-    [24, false, 0],
-    [25, false, 100],
+    [4, 'bulk', 0],
+    [5, 'bulk', 100],
+    [150, 'bulk', 200],
+    [24, 'message', 0],
+    [25, 'message', 100],
+    [99, 'unasked', 0],
   ] as const
-  for (const [count, isBulk, slots] of cases) {
+  for (const [count, kind, slots] of cases) {
     const { pass, enqueue } = start('balanced')
     pass(minuteMs)
-    enqueue(1, count, isBulk)
+    enqueue(1, count, kind)
     const left = pass(8_000).length
-    t.ok(
-      left >= slots && left < slots + 12,
-      `${count} packets${isBulk ? ' of a file' : ''}: ${left} slots`,
-    )
+    t.ok(left >= slots && left < slots + 12, `${count} packets of the kind ${kind}: ${left} slots`)
   }
 })
 

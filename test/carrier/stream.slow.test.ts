@@ -135,3 +135,27 @@ t.test(
     t.strictSame(main.inbox.frames, [])
   },
 )
+
+t.test('a receiver gets reply blocks only up to the credit', async (t) => {
+  const { open } = await startNetwork(t)
+  const receiver = await open()
+  const user = await open({ mayMove: true })
+  const ask = async (text: string) => {
+    await user.carrier.send(receiver.carrier.address, utf8(text), 3)
+    return (await receiver.inbox.frame(({ bytes }) => sameBytes(bytes, utf8(text)), text)).senderTag
+  }
+  const senderTag = await ask('first')
+  // Each of these replies needs 100 blocks. The credit is 200, and 30 for the message.
+  for (let i = 0; i < 6; i++) await receiver.carrier.reply(senderTag, new Uint8Array(160_000))
+  await user.inbox.until(() => user.inbox.frames.length > 0, 'the first reply')
+  await pause(4_000)
+  t.ok(user.inbox.frames.length <= 2, `${user.inbox.frames.length} of 6 replies have come`)
+})
+
+t.test('a send that waits for a slot fails when the gateway stays away', async (t) => {
+  const { network, open } = await startNetwork(t)
+  const { carrier } = await open({ trafficMode: 'balanced', waitMsMax: 300 })
+  const refused = refusal(carrier.send(carrier.address, new Uint8Array(500_000), 0), 'disconnected')
+  await network.stopGateway(0)
+  t.match((await refused).message, /out of reach for 300 ms; the message has not left/)
+})

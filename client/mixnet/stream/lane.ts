@@ -1,5 +1,7 @@
 /** A lane is one SDK client of the stream, with sender tags of its own. This class feeds it messages, and follows its packets. */
 import { PacketTraffic } from '../packet-traffic.js'
+import { BlockRequests } from './block-requests.js'
+import type { PacketKind } from './pacer.js'
 import type { PausableClock } from './pausable-clock.js'
 import type { NymClient } from './sdk-bindings.js'
 
@@ -15,11 +17,9 @@ export type LaneJob =
 
 export interface LaneParts {
   readonly clock: PausableClock
-  readonly enqueue: (packet: Uint8Array, isBulk: boolean) => void
+  readonly enqueue: (packet: Uint8Array, kind: PacketKind) => void
   /** Whether packets wait for slots now. A message then counts as accepted only when it has left, so that timeouts start then. */
   readonly isPaced: () => boolean
-  /** Limits the packets that the client sends unasked: repeats, and reply blocks that a receiver requests. */
-  readonly isLimited: boolean
   /** Reports that a message was accepted, or why it was refused. */
   readonly onDone: (id: number, refusal?: unknown) => void
 }
@@ -31,11 +31,10 @@ const replyBlockBytes = 460
 const waitingMax = 32
 /** The SDK silently drops a message to a gateway that it does not know. */
 const dropMs = 1_000
-/** A hostile node could otherwise request reply blocks without end, to use up our data or to congest the stream. */
-const credit = { max: 200, perMessage: 8, perPacket: 0.5, everyMs: 5_000 }
 
 export class Lane {
   readonly traffic = new PacketTraffic()
+  readonly blockRequests = new BlockRequests()
   readonly #parts: LaneParts
   readonly #jobs = new Map<number, LaneJob>()
   /** The messages that the SDK has, each with the count of packets at which it will have left. */
@@ -46,8 +45,6 @@ export class Lane {
   #left = 0
   #expected = 0
   #bulkUntil = 0
-  #credit = credit.max / 4
-  #creditAtMs = performance.now()
   #dropTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(parts: LaneParts) {
@@ -77,15 +74,16 @@ export class Lane {
 
   /** Takes a packet that the client has written. */
   write(packet: Uint8Array): void {
-    if (this.#written >= this.#expected && !this.#spendCredit()) return
     this.#written += 1
-    this.traffic.noteSent()
-    this.#parts.enqueue(packet, this.#written <= this.#bulkUntil)
+    this.traffic.noteWritten()
+    const asked = this.#written <= this.#bulkUntil ? 'bulk' : 'message'
+    this.#parts.enqueue(packet, this.#written <= this.#expected ? asked : 'unasked')
     if (this.#left < this.#written) this.#parts.clock.pause()
   }
 
   noteLeft(): void {
     this.#left += 1
+    this.traffic.noteLeft()
     if (this.#left === this.#written) this.#parts.clock.resume()
     this.proceed()
   }
@@ -94,7 +92,8 @@ export class Lane {
   proceed(): void {
     this.#accept(this.#parts.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
     clearTimeout(this.#dropTimer)
-    if (this.#leaving.length > 0) this.#dropTimer = setTimeout(() => this.#acceptDropped(), dropMs)
+    const isExpecting = this.#leaving.length > 0 || this.#expected > this.#written
+    if (isExpecting) this.#dropTimer = setTimeout(() => this.#acceptDropped(), dropMs)
     if (!this.#isFeeding && this.#client !== undefined) void this.#feed(this.#client)
   }
 
@@ -142,22 +141,8 @@ export class Lane {
     const packets = packetsOf(job)
     this.#expected = Math.max(this.#written, this.#expected) + packets
     if (job.kind === 'send' && job.isBulk) this.#bulkUntil = this.#expected
-    this.#credit = Math.min(
-      credit.max,
-      this.#credit + credit.perMessage + packets * credit.perPacket,
-    )
+    this.blockRequests.noteMessage()
     return this.#expected
-  }
-
-  /** The SDK takes a packet without credit for lost, and repeats it later. */
-  #spendCredit(): boolean {
-    if (!this.#parts.isLimited) return true
-    const nowMs = performance.now()
-    this.#credit = Math.min(credit.max, this.#credit + (nowMs - this.#creditAtMs) / credit.everyMs)
-    this.#creditAtMs = nowMs
-    if (this.#credit < 1) return false
-    this.#credit -= 1
-    return true
   }
 }
 

@@ -36,7 +36,10 @@ export class PacerClient {
       binaryType: 'arraybuffer',
       readyState: 0,
       send: (text: string) => this.post({ kind: 'text', socket, text }),
-      close: () => this.post({ kind: 'close', socket }),
+      close: () => {
+        remote.readyState = 2
+        this.post({ kind: 'close', socket })
+      },
       watch: () => this.post({ kind: 'watch', socket }),
       onopen: null,
       onmessage: null,

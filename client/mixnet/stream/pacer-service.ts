@@ -4,7 +4,7 @@
  */
 import type { PlainSocket } from '../gateway-websocket.js'
 import type { Pace } from '../traffic-modes.js'
-import { Pacer } from './pacer.js'
+import { Pacer, type PacketKind } from './pacer.js'
 
 export type ToPacer =
   | { readonly kind: 'connect'; socket: number; url: string }
@@ -12,7 +12,7 @@ export type ToPacer =
   | { readonly kind: 'watch' | 'close'; socket: number }
   /** Names the socket that is logged in and takes the packets, if any. */
   | { readonly kind: 'use'; socket: number | undefined }
-  | { readonly kind: 'packet'; queue: number; packet: Uint8Array; isBulk: boolean }
+  | { readonly kind: 'packet'; queue: number; packet: Uint8Array; packetKind: PacketKind }
   | { readonly kind: 'drop'; queue: number }
   | { readonly kind: 'pace'; pace: Pace | undefined }
   | { readonly kind: 'activity' | 'discard' }
@@ -76,7 +76,7 @@ export function servePacer(
       case 'use':
         return use(message.socket)
       case 'packet':
-        return pacer.enqueue(message.queue, message.packet, message.isBulk)
+        return pacer.enqueue(message.queue, message.packet, message.packetKind)
       case 'drop':
         return pacer.drop(message.queue)
       case 'pace':

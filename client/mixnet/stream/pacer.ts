@@ -26,9 +26,12 @@ export interface PacerParts {
   readonly startTimer: (ms: number, call: () => void) => () => void
 }
 
+/** `bulk` belongs to a file. `unasked` is a repeat, or has reply blocks that a receiver requested: it never starts a burst. */
+export type PacketKind = 'message' | 'bulk' | 'unasked'
+
 interface Waiting {
   readonly packet: Uint8Array
-  readonly isBulk: boolean
+  readonly kind: PacketKind
 }
 
 export class Pacer {
@@ -73,14 +76,14 @@ export class Pacer {
     if (this.#slotMs() !== slotMs) this.#restart()
   }
 
-  enqueue(queue: number, packet: Uint8Array, isBulk = false): void {
+  enqueue(queue: number, packet: Uint8Array, kind: PacketKind = 'message'): void {
     const dummies = this.#dummies.get(queue)
     if (dummies !== undefined) {
       dummies.push(packet)
       return
     }
     const waiting = this.#lanes.get(queue) ?? []
-    waiting.push({ packet, isBulk })
+    waiting.push({ packet, kind })
     this.#lanes.set(queue, waiting)
     if (this.#pace === undefined || this.#startBurst()) this.#restart()
   }
@@ -129,8 +132,8 @@ export class Pacer {
   #startBurst(): boolean {
     const burst = this.#pace?.burst
     if (burst === undefined || this.#burstSlots > 0) return false
-    const waiting = [...this.#lanes.values()].flat()
-    const limit = waiting.some(({ isBulk }) => isBulk) ? bulkBacklogMax : backlogMax
+    const waiting = [...this.#lanes.values()].flat().filter(({ kind }) => kind !== 'unasked')
+    const limit = waiting.some(({ kind }) => kind === 'bulk') ? bulkBacklogMax : backlogMax
     if (waiting.length <= limit) return false
     this.#burstSlots = burst.slots
     return true

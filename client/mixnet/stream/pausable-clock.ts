@@ -34,7 +34,8 @@ export class PausableClock {
     },
     setInterval: (call: () => void, ms: number): Timer => {
       const timer = setInterval(call, ms)
-      this.#intervals.add(timer)
+      if (this.#isStopped) clearInterval(timer)
+      else this.#intervals.add(timer)
       return timer
     },
     clearInterval: (timer: Timer): void => {

@@ -9,30 +9,43 @@ const drawBytes = 16
 /** The plaintext of an ack: its IV, and the encrypted id of a fragment. */
 export const ackBytes = 21
 /** Per client, the oldest are forgotten beyond this. A client has a few hundred packets and reply blocks outstanding at most. */
-const namesMax = 4_096
+const namesMax = 8_192
+
+export interface Route {
+  readonly client: number
+  /** The IV of the ack, or the key of the reply. */
+  readonly drawn: Uint8Array
+}
 
 export class PushRoutes {
-  readonly #names = new Map<number, Set<string>>()
+  readonly #draws = new Map<number, Map<string, Uint8Array>>()
 
   noteRandom(client: number, bytes: Uint8Array): void {
     if (bytes.length !== drawBytes) return
-    const names = this.#names.get(client) ?? new Set()
-    this.#names.set(client, names.add(nameOf(bytes)).add(nameOf(blake3(bytes))))
-    for (const oldest of names) {
-      if (names.size <= namesMax) break
-      names.delete(oldest)
+    const drawn = bytes.slice()
+    const draws = this.#draws.get(client) ?? new Map<string, Uint8Array>()
+    this.#draws.set(client, draws.set(nameOf(drawn), drawn).set(nameOf(blake3(drawn)), drawn))
+    for (const oldest of draws.keys()) {
+      if (draws.size <= namesMax) break
+      draws.delete(oldest)
     }
   }
 
   /** Returns the client that expects this plaintext, if any. */
-  take(plaintext: Uint8Array): number | undefined {
+  take(plaintext: Uint8Array): Route | undefined {
     const name = nameOf(plaintext)
-    for (const [client, names] of this.#names) if (names.delete(name)) return client
+    for (const [client, draws] of this.#draws) {
+      const drawn = draws.get(name)
+      if (drawn === undefined) continue
+      draws.delete(nameOf(drawn))
+      draws.delete(nameOf(blake3(drawn)))
+      return { client, drawn }
+    }
     return undefined
   }
 
   forget(client: number): void {
-    this.#names.delete(client)
+    this.#draws.delete(client)
   }
 }
 

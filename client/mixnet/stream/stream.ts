@@ -9,7 +9,7 @@ import type { Pace } from '../traffic-modes.js'
 import { Dummies, dummyPrefix } from './dummies.js'
 import { Lane } from './lane.js'
 import { LaneSocket } from './lane-socket.js'
-import { replyDummies, supplyDummies } from './pacer.js'
+import { type PacketKind, replyDummies, supplyDummies } from './pacer.js'
 import { PacerClient } from './pacer-client.js'
 import { PausableClock } from './pausable-clock.js'
 import { ackBytes, PushRoutes } from './push-routes.js'
@@ -26,7 +26,7 @@ export interface StreamParts {
     'gatewayUrl' | 'saveGatewayKey' | 'onLink' | 'onSilence' | 'onRefusal' | 'onUseless'
   >
   readonly loadIdentity: () => Promise<DatabaseContent>
-  /** See `LaneParts`. */
+  /** Limits the reply blocks that receivers may request. */
   readonly isLimited: boolean
   readonly onMessage: (lane: number, bytes: Uint8Array, senderTag: string | undefined) => void
   readonly onDone: (lane: number, id: number, refusal?: unknown) => void
@@ -139,10 +139,6 @@ export class Stream {
     this.#pacer.post({ kind: 'activity' })
   }
 
-  #isPaced(): boolean {
-    return this.#isUp && this.#pace !== undefined
-  }
-
   #setLinkUp(isUp: boolean): void {
     this.#isUp = isUp
     this.#pacer.setLinkUp(isUp)
@@ -151,7 +147,7 @@ export class Stream {
 
   /** Dummies are never kept over a pause: the mixes may have changed their keys by its end. */
   #adjust(): void {
-    if (!this.#isPaced()) this.#stopDummies()
+    if (!this.#isUp || this.#pace === undefined) this.#stopDummies()
     else if (this.#dummies === undefined) this.#startDummies()
     for (const lane of this.#lanes.values()) lane.proceed()
   }
@@ -198,9 +194,8 @@ export class Stream {
   #addLane(id: number, running: Running): Lane {
     const lane = new Lane({
       clock: running.clock,
-      enqueue: (packet, isBulk) => this.#enqueue(id, running, packet, isBulk),
-      isPaced: () => this.#isPaced(),
-      isLimited: this.#parts.isLimited,
+      enqueue: (packet, kind) => this.#enqueue(id, running, packet, kind),
+      isPaced: () => this.#pace !== undefined,
       onDone: (job, refusal) => this.#parts.onDone(id, job, refusal),
     })
     this.#lanes.set(id, lane)
@@ -214,8 +209,8 @@ export class Stream {
     parts: Pick<SdkClientParts, 'openSocket' | 'onMessage'>,
   ): Promise<NymClient> {
     const onRandom = (bytes: Uint8Array): void => {
-      // The main client gets every frame that no other one expects. Its routes only spare us the check for dummies.
-      const isNeeded = id !== mainLane || this.#dummies !== undefined
+      // The main client gets every frame that no other one expects, so a node needs no routes.
+      const isNeeded = id !== mainLane || this.#parts.isLimited
       if (isNeeded && !stop.signal.aborted) this.#routes.noteRandom(id, bytes)
     }
     return startSdkClient(sdk, { ...parts, clock, onRandom, stopped: stop.signal })
@@ -247,7 +242,7 @@ export class Stream {
       this.#adjust()
     }
     const enqueue = (queue: number, packet: Uint8Array): void =>
-      this.#enqueue(queue, running, packet, false)
+      this.#enqueue(queue, running, packet, 'message')
     const dummies = new Dummies({ enqueue, onStuck: restart })
     this.#dummies = dummies
     const write = (packet: Uint8Array): void => dummies.write(packet)
@@ -268,13 +263,18 @@ export class Stream {
     for (const queue of [replyDummies, supplyDummies]) this.#pacer.post({ kind: 'drop', queue })
   }
 
-  #enqueue(queue: number, { key, stop }: Running, packet: Uint8Array, isBulk: boolean): void {
+  #enqueue(
+    queue: number,
+    { key, stop }: Running,
+    packet: Uint8Array,
+    packetKind: PacketKind,
+  ): void {
     if (stop.signal.aborted) return
     this.#pacer.post({
       kind: 'packet',
       queue,
       packet: withKey(packet, key, this.#connection?.key),
-      isBulk,
+      packetKind,
     })
   }
 
@@ -288,11 +288,12 @@ export class Stream {
   /** @param plaintext undefined while the key is not known yet */
   #route(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
     const isAck = plaintext?.length === ackBytes
-    const expecting = plaintext && this.#routes.take(plaintext)
-    const isDummy =
-      expecting === undefined && !isAck && plaintext && this.#dummies?.isSupply(plaintext)
-    const id = expecting ?? (isDummy ? dummyClient : mainLane)
-    if (isAck) this.#lanes.get(id)?.traffic.noteAck()
+    const route = plaintext && this.#routes.take(plaintext)
+    const isDummy = route === undefined && !isAck && plaintext && this.#dummies?.isSupply(plaintext)
+    const id = route?.client ?? (isDummy ? dummyClient : mainLane)
+    const lane = this.#lanes.get(id)
+    if (isAck) lane?.traffic.noteAck()
+    else if (route && lane?.blockRequests.admit(plaintext, route.drawn) === false) return
     const running = this.#running.get(id)
     running?.socket?.deliver(withKey(frame, this.#connection?.key, running.key))
   }
