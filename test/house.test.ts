@@ -23,6 +23,7 @@ const portable = ['@noble/', '@scure/base', 'protobufjs/minimal.js']
 
 const house: readonly Room[] = [
   { folder: 'client/store/sqlite.', rooms: [], packages: ['better-sqlite3'] },
+  { folder: 'client/store/page-scrubber.', rooms: [], packages: ['node:fs', 'better-sqlite3'] },
   {
     folder: 'client/native/',
     rooms: ['proto/'],
@@ -47,7 +48,12 @@ const house: readonly Room[] = [
     folder: 'client/store/',
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/'],
-      ...['client/store/sqlite.', 'client/nymchat/', 'client/files/'],
+      ...[
+        'client/store/sqlite.',
+        'client/store/page-scrubber.',
+        'client/nymchat/',
+        'client/files/',
+      ],
     ],
   },
   {
@@ -77,7 +83,7 @@ const house: readonly Room[] = [
     folder: 'node/',
     rooms: [
       ...['proto/', 'proto/nym-api/', 'cluster/', 'cluster/rules/'],
-      ...['client/mixnet/', 'client/store/sqlite.'],
+      ...['client/mixnet/', 'client/store/sqlite.', 'client/store/page-scrubber.'],
       ...['client/files/', 'client/native/', 'client/command-line/'],
     ],
   },

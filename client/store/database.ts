@@ -6,6 +6,7 @@
 import { chmodSync, closeSync, existsSync, openSync, truncateSync } from 'node:fs'
 import type Database from 'better-sqlite3'
 import { HomeError } from './errors.js'
+import { PageScrubber } from './page-scrubber.js'
 import { openSqlite } from './sqlite.js'
 
 export type HomeDatabase = Database.Database
@@ -85,6 +86,40 @@ export function openDatabase(path: string): HomeDatabase {
   } catch (error) {
     database.close()
     throw homeErrorOf(error, path)
+  }
+}
+
+const scrubIntervalMs = 1_000
+
+/**
+ * Erases stale copies of rows from an open database, a little every second.
+ * @returns a function that erases the rest and closes the database. It is safe to call twice.
+ */
+export function scrubUntilClosed(database: HomeDatabase): () => void {
+  const scrubber = new PageScrubber(database)
+  const timer = setInterval(() => ignoringDiskErrors(() => scrubber.step()), scrubIntervalMs)
+  timer.unref()
+  return () => {
+    if (!database.open) return
+    clearInterval(timer)
+    try {
+      ignoringDiskErrors(() => {
+        while (scrubber.hasWork) scrubber.step()
+      })
+    } finally {
+      database.close()
+      scrubber.close()
+    }
+  }
+}
+
+/** The user's data is saved already, and the next step or the next process scrubs what is left. */
+function ignoringDiskErrors(scrub: () => void): void {
+  try {
+    scrub()
+  } catch (error) {
+    const isOfDisk = error instanceof Error && ('syscall' in error || error.name === 'SqliteError')
+    if (!isOfDisk) throw error
   }
 }
 

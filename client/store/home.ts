@@ -14,7 +14,7 @@ import { join, resolve } from 'node:path'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { ForbiddenError, homeFolder, isThere } from '../files/folders.js'
 import type { ScryptCost } from './cipher.js'
-import { openDatabase } from './database.js'
+import { openDatabase, scrubUntilClosed } from './database.js'
 import { HomeError } from './errors.js'
 import { nymchatArchive } from './nymchat-archive.js'
 import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-memory.js'
@@ -114,7 +114,7 @@ export function openHome(options: HomeOptions): Home {
       })()
     },
     storedBytes: async () => statSync(path).size,
-    close: () => database.close(),
+    close: scrubUntilClosed(database),
   }
 }
 

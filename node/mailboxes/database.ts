@@ -4,6 +4,7 @@
  */
 import { closeSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
+import { PageScrubber } from '../../client/store/page-scrubber.js'
 import { openSqlite } from '../../client/store/sqlite.js'
 import { RefusedError } from '../../proto/errors.js'
 import { faulting, StoreFault } from '../store/fault.js'
@@ -61,6 +62,7 @@ export function openDatabase(
 export class MailboxDatabase {
   readonly sql: Database.Database
   readonly #log: WriteAheadLog
+  readonly #scrubber: PageScrubber
   readonly #changes: Database.Statement<[], number>
   readonly #runSome: (waiting: readonly Waiting[]) => Outcome[]
   #waiting: Waiting[] = []
@@ -76,6 +78,7 @@ export class MailboxDatabase {
   constructor(sql: Database.Database) {
     this.sql = sql
     this.#log = new WriteAheadLog(sql)
+    this.#scrubber = new PageScrubber(sql)
     this.#changes = sql.prepare<[], number>('SELECT total_changes()').pluck()
     this.#runSome = sql.transaction((waiting) => this.#runBatch(waiting))
   }
@@ -128,11 +131,11 @@ export class MailboxDatabase {
   /**
    * Gives some free pages back to the disk, or else empties the log, which holds what was deleted until something else
    * is written there. Waiting writes go first, up to `busyTidiesMax`. While somebody reads the database, the log is left
-   * for the next time.
+   * for the next time. Once the log is empty, each call also erases stale copies of rows from a part of the file.
    * @returns whether there is more to do
    */
   tidy(): boolean {
-    if (!this.#isLogged) return false
+    if (!this.sql.open || !(this.#isLogged || this.#scrubber.hasWork)) return false
     if (this.isBusy && ++this.#busyTidies < busyTidiesMax) return false
     return faulting('The mailboxes cannot be tidied', () => {
       const free = Number(this.sql.pragma('freelist_count', { simple: true }))
@@ -141,7 +144,7 @@ export class MailboxDatabase {
         return true
       }
       this.#busyTidies = 0
-      this.#isLogged = !this.#log.empty()
+      this.#isLogged = !(this.#log.empty() && this.#log.whileEmpty(() => this.#scrubber.step()))
       return false
     })
   }
@@ -150,6 +153,7 @@ export class MailboxDatabase {
     this.#rejectAll(new StoreFault('The mailboxes are closed.'))
     this.#log.close()
     this.sql.close()
+    this.#scrubber.close()
   }
 
   #schedule(): void {

@@ -75,19 +75,43 @@ export class WriteAheadLog {
   empty(): boolean {
     this.relieve()
     if (this.#mover !== undefined) return false
-    const timeoutMs = Number(this.#database.pragma('busy_timeout', { simple: true }))
-    this.#database.pragma('busy_timeout = 0')
-    try {
+    return this.#withoutWaiting(() => {
       const [done] = this.#database.pragma('wal_checkpoint(TRUNCATE)') as { busy: number }[]
       return done?.busy === 0
-    } finally {
-      this.#database.pragma(`busy_timeout = ${timeoutMs}`)
-    }
+    })
   }
 
   /** The same for a log that has grown beyond what it needs. */
   shrink(): void {
     if (this.#bytes > spareBytes) this.empty()
+  }
+
+  /**
+   * Runs `work` under the write lock if the log is empty. The database file is then complete, and no other process can change it.
+   * @returns whether `work` ran
+   */
+  whileEmpty(work: () => void): boolean {
+    const locked = this.#database.transaction(() => {
+      if (this.#bytes > 0) return false
+      work()
+      return true
+    })
+    try {
+      return this.#withoutWaiting(() => locked.immediate())
+    } catch (error) {
+      if (error instanceof Error && 'code' in error && error.code === 'SQLITE_BUSY') return false
+      throw error
+    }
+  }
+
+  #withoutWaiting<Result>(work: () => Result): Result {
+    const timeoutMs = Number(this.#database.pragma('busy_timeout', { simple: true }))
+    this.#database.pragma('busy_timeout = 0')
+    try {
+      return work()
+    } finally {
+      this.#database.pragma(`busy_timeout = ${timeoutMs}`)
+    }
   }
 
   /** Before the database, which removes the file. */

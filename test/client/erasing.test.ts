@@ -1,10 +1,13 @@
-/** A deleted row leaves nothing in the journal of a home's database. */
+/** A deleted row leaves nothing in a home's database or its journal. */
 import { randomBytes } from 'node:crypto'
 import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
-import t from 'tap'
-import { type HomeDatabase, openDatabase } from '../../client/store/database.js'
+import t, { type Test } from 'tap'
+import { type HomeDatabase, openDatabase, scrubUntilClosed } from '../../client/store/database.js'
+import { openHome } from '../../client/store/home.js'
+import { countTraces, deleteSome, hashOfSamples } from '../support/deleted-rows.js'
+import { until } from '../support/until.js'
 
 const name = 'rookery.db'
 
@@ -77,5 +80,44 @@ t.test('the journal of an unfinished transaction is rolled back before it is emp
   t.strictSame(rowsOf(database), before)
   t.equal(statSync(join(killed, `${name}-journal`), { throwIfNoEntry: false })?.size ?? 0, 0)
   database.close()
+  t.end()
+})
+
+/** Leaves stale copies of deleted rows in a new database. */
+function withTraces(t: Test) {
+  const folder = join(t.testdir(), 'home')
+  openHome({ folder, create: true, passphrase: async () => 'unused' }).close()
+  const path = join(folder, name)
+  const database = openDatabase(path)
+  const deleted = deleteSome(database)
+  t.ok(countTraces(path, deleted) > 0, 'secure_delete alone leaves copies')
+  return { folder, path, database, deleted, kept: hashOfSamples(database) }
+}
+
+t.test('stale copies of deleted rows are erased while the database is open', async (t) => {
+  const { path, database, deleted, kept } = withTraces(t)
+  const close = scrubUntilClosed(database)
+  await until(() => countTraces(path, deleted) === 0)
+  // This rewrites every page in place, from SQLite's cache if the page is still there.
+  database.exec('UPDATE samples SET flag = 3')
+  t.equal(countTraces(path, deleted), 0, 'the cache does not bring them back')
+  t.equal(hashOfSamples(database), kept)
+  t.equal(database.pragma('integrity_check', { simple: true }), 'ok')
+  const later = deleteSome(database)
+  t.ok(countTraces(path, later) > 0)
+  close()
+  close()
+  t.equal(countTraces(path, later), 0, 'closing erases what the timer has not reached')
+})
+
+t.test('the next command erases the copies that a killed or older program left', (t) => {
+  const { folder, path, database, deleted, kept } = withTraces(t)
+  database.close()
+  openHome({ folder, create: false, passphrase: async () => 'unused' }).close()
+  t.equal(countTraces(path, deleted), 0)
+  t.strictSame(readdirSync(folder), [name])
+  const reopened = openDatabase(path)
+  t.equal(hashOfSamples(reopened), kept)
+  reopened.close()
   t.end()
 })
