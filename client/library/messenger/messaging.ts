@@ -19,6 +19,7 @@ import {
   type MessengerOptions,
   openMessenger,
 } from '../../messaging/talk/messenger.js'
+import { removeOrphanedRows } from '../../messaging/talk/records/orphaned-rows.js'
 import type { Timings } from '../../messaging/talk/state/timings.js'
 import type { MessageMemory } from '../../messaging/talk/storage/message-store.js'
 import type { HistoryTransfers } from '../history/history-transfers.js'
@@ -74,6 +75,7 @@ export async function openMessaging(parts: MessagingParts): Promise<Messaging> {
   }
   const memory = await place.messages(name, device)
   await takeOverMarks(place, name, memory)
+  await removeOrphanedRows(memory)
   const homes = (await memory.all('homes')).filter(({ key }) => key !== anyHome)
   const readAtMs = Math.max(0, ...homes.map((home) => home.readAtMs))
   const pending = await watchPendingWork(memory, timings.loginPatienceMs)

@@ -271,7 +271,7 @@ export type MessengerEvent =
       readonly conversation: string
       readonly message: Message
     }
-  /** A text is gone, since its conversation keeps none for longer. `id` is what `replyTo` of another one says. */
+  /** A message has expired, or had a file and belonged to a dismissed request. `id` is what `replyTo` of another one says. */
   | {
       readonly kind: 'message-removed'
       readonly conversation: string

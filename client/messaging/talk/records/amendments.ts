@@ -8,7 +8,7 @@ import type { TextLifetime } from '../../content/text-lifetime.js'
 import { type MessengerParts, textKey } from '../state/messenger-parts.js'
 import type { AmendedText, Delivery, HistoryRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
-import { amendmentsShelf, editKeysOf } from './amendment-shelf.js'
+import { amendmentsShelf } from './amendment-shelf.js'
 import { putEnding } from './endings.js'
 import { placeOf } from './history.js'
 
@@ -55,16 +55,6 @@ export function putAmendment(
   if (endsAtMs === undefined) transaction.put('history', row)
   else putEnding(transaction, row, endsAtMs)
   return row
-}
-
-/** Nothing of a text that was deleted is kept, nor sent: neither the text itself nor its edits. */
-export async function dropText(transaction: Transaction, row: HistoryRow): Promise<void> {
-  const edits = await editKeysOf(transaction, row)
-  for (const key of edits) transaction.remove('history', key)
-  const all = [row.key, ...edits]
-  for (const key of all) if (transaction.find('drafts', key)) transaction.remove('drafts', key)
-  for (const { key, text = '' } of transaction.list('outbox'))
-    if (all.includes(text)) transaction.remove('outbox', key)
 }
 
 /** Programs of these names get nothing of it. */

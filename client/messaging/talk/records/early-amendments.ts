@@ -16,6 +16,16 @@ export async function earlyAmendments(
   return { ...(reactions && { reactions }), ...(isDeleted && { isDeleted }) }
 }
 
+/** Like `earlyAmendments`, for a message that is stored now. Its row holds the reactions from then on. */
+export async function takeEarlyAmendments(
+  transaction: Transaction,
+  text: string,
+): Promise<EarlyAmendments> {
+  const early = await earlyAmendments(transaction, text)
+  if (early.reactions && !early.isDeleted) transaction.remove('seen', keyOf(text))
+  return early
+}
+
 export function keepAmendments(
   transaction: Transaction,
   text: string,

@@ -17,8 +17,8 @@ import type {
   HistoryRow,
 } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
-import { editKeysOf } from './amendment-shelf.js'
 import { keepAmendments } from './early-amendments.js'
+import { emitRemoved, removeDependents, removeRows } from './message-removal.js'
 import { earlyReadAtMs, keepEarlyRead, oweReadReceipt, readIdOf } from './read-receipts.js'
 
 /** So long after it came, a text counts as read: mailboxes keep texts that nobody fetches as long. */
@@ -270,10 +270,9 @@ export async function runEndings(parts: MessengerParts, key: string): Promise<vo
     const { nowMs, isSure } = timeOfEndings(parts)
     const rows = await transaction.endings(key, Number.MAX_SAFE_INTEGER, historyPageMax)
     const over = rows.filter((row) => endOf(row) <= nowMs)
-    for (const row of over) {
-      if (isSure) await removeText(transaction, row.key)
-      else await tellRemoved(transaction, row.key)
-    }
+    const expired = await messagesOf(transaction, over)
+    if (isSure) await removeExpired(parts, transaction, over, expired)
+    for (const message of expired) emitRemoved(transaction, message)
     const [next] = await transaction.endings(key, placesMax - nowMs, 1)
     const conversation = transaction.find('conversations', key)
     if (conversation === undefined) return
@@ -291,27 +290,23 @@ export async function runEndings(parts: MessengerParts, key: string): Promise<vo
   })
 }
 
-/** With what was said about it, and its file. */
-async function removeText(transaction: Transaction, key: string): Promise<void> {
-  const row = await transaction.get('history', key)
-  for (const table of ['history', 'news', 'endings', 'files'] as const) {
-    transaction.remove(table, key)
-  }
-  if (row === undefined || row.amends !== undefined) return
-  if (row.file !== undefined) transaction.removeBelow('pieces', key, Number.MAX_SAFE_INTEGER)
-  for (const edit of await editKeysOf(transaction, row)) {
-    for (const table of ['history', 'endings'] as const) transaction.remove(table, edit)
-  }
-  // It does not come back when it is said again, nor by what others say about it.
-  keepAmendments(transaction, key, { isDeleted: true })
-  tell(transaction, row)
+/** Returns the messages that these rows belong to, without our edits and reactions. */
+async function messagesOf(
+  transaction: Transaction,
+  endings: readonly EndingRow[],
+): Promise<HistoryRow[]> {
+  const rows = await Promise.all(endings.map(({ key }) => transaction.get('history', key)))
+  return rows.flatMap((row) => (row === undefined || row.amends !== undefined ? [] : [row]))
 }
 
-async function tellRemoved(transaction: Transaction, key: string): Promise<void> {
-  const row = await transaction.get('history', key)
-  if (row !== undefined && row.amends === undefined) tell(transaction, row)
-}
-
-function tell(transaction: Transaction, { key, id, conversation }: HistoryRow): void {
-  transaction.tell({ kind: 'message-removed', conversation, key, id: bytesToHex(id) })
+async function removeExpired(
+  parts: MessengerParts,
+  transaction: Transaction,
+  endings: readonly EndingRow[],
+  messages: readonly HistoryRow[],
+): Promise<void> {
+  await removeDependents(parts, transaction, messages)
+  for (const { key } of endings) removeRows(transaction, key)
+  // A message does not come back when it is sent again or edited.
+  for (const { key } of messages) keepAmendments(transaction, key, { isDeleted: true })
 }

@@ -17,7 +17,7 @@ import type {
 import type { Transaction } from '../storage/transactions.js'
 import { bringBack, isLeftForGood } from './conversations-put-away.js'
 import { nextDelivery, type Reporter, stateOf } from './delivery-states.js'
-import { earlyAmendments } from './early-amendments.js'
+import { takeEarlyAmendments } from './early-amendments.js'
 import { applyEarlyRead, copyEndMs, putEnding, unreadEndMs } from './endings.js'
 import { shownReactions } from './reactions.js'
 import { lastEdit } from './text-versions.js'
@@ -146,7 +146,7 @@ export async function putText(
     row.sentAtMs < sentAtMs ||
     (row.place ?? 0) >= (nowMs + 1) * 1_000
   const key = textKey(conversation, sender, id)
-  const { reactions } = isWrittenHere ? {} : await earlyAmendments(transaction, key)
+  const { reactions } = isWrittenHere ? {} : await takeEarlyAmendments(transaction, key)
   const row: HistoryRow = {
     key,
     shelf: conversation,

@@ -9,6 +9,7 @@ import type { TextPage } from './bare-texts.js'
 import {
   type Change,
   type EndingRow,
+  type FileRow,
   type HistoryRow,
   type MessageMemory,
   NothingSavedError,
@@ -39,6 +40,8 @@ export interface Transaction extends Reading {
   page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]>
   /** As they were before the step, those first that go first. */
   endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]>
+  /** Returns the stored files as they were before the step. */
+  files(): Promise<readonly FileRow[]>
   put<T extends Table>(table: T, row: Tables[T]): void
   remove(table: Table, key: string): void
   removeBelow(table: Table, shelf: string, place: number): void
@@ -201,6 +204,10 @@ class RunningTransaction implements Transaction {
 
   endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]> {
     return this.memory.page('endings', conversation, before, limit)
+  }
+
+  files(): Promise<readonly FileRow[]> {
+    return this.memory.all('files')
   }
 
   put<T extends Table>(table: T, row: Tables[T]): void {

@@ -4,11 +4,12 @@ import { ClientError } from '../../../core/errors.js'
 import { isAdmin } from '../groups/permissions.js'
 import { owe, queueAmendment } from '../outgoing/outgoing-amendments.js'
 import { retryNow } from '../outgoing/retry-now.js'
-import { dropText, putAmendment } from '../records/amendments.js'
+import { putAmendment } from '../records/amendments.js'
 import { expectTrusted } from '../records/contacts.js'
 import { writingGroup } from '../records/group-states.js'
 import { putAmended } from '../records/history.js'
 import { activeNames } from '../records/membership.js'
+import { eraseContent } from '../records/message-removal.js'
 import { withReaction } from '../records/reactions.js'
 import { versionsOf, withoutText, withVersion } from '../records/text-versions.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -122,8 +123,7 @@ export function deleteForAll(parts: MessengerParts, key: string): Promise<Histor
       ? readersOf(parts, transaction, row)
       : expectOthers(parts, transaction, conversation)
     const after = { ...withoutText(row), ...(!isOwn && { names: [parts.name] }) }
-    await dropText(transaction, row)
-    transaction.remove('news', key)
+    await eraseContent(parts, transaction, row)
     putAmended(transaction, after)
     // Where nobody was ever reached, nobody has it.
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after

@@ -7,15 +7,15 @@ import type { DecisionContent } from '../../content/content.js'
 import type { ConversationMarks } from '../events.js'
 import { leaveGroup } from '../groups/change-group.js'
 import { tellOwnDevices } from '../outgoing/own-devices.js'
-import { amendmentsShelf, editKeysOf } from '../records/amendment-shelf.js'
 import { rememberDeleted } from '../records/early-amendments.js'
 import { groupsOf } from '../records/group-states.js'
+import { clearHistory } from '../records/message-removal.js'
 import { conversationOf } from '../records/views.js'
 import { historyPageMax, rememberedTextsMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ConversationRow, HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
-import { dismiss, takeUp } from './strangers.js'
+import { dismiss, takeDeclining, takeUp } from './strangers.js'
 
 /** No text stands further up than this before it came. */
 const lateMsMax = 30 * 86_400_000
@@ -90,6 +90,8 @@ export async function takeClearing(
   { name, atMs }: DecisionContent,
 ): Promise<void> {
   const key = name === '' ? conversation : `@${name}`
+  const isRequest = transaction.find('conversations', key)?.standing === 'request'
+  if (isRequest && name === '') return takeDeclining(transaction, key)
   takeUp(parts, transaction, key)
   const row = transaction.find('conversations', key)
   if (row === undefined) return
@@ -181,23 +183,10 @@ async function clear(
   const rows = await newest(parts, transaction, key, untilMs)
   const isWhole = !rows.some((row) => row.kind === 'text' && saidAtMs(row) > untilMs)
   const gone = isWhole ? rows : rows.filter((row) => saidAtMs(row) <= untilMs)
-  for (const row of gone) {
-    for (const table of ['history', 'news', 'endings'] as const) transaction.remove(table, row.key)
-    // An edit may be newer than `untilMs`, although its message is not.
-    if (isWhole) continue
-    for (const edit of await editKeysOf(transaction, row)) transaction.remove('history', edit)
-  }
-  const begin = beginOfNewest(parts, untilMs)
-  rememberDeleted(transaction, [...gone, ...(await lastBefore(transaction, key, begin))])
-  transaction.removeBelow('history', key, begin)
   const staying = isWhole ? [] : rows.filter((row) => saidAtMs(row) > untilMs)
-  const news = await Promise.all(staying.map((row) => transaction.get('news', row.key)))
-  transaction.removeBelow('news', key, Number.MAX_SAFE_INTEGER)
-  for (const one of news) if (one !== undefined) transaction.put('news', one)
-  if (isWhole) transaction.removeBelow('endings', key, Number.MAX_SAFE_INTEGER)
-  const amendedBefore = isWhole ? Number.MAX_SAFE_INTEGER : Math.floor(untilMs) * placesPerMs
-  transaction.removeBelow('history', amendmentsShelf(key), amendedBefore)
-  dropUnsent(transaction, key, isWhole ? undefined : new Set(gone.map((row) => row.key)))
+  const below = beginOfNewest(parts, untilMs)
+  rememberDeleted(transaction, [...gone, ...(await lastBefore(transaction, key, below))])
+  await clearHistory(transaction, key, { gone, staying, below, untilMs })
   const row = transaction.find('conversations', key)
   if (row === undefined) return
   const { archived: _, heldBy: __, ...others } = row
@@ -207,17 +196,4 @@ async function clear(
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)
   else transaction.put('conversations', { ...after, isDeleted: true })
   transaction.tell({ kind: 'conversation-deleted', conversation: key })
-}
-
-/** What has not left stays here, and is not followed any more. @param texts undefined: all of the conversation */
-function dropUnsent(
-  transaction: Transaction,
-  conversation: string,
-  texts: ReadonlySet<string> | undefined,
-): void {
-  const isMeant = (text = '') => texts?.has(text) ?? text.startsWith(`${conversation}/`)
-  for (const { key } of transaction.list('drafts'))
-    if (isMeant(key)) transaction.remove('drafts', key)
-  for (const { key, text } of transaction.list('outbox'))
-    if (isMeant(text)) transaction.remove('outbox', key)
 }

@@ -1,10 +1,10 @@
 /** What others think of texts, and which ones of theirs they take back. */
 import type { DeletionContent, ReactionContent } from '../../content/content.js'
 import { mayAdminsDelete } from '../groups/permissions.js'
-import { dropText } from '../records/amendments.js'
 import { isChanged } from '../records/contacts.js'
 import { earlyAmendments, keepAmendments } from '../records/early-amendments.js'
 import { putAmended } from '../records/history.js'
+import { eraseContent } from '../records/message-removal.js'
 import { withReaction } from '../records/reactions.js'
 import { withoutText } from '../records/text-versions.js'
 import { type MessengerParts, textKey } from '../state/messenger-parts.js'
@@ -52,8 +52,6 @@ export async function takeDeletion(
   if (row === undefined) return keepAmendments(transaction, key, { isDeleted: true })
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
   if (!isByWriter && !mayAdminsDelete(transaction, scene.group.key, row.arrivedAtMs)) return
-  // Another device of ours may have edits of it on their way.
-  if (writer === parts.name) await dropText(transaction, row)
+  await eraseContent(parts, transaction, row)
   putAmended(transaction, { ...withoutText(row), ...(!isByWriter && { names: [sender.name] }) })
-  transaction.remove('news', key)
 }

@@ -7,10 +7,12 @@ import { formerNamesMax } from '../../content/group-door.js'
 import { awaitedGroup } from '../records/awaited-groups.js'
 import { contactOf, isChanged, pinContact } from '../records/contacts.js'
 import { nextDelivery } from '../records/delivery-states.js'
-import { earlyAmendments } from '../records/early-amendments.js'
+import { takeEarlyAmendments } from '../records/early-amendments.js'
 import { answerBefore } from '../records/early-answers.js'
 import { msOf, putEnding } from '../records/endings.js'
 import { groupsOf, namesOf, writingGroup } from '../records/group-states.js'
+import { putAmended } from '../records/history.js'
+import { eraseContent } from '../records/message-removal.js'
 import { unseenSequence } from '../records/pending-changes.js'
 import { withReaction } from '../records/reactions.js'
 import { versionsOf, withoutText, withVersion } from '../records/text-versions.js'
@@ -218,7 +220,10 @@ async function addSome(
     const before = await transaction.get('history', row.key)
     if (before !== undefined) {
       const merged = merge(before, row)
-      if (merged !== before) transaction.put('history', merged)
+      if (merged.isDeleted && !before.isDeleted) {
+        await eraseContent(parts, transaction, before)
+        putAmended(transaction, merged)
+      } else if (merged !== before) transaction.put('history', merged)
       continue
     }
     if (row.kind === 'note' && near.some((one) => isSameEvent(one, row))) continue
@@ -271,7 +276,7 @@ async function withWhatCame(
   transaction: Transaction,
   row: HistoryRow,
 ): Promise<HistoryRow | undefined> {
-  const early = await earlyAmendments(transaction, row.key)
+  const early = await takeEarlyAmendments(transaction, row.key)
   if (early.isDeleted) return undefined
   const isOwn = row.sender === ownName
   const deliveries: Record<string, Delivery> = {}

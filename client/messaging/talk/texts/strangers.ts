@@ -8,11 +8,11 @@ import type { Contact } from '../events.js'
 import { decline } from '../groups/declining.js'
 import { tellOwnDevices } from '../outgoing/own-devices.js'
 import { removeProfile } from '../profiles/take-profile.js'
-import { amendmentsShelf } from '../records/amendment-shelf.js'
 import { contactOf, pinContact } from '../records/contacts.js'
 import { rememberDeleted } from '../records/early-amendments.js'
 import { groupsOf } from '../records/group-states.js'
 import { rowsOf } from '../records/history.js'
+import { clearHistory, emitRemoved } from '../records/message-removal.js'
 import { conversationOf } from '../records/views.js'
 import {
   firstCharactersMax,
@@ -22,7 +22,7 @@ import {
 } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
 import { stepAsking } from '../state/step-asking.js'
-import type { ConversationRow } from '../storage/message-store.js'
+import type { ConversationRow, HistoryRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { forgetHeld, isHolding, wantHeld, wantLater } from './receipts.js'
 
@@ -100,7 +100,6 @@ export async function dismiss(parts: MessengerParts, key: string): Promise<void>
     if (transaction.find('conversations', key)?.standing !== 'request') return
     const texts = await rowsOf(transaction, key)
     await forget(parts, transaction, key)
-    // That we are not in a group, its members are told, and our devices with them.
     if (!key.startsWith('@')) return
     const lastAtMs = texts.reduce((last, { arrivedAtMs }) => Math.max(last, arrivedAtMs), 0)
     await tell(parts, transaction, key, 'deleted', key.slice(1), lastAtMs)
@@ -110,16 +109,47 @@ export async function dismiss(parts: MessengerParts, key: string): Promise<void>
 async function forget(parts: MessengerParts, transaction: Transaction, key: string): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
-  transaction.remove('conversations', key)
-  rememberDeleted(transaction, (await rowsOf(transaction, key)).reverse())
-  for (const table of ['history', 'news'] as const) {
-    transaction.removeBelow(table, key, Number.MAX_SAFE_INTEGER)
+  if (row.kind === 'group') {
+    // The note that we leave does not tell our other devices whether the user wants to keep the messages.
+    const content = {
+      kind: 'decision',
+      decision: 'cleared',
+      name: '',
+      atMs: parts.timeMs(),
+    } as const
+    await tellOwnDevices(parts, transaction, key, content, { isUrgent: true })
   }
-  transaction.removeBelow('history', amendmentsShelf(key), Number.MAX_SAFE_INTEGER)
-  if (row.kind === 'pair') removeProfile(transaction, key.slice(1))
-  forgetHeld(transaction, key)
-  if (row.kind === 'pair') return
+  await removeRequest(transaction, key)
+  if (row.kind === 'pair') return removeProfile(transaction, key.slice(1))
   for (const group of groupsOf(transaction, key)) await decline(parts, transaction, group)
+}
+
+/** Removes a group request that the user has declined or deleted on another device. */
+export async function takeDeclining(transaction: Transaction, key: string): Promise<void> {
+  await removeRequest(transaction, key)
+  transaction.tell({ kind: 'conversation-deleted', conversation: key })
+}
+
+async function removeRequest(transaction: Transaction, key: string): Promise<void> {
+  transaction.remove('conversations', key)
+  await clearRequest(transaction, key, await rowsOf(transaction, key), Number.POSITIVE_INFINITY)
+  forgetHeld(transaction, key)
+}
+
+/** Removes the messages that arrived until `untilMs`. @param rows all of the request, the oldest first */
+async function clearRequest(
+  transaction: Transaction,
+  key: string,
+  rows: readonly HistoryRow[],
+  untilMs: number,
+): Promise<void> {
+  const gone = rows.filter(({ arrivedAtMs }) => arrivedAtMs <= untilMs).reverse()
+  const staying = rows.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
+  const below = staying.length === 0 ? Number.MAX_SAFE_INTEGER : 0
+  rememberDeleted(transaction, gone)
+  await clearHistory(transaction, key, { gone, staying, below, untilMs })
+  // This stops downloads, which would otherwise store further chunks.
+  for (const row of gone) if (row.file !== undefined) emitRemoved(transaction, row)
 }
 
 /**
@@ -215,11 +245,7 @@ async function forgetUntil(
   if (later.length === 0) {
     await forget(parts, transaction, key)
   } else {
-    const gone = texts.filter((text) => !later.includes(text)).reverse()
-    for (const text of gone) {
-      for (const table of ['history', 'news'] as const) transaction.remove(table, text.key)
-    }
-    rememberDeleted(transaction, gone)
+    await clearRequest(transaction, key, texts, untilMs)
     const requestCharacters = later.reduce((sum, { text }) => sum + text.length, 0)
     const requestTexts = later.length
     transaction.put('conversations', { ...row, requestTexts, requestCharacters })
