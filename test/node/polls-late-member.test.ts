@@ -1,9 +1,10 @@
 /** A member that missed a poll's creation, and signing with shares of an absent member's key. */
 import t, { type Test } from 'tap'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
+import { forgoOpenPolls } from '../../node/polls/database.js'
 import { OwnKeys } from '../../node/polls/own-keys.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayMs } from '../../proto/basics/days.js'
+import { dayMs, dayOf } from '../../proto/basics/days.js'
 import { combineAnswers } from '../../proto/polls/blind-signatures.js'
 import { encodePollFile, encodePollHead, type PollFile } from '../../proto/polls/poll-file.js'
 import { labelBytes } from '../support/federation.js'
@@ -30,7 +31,7 @@ async function pollOfThree(t: Test) {
   await until(() => started.every((node) => node.status().names === 1), 'all know the name')
   const file = await openPoll([first, second, third], signedHead(started[0], olga, clock()))
   const keep = (one: PollFile) => late.ask({ kind: 'keep-poll', file: one })
-  return { time, file, keep, first, second, third, late, voter: new Voter(file, olga) }
+  return { started, time, file, keep, first, second, third, late, voter: new Voter(file, olga) }
 }
 
 t.test('a late member notes tickets, and helps to sign for an absent one', async (t) => {
@@ -57,6 +58,22 @@ t.test('a late member notes tickets, and helps to sign for an absent one', async
   t.strictSame(combineAnswers(shares), signed, 'all shares give the absent member’s answer')
   t.strictNotSame(combineAnswers(shares.slice(1)), signed, 'fewer do not')
   t.equal(combineAnswers([...shares, new Uint8Array(96)]), undefined)
+})
+
+t.test('a late member gives a name no second ticket, by a note or by a share', async (t) => {
+  const { file, keep, second, third, late, voter } = await pollOfThree(t)
+  expectKind(await keep(file), 'keep-poll')
+  const notes = await Promise.all([second, third, late].map((one, i) => voter.note(i + 1, one)))
+  const again = new Voter(file, voter.person)
+  matches(t, refusal(await again.draw(late)), { code: 'has-ballot' })
+  matches(t, refusal(await again.sign(late, notes, 0)), { code: 'bad-signature' })
+})
+
+t.test('a restored member does not join late, since it may have noted tickets', async (t) => {
+  const { started, file, keep, late, voter } = await pollOfThree(t)
+  for (const { paths } of started) forgoOpenPolls(paths.polls, dayOf(Date.now()))
+  matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })
+  matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
 })
 
 t.test('a late member joins a poll for as long as it can be counted', async (t) => {

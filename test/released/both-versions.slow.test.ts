@@ -16,6 +16,7 @@ import { requireInvitations } from './closed-door.js'
 import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
 import { downgradeHome, downgradeNode, downgradePage } from './go-back.js'
 import { startFederation } from './mixed-federation.js'
+import { voteAcross, voteAfterUpgrade } from './polls-across.js'
 import { replaceNodes } from './replace-nodes.js'
 import { shareHomes } from './shared-home.js'
 import { talkAcross } from './talk-across.js'
@@ -53,8 +54,15 @@ t.test('a federation upgrades from f24a687', async (t) => {
     Object.entries({ ann, ben, cleo, dan }).map(([name, user]) => user.register(name)),
   )
 
+  let polls: readonly string[] = []
   await t.test('nothing is lost while the nodes are replaced one by one', (t) =>
-    replaceNodes(t, federation, users),
+    replaceNodes(t, federation, users, async () => {
+      polls = await voteAcross(t, federation, earlier)
+    }),
+  )
+
+  await t.test('a poll that began during the upgrade goes on', (t) =>
+    voteAfterUpgrade(t, federation, polls),
   )
 
   await t.test('a home is upgraded, downgraded and upgraded again', async (t) => {

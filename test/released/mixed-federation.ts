@@ -5,13 +5,18 @@
 import { join } from 'node:path'
 import process from 'node:process'
 import type { Test } from 'tap'
+import type * as connecting from '../../client/core/connect.js'
+import type * as creating from '../../client/library/create-rookery.js'
+import type * as places from '../../client/library/homes/storage-location.js'
 import type { Rookery, RookeryOptions } from '../../client/library/index.js'
+import type * as listening from '../../client/library/listeners.js'
+import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { askStatus, isWell } from '../../tools/cluster/node-facts.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { run } from '../package/install.js'
 import { until } from '../support/until.js'
-import type { Version } from './earlier-version.js'
+import { importFrom, type Version } from './earlier-version.js'
 import { startMemoryMixnet } from './memory-mixnet.js'
 import { runNodeCommand } from './node-command.js'
 
@@ -33,6 +38,8 @@ export interface MixedFederation {
   nodeWithKey(key: Uint8Array): Promise<FederationNode>
   /** Opens a client, in memory unless `options` has a home. It is closed at the end of the test. */
   open(version: Version, options?: RookeryOptions): Promise<Rookery>
+  /** Opens a client that can vote, which one behind a nym-client cannot. It is closed at the end of the test. */
+  openVoter(version: Version): Promise<Rookery>
   /** Resolves when every node is healthy and all have the same names. */
   untilSynchronised(): Promise<void>
 }
@@ -75,13 +82,44 @@ export async function startFederation(t: Test, earlier: Version): Promise<MixedF
     t.teardown(() => rookery.close())
     return rookery
   }
+  const openVoter = async (version: Version) => {
+    const rookery = await openOnNetwork(version, mixnet.network, invite)
+    t.teardown(() => rookery.close())
+    return rookery
+  }
   const nodeWithKey = async (key: Uint8Array) => {
     for (const node of nodes) {
       if ((await askStatus(node.directory))?.nodeKey === bytesToHex(key)) return node
     }
     throw new Error('No running node has this key.')
   }
-  return { nodes, nodeWithKey, open, untilSynchronised }
+  return { nodes, nodeWithKey, open, openVoter, untilSynchronised }
+}
+
+async function openOnNetwork(
+  version: Version,
+  network: MemoryNetwork,
+  invite: string,
+): Promise<Rookery> {
+  const [{ connect }, { createRookery }, { forgetfulPlace }, { createListeners }] =
+    await Promise.all([
+      importFrom<typeof connecting>(version, 'client/core/connect.js'),
+      importFrom<typeof creating>(version, 'client/library/create-rookery.js'),
+      importFrom<typeof places>(version, 'client/library/homes/storage-location.js'),
+      importFrom<typeof listening>(version, 'client/library/listeners.js'),
+    ])
+  const place = forgetfulPlace()
+  const client = await connect({
+    invite,
+    openCarrier: (carrier) => network.open(carrier),
+    openSeparateCarrier: (carrier) => network.open(carrier),
+    keys: place.keys,
+    memory: place.memory,
+    nodeShareMs: timeoutMs / 4,
+  })
+  const { federationId } = client
+  const listeners = createListeners(() => {})
+  return createRookery({ place, client, federationId, options: { timeoutMs }, listeners })
 }
 
 function controlNode(

@@ -8,11 +8,15 @@ import { until } from '../support/until.js'
 import { currentVersion } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
 
-/** @param users four clients, each with a registered name */
+/**
+ * @param users four clients, each with a registered name
+ * @param halfway runs while two nodes of each version are up
+ */
 export async function replaceNodes(
   t: Test,
   federation: MixedFederation,
   users: readonly Rookery[],
+  halfway: () => Promise<void>,
 ): Promise<void> {
   const ledger = new Ledger()
   const listening = new AbortController()
@@ -29,6 +33,7 @@ export async function replaceNodes(
     }
     await Promise.all([nextRound(), restart()])
     await federation.untilSynchronised()
+    if (node === federation.nodes[1]) await halfway()
   }
   await until(() => ledger.underway === 0)
   listening.abort()
