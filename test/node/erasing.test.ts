@@ -18,11 +18,22 @@ function sweepTwice(database: { tidy(): boolean }): void {
   for (let sweeps = 0; sweeps < 2; ) if (!database.tidy()) sweeps += 1
 }
 
-t.test('sweeps erase the copies, and change no row or pointer map', async (t) => {
+t.test('sweeps erase the copies, and change no row', async (t) => {
   const { path, database, deleted, kept } = await withTraces(t)
   sweepTwice(database)
   t.equal(countTraces(path, deleted), 0)
   t.equal(hashOfSamples(database.sql), kept)
+  t.equal(database.sql.pragma('integrity_check', { simple: true }), 'ok')
+  database.close()
+})
+
+t.test('a pointer map that looks like a b-tree page stays as it is', async (t) => {
+  const database = openShelfDatabase(join(t.testdir(), 'shelf.sqlite'))
+  const insert = database.sql.prepare('INSERT INTO pieces VALUES (NULL, 1, ?, zeroblob(3000))')
+  // The second pointer map is page 822. With this many rows, it reads as an interior page with a gap of 188 bytes.
+  await database.write(() => Array.from({ length: 1_800 }, (_, number) => insert.run(number)))
+  sweepTwice(database)
+  database.sql.pragma('shrink_memory')
   t.equal(database.sql.pragma('integrity_check', { simple: true }), 'ok')
   database.close()
 })

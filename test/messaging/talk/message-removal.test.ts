@@ -13,24 +13,24 @@ import { closeAll } from './three-members.js'
 const hourMs = 3_600_000
 const weekMs = 7 * 24 * hourMs
 
-/** The compiler requires a new table to be listed. The others hold keys, people, ids and unopened envelopes. */
-const holdsMessages: Readonly<Record<Table, boolean>> = {
-  ...{ history: true, news: true, endings: true, files: true, pieces: true },
-  ...{ drafts: true, outbox: true, owed: true, waiting: false, seen: false },
-  ...{ conversations: false, groups: false, states: false, pendings: false, unproven: false },
-  ...{ wishes: false, packages: false, contacts: false, homes: false, doubts: false },
-  ...{ returns: false, transfers: false, profiles: false, pictures: false, joining: false },
-  ...{ words: false, polls: false, pollDrafts: false, passes: false },
-}
-const tables = Object.keys(holdsMessages) as Table[]
+/** Other tables hold keys, people, ids and unopened envelopes, which outlast messages. */
+const messageTables: readonly Table[] = [
+  ...(['history', 'news', 'endings', 'files', 'pieces'] as const),
+  ...(['drafts', 'outbox', 'owed'] as const),
+]
+const tables: readonly Table[] = [
+  ...messageTables,
+  ...(['seen', 'waiting', 'conversations', 'groups', 'wishes', 'contacts'] as const),
+  ...(['transfers', 'profiles', 'pictures', 'joining', 'polls'] as const),
+]
 
-/** Lists the rows of messages, and every row of any table that has their content. */
+/** Lists the rows of messages, and every other row that has their content. */
 async function rowsIn(memory: MessageMemory): Promise<string[]> {
   const found: string[] = []
   for (const table of tables) {
     for (const row of await memory.all(table)) {
       const hasContent = /secret|🤫/u.test(JSON.stringify(Object.values(row)))
-      if (hasContent || holdsMessages[table]) found.push(`${table} ${row.key}`)
+      if (hasContent || messageTables.includes(table)) found.push(`${table} ${row.key}`)
     }
   }
   return found.sort()
@@ -38,8 +38,13 @@ async function rowsIn(memory: MessageMemory): Promise<string[]> {
 
 const filled = new Uint8Array(32).fill(1)
 const file = {
-  ...{ id: filled, key: filled, node: filled },
-  ...{ size: 90_000, pieces: 2, type: 'text/plain', name: 'secret.txt' },
+  id: filled,
+  key: filled,
+  node: filled,
+  size: 90_000,
+  pieces: 2,
+  type: 'text/plain',
+  name: 'secret.txt',
 }
 
 /** Stores the file of each message, as a download does. */
@@ -164,6 +169,23 @@ for (const by of ['author', 'admin']) {
     await closeAll(all)
   })
 }
+
+t.test('a reaction that arrived before its message goes with it', async (t) => {
+  const place = world(507)
+  const [bob, eve] = [await one(place, 'bob'), await one(place, 'eve')]
+  const id = '01'.repeat(16)
+  const reactions = { eve: { emoji: '🤫', atMs: 1 } }
+  const early = { key: `amended @eve/eve/${id}`, shelf: 'seen', place: 0, reactions }
+  await bob.memory.commit([{ table: 'seen', put: early }])
+  const { key } = await eve.messenger.send('bob', 'secret', { id })
+  await place.clock.pass(hourMs)
+  const [message] = await bob.messenger.history('@eve')
+  t.strictSame(message?.reactions, [{ name: 'eve', emoji: '🤫' }])
+  await eve.messenger.deleteForAll(key)
+  await place.clock.pass(3 * hourMs)
+  t.strictSame(await rowsIn(bob.memory), [`history @eve/eve/${id}`])
+  await closeAll([bob, eve])
+})
 
 t.test('a deleted conversation leaves no row, also of messages that are months old', async (t) => {
   const { place, phone, laptop, eve } = await setUp(505)

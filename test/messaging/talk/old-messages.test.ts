@@ -193,6 +193,24 @@ t.test('what its writer says himself counts more than what was brought before', 
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
+t.test('a message that is brought again as deleted loses its file', async (t) => {
+  const place = world(930)
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const keys = { id: bytes(32), key: bytes(32), node: bytes(32) }
+  const file = { ...keys, size: 9, pieces: 1, type: 'text/plain', name: 'a.txt' }
+  const { key } = await alice.messenger.send('bob', 'one', { file })
+  await place.clock.pass(hourMs)
+  const laptop = await listed(place, alice)
+  await bring(alice, laptop)
+  const row = { key, pieces: 1, keptAtMs: 0, isLeaving: false }
+  await laptop.memory.commit([{ table: 'files', put: row }])
+  await alice.messenger.deleteForAll(key)
+  await bring(alice, laptop)
+  t.strictSame(await laptop.memory.all('files'), [])
+  matches(t, laptop.events.at(-1), { kind: 'message-changed', message: { key, note: 'deleted' } })
+  for (const each of [alice, bob, laptop]) await each.messenger.close()
+})
+
 t.test('old messages that disappear do so on the new device, too', async (t) => {
   const place = world(903)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
