@@ -28,10 +28,10 @@ import type {
   Profile,
 } from './events.js'
 import { noteRead, rememberLastRead } from './groups/absence.js'
-import { updateCapabilities } from './groups/capability-updates.js'
 import type { GroupOptions } from './groups/change-group.js'
 import type { LinkChange } from './groups/group-link.js'
 import { keySupply } from './groups/key-packages.js'
+import { scheduleLeafUpdates } from './groups/leaf-updates.js'
 import type { RoleChange } from './groups/role-changes.js'
 import { followAnswer } from './groups/unknown-members.js'
 import { retryNow } from './outgoing/retry-now.js'
@@ -273,7 +273,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   const homes = watchHomes(parts, opened, tell)
   await transactions.step(async (transaction) => {
     goOn(parts, transaction)
-    await updateCapabilities(parts, transaction)
+    await scheduleLeafUpdates(parts, transaction)
   })
   poke = () => workers.poke()
   poke()

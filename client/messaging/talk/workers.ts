@@ -7,6 +7,7 @@ import { dueProofs, runProofs } from './groups/commit-proofs.js'
 import { dueDoubts, runDoubts } from './groups/doubts.js'
 import { dueUnanswered, runUnanswered } from './groups/joining.js'
 import { dueKnocks, runKnocks } from './groups/knocks.js'
+import { dueLeafUpdates, runLeafUpdate } from './groups/leaf-updates.js'
 import { dueDrafts, runDrafts } from './groups/new-pair.js'
 import { dueChanges, runChanges } from './groups/own-commits.js'
 import { dueSuccessions, runSuccessions } from './groups/role-changes.js'
@@ -41,6 +42,7 @@ const kinds: readonly Kind[] = [
   { runningMax: 4, due: dueChanges, run: runChanges },
   { runningMax: 1, due: dueRemovals, run: runRemovals },
   { runningMax: 1, due: dueSuccessors, run: runSuccessors },
+  { runningMax: 1, due: dueLeafUpdates, run: runLeafUpdate },
   { runningMax: 1, due: dueDoubts, run: runDoubts },
   { runningMax: 1, due: dueReceipts, run: runReceipts },
   { runningMax: 1, due: dueAddresses, run: runAddresses },

@@ -151,7 +151,8 @@ t.test(
     // The invitation of carol has expired, the text has not.
     await clock.pass(5 * dayMs)
     await carol.open()
-    await clock.pass(3_600_000)
+    // By now alice asks the home node only every three to six hours.
+    await clock.pass(6 * 3_600_000)
     matches(t, await stateAtCarol(), { state: 'delivered', reason: /not yet by 'carol'/ })
     await alice.messenger.leave(group)
     await clock.pass(4 * dayMs)

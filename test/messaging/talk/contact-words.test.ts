@@ -31,9 +31,13 @@ t.test('whoever is written to can get through', async (t) => {
   ]
   const first = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Tea?'))
   t.notOk(first.includes(true), 'bob does not know her yet')
+  // His first leaf update follows the acceptance, and is repeated with his first text.
+  await bob.messenger.acceptRequest('@alice')
   await clock.pass(hourMs)
   const answer = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'At five'))
-  t.strictSame(answer, [true])
+  t.strictSame(answer, [true, true], 'the text, and a repeat of his leaf update')
+  // Her receipt leaves in this time, and is not counted below.
+  await clock.pass(hourMs)
   const next = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Fine'))
   t.strictSame(next, [true])
   await alice.messenger.block('bob')
@@ -82,6 +86,8 @@ t.test('a flood that uses the word brings a new one, and friends hear of it', as
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
+  // His first leaf update follows the acceptance, and is repeated with his first text.
+  await bob.messenger.acceptRequest('@alice')
   const numbers = () => (office.words.get('alice') ?? []).map(({ number }) => number)
   t.strictSame(numbers(), [1])
   office.flooded.add('alice')
@@ -90,7 +96,7 @@ t.test('a flood that uses the word brings a new one, and friends hear of it', as
   await clock.pass(6 * dayMs)
   t.strictSame(numbers(), [2, 1])
   const before = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'Yes'))
-  t.strictSame(before, [true], 'the one before still counts')
+  t.strictSame(before, [true, true], 'the one before still counts')
   office.flooded.delete('alice')
   await alice.messenger.send('bob', 'At five')
   await clock.pass(hourMs)

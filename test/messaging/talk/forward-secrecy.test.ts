@@ -1,4 +1,4 @@
-/** Checks which recorded envelopes a thief can decrypt with a stolen home, and when a last-resort key package is deleted. */
+/** Checks which recorded envelopes a thief can decrypt with a stolen home, and when devices replace their keys. */
 import t from 'tap'
 import { decodeContent } from '../../../client/messaging/content/content.js'
 import { decodeInner } from '../../../client/messaging/content/envelope-content.js'
@@ -13,7 +13,8 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { Device, federationId, one, register, type World, world } from './people.js'
 
 const minuteMs = 60_000
-const dayMs = 86_400_000
+const hourMs = 60 * minuteMs
+const dayMs = 24 * hourMs
 
 /** Returns a person whose one-time key packages are used up, and a function that copies the home as a thief would. */
 async function victim(place: World, name: string) {
@@ -59,10 +60,12 @@ async function stealHome(
   }
 }
 
+const epochsOf = async ({ memory }: Device) =>
+  (await memory.all('groups')).map(({ epoch }) => epoch)
 const lastResortsOf = async ({ memory }: Device) =>
   (await memory.all('packages')).filter(({ isLastResort }) => isLastResort)
 
-t.test('a chat that began with the last resort is closed to a thief after a month', async (t) => {
+t.test('a chat that began with the last resort is closed to a thief, step by step', async (t) => {
   const place = world(701)
   const alice = await one(place, 'alice')
   const { device: bob, steal } = await victim(place, 'bob')
@@ -72,13 +75,19 @@ t.test('a chat that began with the last resort is closed to a thief after a mont
   }
   await write('first', minuteMs)
   await bob.messenger.acceptRequest('@alice')
-  await write('second', 27 * dayMs)
-  const beforeDeletion = await steal()
-  t.strictSame(await beforeDeletion(), ['first', 'second'], 'Welcomes may still be on their way')
-  await write('third', 4 * dayMs)
+  const beforeUpdate = await steal()
+  await place.clock.pass(26 * minuteMs)
+  await write('second', hourMs)
+  const afterUpdate = await steal()
+  await write('third', 28 * dayMs)
+  await write('fourth', hourMs)
+  await write('fifth', 3 * dayMs)
   const afterDeletion = await steal()
-  t.strictSame(await afterDeletion(), [])
-  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third'])
+
+  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
+  t.strictSame(await beforeUpdate(), ['first'], 'the first update locks an early thief out')
+  t.strictSame(await afterUpdate(), ['first', 'third'], 'the monthly update locks a later one out')
+  t.strictSame(await afterDeletion(), [], 'the secret of the last resort is gone')
   t.strictSame([alice.warnings(), bob.warnings()], [[], []])
 })
 
@@ -153,4 +162,44 @@ t.test('strangers cause at most one new last resort a day', async (t) => {
     (await lastResortsOf(bob)).map(({ isUsed }) => isUsed),
     [true, true],
   )
+})
+
+t.test('a request and a blocked name see no commit', async (t) => {
+  const place = world(705)
+  const bob = await one(place, 'bob')
+  await (await one(place, 'mallory')).messenger.send('bob', 'hi')
+  await (await one(place, 'trudy')).messenger.send('bob', 'hi')
+  await place.clock.pass(minuteMs)
+  await bob.messenger.acceptRequest('@trudy')
+  await bob.messenger.block('trudy')
+  await place.clock.pass(dayMs)
+  t.strictSame(await epochsOf(bob), [1, 1])
+  await bob.messenger.acceptRequest('@mallory')
+  await place.clock.pass(minuteMs)
+  t.strictSame((await epochsOf(bob)).sort(), [1, 2], 'the update follows the acceptance')
+})
+
+t.test('each member updates after joining, then monthly while it is in use', async (t) => {
+  const place = world(706)
+  const alice = await one(place, 'alice')
+  const others = [await one(place, 'bob'), await one(place, 'carol')]
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  await place.clock.pass(minuteMs)
+  for (const { messenger } of others) await messenger.acceptRequest(key)
+  await place.clock.pass(36 * minuteMs)
+  t.strictSame(await epochsOf(alice), [3])
+  const write = async (text: string, thenMs: number) => {
+    await alice.messenger.sendGroup(key, text)
+    await place.clock.pass(thenMs)
+    return epochsOf(alice)
+  }
+  t.strictSame(await write('one', 20 * dayMs), [3], 'nothing is due before three weeks')
+  await place.clock.pass(9 * dayMs)
+  t.strictSame(await epochsOf(alice), [6], 'also the members who only read')
+  await place.clock.pass(40 * dayMs)
+  t.strictSame(await epochsOf(alice), [6], 'a silent conversation is left alone')
+  t.strictSame(await write('two', 2 * hourMs), [9], 'until the next message')
+  for (const device of others) t.strictSame(await device.texts(key), ['one', 'two'])
+  for (const device of others) await device.messenger.close()
+  t.strictSame(await write('three', 30 * dayMs), [9], 'nobody has answered')
 })

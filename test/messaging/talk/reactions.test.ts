@@ -28,6 +28,10 @@ t.test('a reaction comes to all devices, is changed and taken back', async (t) =
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   await laptop.messenger.acceptRequest('@alice')
+  // Bob's first leaf updates leave in this time, and alice's next text confirms them. They are not counted below.
+  await clock.pass(hourMs)
+  await alice.messenger.send('bob', 'At five?')
+  await clock.pass(hourMs)
   const { key } = await textOf(laptop, '@alice', 'Tea?')
   const react = (emoji: string) => laptop.messenger.react(key, emoji)
   const toAlice = () => office.accepted.filter(({ recipient }) => recipient === 'alice').length
@@ -49,7 +53,7 @@ t.test('a reaction comes to all devices, is changed and taken back', async (t) =
   await clock.pass(hourMs)
   t.strictSame(await seen(), [['alice ❤️'], ['alice ❤️'], ['alice ❤️']])
   t.ok(alice.events.some(({ kind }) => kind === 'message-changed'))
-  t.equal((await alice.messenger.history('@bob')).length, 1, 'no reaction is a message')
+  t.equal((await alice.messenger.history('@bob')).length, 2, 'no reaction is a message')
 
   await react('👀')
   await laptop.messenger.hurry()
@@ -132,6 +136,8 @@ t.test('an earlier program gets none', async (t) => {
   const group = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)
   for (const device of [bob, carol]) await device.messenger.acceptRequest(group)
+  // Bob's first leaf update leaves in this time, and alice's text confirms it.
+  await clock.pass(hourMs)
   await alice.messenger.sendGroup(group, 'Tea?')
   await clock.pass(hourMs)
   const toCarol = () => office.accepted.filter(({ recipient }) => recipient === 'carol').length

@@ -82,6 +82,8 @@ t.test('who looks at a conversation asks what became of its texts', async (t) =>
 t.test('a receipt of a member writes its keys and states, and not the whole group', async (t) => {
   const place = world(73)
   const { alice, bob, carol, key } = await three(place)
+  // The first leaf updates write the whole group, and are over in this time.
+  await place.clock.pass(hourMs)
   const sayAndHear = async (text: string) => {
     const { key: said } = await alice.messenger.sendGroup(key, text)
     const areConfirmed = async () => {

@@ -94,6 +94,8 @@ t.test(
     const { clock, office } = place
     const { alice, bob, carol, key } = await three(place)
     const dave = await one(place, 'dave')
+    // Bob's first leaf update is over by then. Otherwise the sequencer would answer it with the change that he misses.
+    await clock.pass(hourMs)
     // Bob misses a change, and the node that could show it to him is off.
     office.swallowed.add('bob')
     await alice.messenger.invite(key, ['dave'])

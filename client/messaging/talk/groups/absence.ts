@@ -5,10 +5,8 @@
  * (`doubts.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { livingGroups, putChange } from '../records/pending-changes.js'
-import { smallGroupMax } from '../state/limits.js'
+import { livingGroups } from '../records/pending-changes.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
-import { drawnBelow } from '../state/timings.js'
 import { putDoubt } from './doubts.js'
 
 /** Of the row that stands for every home node before such rows were kept. */
@@ -18,12 +16,9 @@ const notedMs = 3_600_000
 /** Clocks of nodes differ by less. */
 const backMs = 86_400_000
 
-/**
- * What is known from an earlier version: that we were there when the newest message came. Its groups do not know yet what
- * our program can do by now. The next renewal of our keys tells them; in small ones that is soon.
- */
+/** Older clients did not record when they read the mailbox, so the arrival of the newest message stands in for that. */
 export async function rememberLastRead(parts: MessengerParts): Promise<void> {
-  const { transactions, timeMs, timings, random, name } = parts
+  const { transactions, timeMs } = parts
   if (transactions.list('homes').length > 0) return
   const arrivals = [0]
   for (const { key } of transactions.list('conversations')) {
@@ -34,11 +29,6 @@ export async function rememberLastRead(parts: MessengerParts): Promise<void> {
   const readAtMs = newestMs === 0 ? timeMs() : newestMs
   await transactions.step(async (transaction) => {
     transaction.put('homes', { key: anyHome, readAtMs })
-    for (const { key, members } of livingGroups(transaction)) {
-      if (members.length > smallGroupMax) continue
-      const delayMs = drawnBelow(timings.renewalSpreadMs, random)
-      putChange(parts, transaction, key, { want: 'refresh', name, delayMs })
-    }
   })
 }
 

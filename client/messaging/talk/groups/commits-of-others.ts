@@ -20,9 +20,10 @@ import type { Admission } from './admissions.js'
 import { repeatAnnouncements } from './announced-removals.js'
 import { openOrdered } from './commit-order.js'
 import { departureOf, followDepartures } from './departures.js'
-import { fallBehind } from './doubts.js'
+import { fallBehind, postponeDoubt } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { settleKnocks } from './knocks.js'
+import { keepUpdate, pruneUpdates } from './missed-updates.js'
 import { resendToNewDevices } from './new-devices.js'
 import { isAdmin, may } from './permissions.js'
 import { noteReturns } from './rejoin-requests.js'
@@ -31,12 +32,16 @@ import { followRoles, sendMissedRoles } from './role-effects.js'
 
 export type Commit = Extract<Received, { kind: 'commit' }>
 
-/** @throws NotAsked */
+/**
+ * @param message the commit's bytes, which are kept for absent members if it changes no membership
+ * @throws NotAsked
+ */
 export async function takeCommit(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
   received: Commit,
+  message?: Uint8Array,
 ): Promise<void> {
   dropCommits(transaction, before.key)
   if (received.isSelfRenewed) return awaitWelcome(parts, transaction, before.key)
@@ -65,6 +70,10 @@ export async function takeCommit(
     })
     return
   }
+  pruneUpdates(transaction, after.key, after.epoch - 1)
+  if (message !== undefined && received.added.length + received.removed.length === 0)
+    keepUpdate(parts, transaction, before, message, received.committer)
+  postponeDoubt(parts, transaction, after.key)
   const departure = departureOf(parts, transaction, before, after, received)
   const explained = followDepartures(parts, transaction, before, after, departure)
   noteMembers(parts, transaction, received.committer.name, before, after, explained)
@@ -182,7 +191,7 @@ export async function takeConflict(
       giveUpChange(parts, transaction, change, sentence)
     } else transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, 0) })
   }
-  if (received?.kind === 'commit') return takeCommit(parts, transaction, row, received)
+  if (received?.kind === 'commit') return takeCommit(parts, transaction, row, received, winner)
   // Ours, whose outcome we no longer have; or one of another branch, which a member follows who can add us again.
   fallBehind(parts, transaction, row.key)
 }

@@ -4,14 +4,14 @@
  * state, none of our changes is made on it.
  *
  * If it is behind, the node that orders the group's changes may still show the missing ones, one after the other. If that
- * node has forgotten them, a member adds us again. A pair is made anew.
+ * node has forgotten them, a member repeats them (`missed-updates.ts`) or adds us again. Failing that, a pair is made anew.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
-import type { Group, Member } from '../../mls/group.js'
+import type { Member } from '../../mls/group.js'
 import { knowsTextStates } from '../../mls/versions.js'
 import { putLetters } from '../outgoing/letters.js'
 import { queueRow, queueText } from '../outgoing/outgoing-messages.js'
@@ -87,7 +87,15 @@ export function fallBehind(parts: MessengerParts, transaction: Transaction, key:
   const doubt = transaction.find('doubts', key)
   if (doubt === undefined) return
   const dueAtMs = parts.clock.nowMs()
-  transaction.put('doubts', { ...doubt, isForgotten: true, attempts: 0, dueAtMs })
+  const forgottenEpoch = transaction.find('groups', key)?.epoch
+  transaction.put('doubts', { ...doubt, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
+}
+
+/** A missed commit has arrived after all. The state is judged again once those behind it have had time to arrive. */
+export function postponeDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
+  const doubt = transaction.find('doubts', key)
+  if (!doubt?.isForgotten) return
+  transaction.put('doubts', { ...doubt, dueAtMs: parts.clock.nowMs() + parts.timings.turnMs })
 }
 
 /** The state of the group is current: its changes go on. */
@@ -221,6 +229,10 @@ async function workOff(
     dropChanges(transaction, key)
     return undefined
   }
+  if (doubt.isForgotten && (doubt.forgottenEpoch ?? group.epoch) < group.epoch) {
+    transaction.put('doubts', { ...doubt, isForgotten: false, attempts: 0 })
+    return undefined
+  }
   const attempts = doubt.attempts + 1
   const delayMs = backoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, parts.random)
   // A clock was wrong that is in the future.
@@ -238,7 +250,8 @@ async function workOff(
     return undefined
   }
   const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
-  if (doubt.isForgotten && isPair) return group.conversation
+  if (doubt.isForgotten && isPair && !(await awaitsUpdates(parts, transaction, group, next)))
+    return group.conversation
   if (!doubt.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
     // Nobody answers, and nothing says that we are behind. Our own changes do not wait for ever.
     settleDoubt(parts, transaction, key)
@@ -248,6 +261,34 @@ async function workOff(
   return undefined
 }
 
+/**
+ * Whether a direct conversation is kept for now, because the messages that wait can be read once another device repeats the missed
+ * updates. A message of ours that may be unreadable there waits for one request only.
+ */
+async function awaitsUpdates(
+  parts: MessengerParts,
+  transaction: Transaction,
+  row: GroupRow,
+  { sinceMs, attempts }: DoubtRow,
+): Promise<boolean> {
+  if (!transaction.list('waiting').some(({ group }) => group === row.key)) return false
+  const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
+  if (attempts > 1 && (isWriting || parts.timeMs() - sinceMs > parts.timings.doubtMs)) return false
+  return (await answeringLeaves(parts, transaction, row)).length > 0
+}
+
+/** Returns the other devices whose clients answer requests. */
+async function answeringLeaves(
+  parts: MessengerParts,
+  transaction: Transaction,
+  { key, members, ownLeaf }: GroupRow,
+): Promise<LeafRow[]> {
+  const group = await openGroup(parts, transaction, key)
+  return members.filter(
+    ({ leafIndex }) => leafIndex !== ownLeaf && knowsTextStates(group, leafIndex),
+  )
+}
+
 /** Asks some members, others each time. */
 async function ask(
   parts: MessengerParts,
@@ -255,10 +296,8 @@ async function ask(
   row: GroupRow,
   doubt: DoubtRow,
 ): Promise<void> {
-  const group = await openGroup(parts, transaction, row.key)
-  const others = row.members.filter(({ leafIndex }) => leafIndex !== row.ownLeaf)
-  const able = others.filter(({ leafIndex }) => knowsTextStates(group, leafIndex))
-  if (able.length > 0) return request(parts, transaction, row, group, doubt, able)
+  const able = await answeringLeaves(parts, transaction, row)
+  if (able.length > 0) return request(parts, transaction, row, doubt, able)
   if (!doubt.isForgotten) return resend(parts, transaction, row)
   if (doubt.attempts > 1) return
   transaction.tell({
@@ -274,7 +313,6 @@ async function request(
   parts: MessengerParts,
   transaction: Transaction,
   row: GroupRow,
-  group: Group,
   doubt: DoubtRow,
   able: readonly LeafRow[],
 ): Promise<void> {
@@ -283,7 +321,7 @@ async function request(
     id: random(messageIdBytes),
     groupId: hexToBytes(row.key),
     epoch: row.epoch,
-    epochAuthenticator: epochAuthenticator(group),
+    epochAuthenticator: epochAuthenticator(await openGroup(parts, transaction, row.key)),
     name,
     deviceKey: engine.deviceKey,
     sentAtMs: timeMs(),

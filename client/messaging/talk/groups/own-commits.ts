@@ -9,7 +9,7 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { type Change, commit, copiedKeyOf } from '../../mls/committing.js'
-import { decodeGroup, encodeGroup, forget } from '../../mls/group.js'
+import { decodeGroup, describe, encodeGroup, forget } from '../../mls/group.js'
 import { replaceInvitations } from '../outgoing/invitations.js'
 import { putLetters, putSpare } from '../outgoing/letters.js'
 import { tellNewOwnDevices } from '../outgoing/own-devices.js'
@@ -17,7 +17,7 @@ import { resendToReturned } from '../outgoing/repeats.js'
 import { pinContact } from '../records/contacts.js'
 import { hasKey, keepGroup, openGroup } from '../records/group-states.js'
 import { isRemoved } from '../records/membership.js'
-import { giveUpChange } from '../records/pending-changes.js'
+import { giveUpChange, isOnlyUpdating } from '../records/pending-changes.js'
 import { commitTriesMax } from '../state/limits.js'
 import {
   callDeadline,
@@ -41,7 +41,9 @@ import { noteMembers, takeConflict } from './commits-of-others.js'
 import { followDepartures, isOnlyUnlisted } from './departures.js'
 import { fallBehind, isBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
+import { nextLeafUpdate } from './leaf-updates.js'
 import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
+import { keepUpdate, pruneUpdates } from './missed-updates.js'
 import { resendToNewDevices } from './new-devices.js'
 import { type Addable, byName, packagesOfName } from './new-group.js'
 import { isCommitAllowed } from './permissions.js'
@@ -299,7 +301,14 @@ async function takeOwnCommit(
   const next = decodeGroup(parts.engine, pending.next)
   transaction.remove('pendings', pending.key)
   transaction.put('unproven', await ownUnprovenOf(parts, transaction, before, pending))
-  const after = keepGroup(transaction, next, { ...before, encrypted: 0 })
+  const { added } = pending
+  const isRemoving = describe(next).members.length < before.members.length + added.length
+  // A commit that only adds members keeps our leaf.
+  const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(parts) }
+  const after = keepGroup(transaction, next, { ...before, encrypted: 0, ...schedule })
+  pruneUpdates(transaction, before.key, before.epoch)
+  if (!isRemoving && added.length === 0)
+    keepUpdate(parts, transaction, before, pending.commit, parts.engine)
   forget(current)
   const departure = { unlisted: pending.unlisted ?? [], mayReturn: true }
   const explained = followDepartures(parts, transaction, before, after, departure)
@@ -371,14 +380,17 @@ async function putOffPending(
   await parts.transactions.step(async (transaction) => {
     const current = transaction.find('pendings', pending.key)
     if (current === undefined || !equalBytes(current.messageId, pending.messageId)) return
-    const attempts = current.attempts + 1
+    // The warning is kept for the time when a change of the user waits.
+    const isQuiet = isOnlyUpdating(transaction, pending.key)
+    const tried = current.attempts + 1
+    const attempts = isQuiet ? Math.min(tried, commitTriesMax - 1) : tried
     // A sequencer that refuses for good is still asked now and then: it may have been wrong.
     const dueAtMs = isWorthRepeating
       ? repeatAtMs(parts, attempts)
       : parts.clock.nowMs() + parts.timings.checkMaxMs
     const { silentSinceMs: sinceMs } = pending
     transaction.put('pendings', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
-    if (isWorthRepeating && attempts !== commitTriesMax) return
+    if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
     const conversation = transaction.find('groups', pending.key)?.conversation
     transaction.tell({
       kind: 'warning',

@@ -27,6 +27,8 @@ import { decline } from './declining.js'
 import { comeBack, putDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { consumeKeyPackage } from './key-packages.js'
+import { firstLeafUpdate } from './leaf-updates.js'
+import { pruneUpdates } from './missed-updates.js'
 import { resendInNewPair } from './new-devices.js'
 import { isAdmin, isLongInDoubt, recordNewAdmins } from './permissions.js'
 
@@ -90,7 +92,8 @@ async function follow(
   const { unchecked } = joined
   const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinContact(parts, transaction, name)
-  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked }
+  const leafUpdate = firstLeafUpdate(parts, facts.members.length)
+  const fresh = { isConfirmed: false, isSuperseded: false, encrypted: 0, unchecked, leafUpdate }
   if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
     const conversation = conversationKey(parts, facts)
     if (facts.kind === 'pair' && known === undefined) {
@@ -117,6 +120,8 @@ async function follow(
     await supersede(parts, transaction, conversation, key, facts.creatorName)
   const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
   forgetRemovals(transaction, group)
+  // Commits from before the Welcome may belong to another branch.
+  pruneUpdates(transaction, key, 0)
   if (before !== undefined && inviter !== parts.name)
     recordNewAdmins(transaction, known, group, arrivedAtMs)
   // A device that comes to a group that its name is in already has not seen what was said before.

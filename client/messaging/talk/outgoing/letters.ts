@@ -90,7 +90,7 @@ export async function putLetters(
       group,
       isExpendable,
       ...part,
-      ...(text !== undefined && { text }),
+      ...(text !== undefined && { text, epoch: transaction.find('groups', group)?.epoch }),
       ...(isInvitation && {
         invited: keys,
         invitedAtMs: mailing.invitedAtMs?.get(recipient) ?? parts.timeMs(),

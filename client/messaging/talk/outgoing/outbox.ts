@@ -188,6 +188,7 @@ async function takePosted(
     stage: 'taken',
     attempts: 0,
     takenBy: node,
+    postedAtMs: parts.timeMs(),
     untilMs: keptUntilMs,
     // What lies in a mailbox need not be sent again.
     envelope: isStored ? new Uint8Array() : row.envelope,

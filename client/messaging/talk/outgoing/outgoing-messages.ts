@@ -8,6 +8,7 @@ import { undeliveredReasons } from '../../mail/undelivered-reasons.js'
 import type { Group } from '../../mls/group.js'
 import { encrypt } from '../../mls/messages.js'
 import { takesWholeTexts } from '../../mls/versions.js'
+import { repeatOwnUpdates } from '../groups/missed-updates.js'
 import { dropDeliveries } from '../records/amendments.js'
 import {
   hasKey,
@@ -80,6 +81,8 @@ export async function queueContent(
     ...(delayMs && { delayMs }),
   }
   await putLetters(parts, transaction, mailing)
+  if (!isExpendable && names.some((name) => name !== parts.name))
+    await repeatOwnUpdates(parts, transaction, transaction.find('groups', group.key) ?? group)
 }
 
 /** Returns the recipients without names whose removal is announced. A message that still waited for one of them fails. */

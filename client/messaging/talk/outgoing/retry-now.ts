@@ -3,6 +3,7 @@
  * again, or while a user waits.
  */
 
+import { isOnlyUpdating } from '../records/pending-changes.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ForUnready } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
@@ -37,6 +38,8 @@ export function retryNow(
     transaction.put('outbox', { ...row, ...anew(row) })
   }
   for (const row of transaction.list('pendings')) {
+    // A command would wait for it before it ends, each time, while the sequencer is down.
+    if (isOnlyUpdating(transaction, row.key)) continue
     if (isMeant(row, conversationOf(row.key))) transaction.put('pendings', { ...row, ...anew(row) })
   }
 }

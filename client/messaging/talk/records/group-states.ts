@@ -29,7 +29,7 @@ export async function openGroup(
 
 export type GroupMarks = Pick<
   GroupRow,
-  'conversation' | 'isConfirmed' | 'isSuperseded' | 'encrypted' | 'unchecked'
+  'conversation' | 'isConfirmed' | 'isSuperseded' | 'encrypted' | 'unchecked' | 'leafUpdate'
 >
 
 /** Keeps a group after a message of a member, which has changed no more than the keys of that. Nobody may use this state again. */
@@ -81,6 +81,7 @@ function putGroup(
     ...(unchecked.length > 0 && { unchecked }),
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
+    ...(marks.leafUpdate && { leafUpdate: marks.leafUpdate }),
   }
   transaction.put('states', { key: row.key, state })
   // Most messages change nothing else.

@@ -59,6 +59,11 @@ export function isRemovalQueued(reading: Reading, group: string, name: string): 
   return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
 }
 
+/** Whether no change but a leaf update waits in the group. The user has not asked for that, and nothing else depends on it. */
+export function isOnlyUpdating(reading: Reading, key: string): boolean {
+  return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
+}
+
 /** Removes a change that cannot be made, and says so. @param reason a sentence */
 export function giveUpChange(
   parts: MessengerParts,

@@ -45,8 +45,8 @@ export const unprovenMax = 16
 export const commitTriesMax = 30
 /** A device renews its keys after so many messages, so that whoever missed most of them can still read on. */
 export const encryptedMax = 500
-/** Devices of a group in which each renews its keys after an update: in larger ones that would be too many letters. */
-export const smallGroupMax = 16
+/** Leaf updates of this many epochs are kept for members who were away. A member who has missed more is added again. */
+export const keptUpdatesMax = 32
 /** So many times, for a minute or two, messages that wait are read before members are asked. */
 export const readingTriesMax = 6
 /** Members who are asked at once whether we still follow a group; others are asked later. */

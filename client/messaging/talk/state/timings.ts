@@ -71,7 +71,7 @@ export interface Timings {
   readonly wantedMaxMs: number
   /** Then our changes of a group go on, although nobody has said that we still follow it. */
   readonly doubtMs: number
-  /** After an update, keys are renewed in all small groups within this time, not at once. */
+  /** Leaves that an older client has made are replaced within this time, not all at once. */
   readonly renewalSpreadMs: number
   /** A node that orders changes and has been silent for so long is taken for gone: the conversation moves to a new group. */
   readonly goneMs: number

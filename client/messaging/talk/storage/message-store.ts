@@ -312,6 +312,8 @@ export interface GroupRow extends Row {
   readonly isSuperseded: boolean
   /** Messages that this device encrypted since it last renewed its keys. */
   readonly encrypted: number
+  /** When this device next replaces its leaf key (`../groups/leaf-updates.ts`). Until `isReady`, it waits for a message of another name. */
+  readonly leafUpdate?: { readonly dueAtMs: number; readonly isReady: boolean }
 }
 
 /** Secret: `encodeGroup` of the engine. */
@@ -409,6 +411,10 @@ export interface DraftRow extends Row, ForUnready {
 }
 
 export interface OutboxRow extends Row, LetterPart, ForUnready {
+  /** The epoch for which its text was encrypted. */
+  readonly epoch?: number | undefined
+  /** When a node accepted it, by the nodes' clocks. */
+  readonly postedAtMs?: number
   /** The letter's queue, whose letters leave one after the other. */
   readonly lane: string
   readonly recipient: string
@@ -543,6 +549,8 @@ export interface DoubtRow extends Row {
   readonly asked: readonly Uint8Array[]
   /** We miss changes, and the node that orders them has forgotten them. */
   readonly isForgotten: boolean
+  /** Our epoch when we learned that. A member may repeat the missing commits. */
+  readonly forgottenEpoch?: number | undefined
   readonly attempts: number
   readonly dueAtMs: number
 }
@@ -551,6 +559,14 @@ export interface DoubtRow extends Row {
 export interface ReturnRow extends Row {
   /** Requests that are not later than this are over. */
   readonly atMs: number
+  /** Only in rows of `../groups/missed-updates.ts`: a leaf update that is kept for absent members. */
+  readonly commit?: Uint8Array
+  /** The key of the device that made that update. */
+  readonly committer?: Uint8Array
+  /** When that update was last repeated, by this device's clock. Absent unless it is of our name, and unconfirmed. */
+  readonly repeatedAtMs?: number
+  /** The epoch to which the updates lead that a device was sent. */
+  readonly epoch?: number
 }
 
 /** A letter that was taken. Place: its number. */

@@ -20,6 +20,7 @@ import { takeRemovalNotice } from '../groups/removals.js'
 import { noteRefusedCommit } from '../groups/role-effects.js'
 import { askOwnDevices } from '../groups/unknown-groups.js'
 import { takeWelcome } from '../groups/welcomes.js'
+import { resendOutdated } from '../outgoing/repeats.js'
 import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
 import { arrivalOf, putNote } from '../records/history.js'
 import { putChange } from '../records/pending-changes.js'
@@ -216,7 +217,7 @@ async function takeUnproven(
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
   const unproven = withLater(earlier, await unprovenOf(parts, transaction, row, message, isHeld))
-  if (!isHeld) await takeCommit(parts, transaction, row, received)
+  if (!isHeld) await takeCommit(parts, transaction, row, received, message)
   const after = transaction.find('groups', row.key)
   if (after === undefined) return
   transaction.put('unproven', unproven)
@@ -225,6 +226,7 @@ async function takeUnproven(
     (one) => !hasKey(leavesOf(after, one.name), one.deviceKey),
   )
   recordRemoval(transaction, row.key, removed, arrivedAtMs)
+  await resendOutdated(parts, transaction, after, arrivedAtMs)
 }
 
 // ---------------------------------------------------------------- what cannot be read yet

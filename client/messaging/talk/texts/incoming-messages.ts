@@ -25,6 +25,8 @@ import { acceptRemoval } from '../groups/announced-removals.js'
 import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
+import { releaseLeafUpdate } from '../groups/leaf-updates.js'
+import { confirmUpdates } from '../groups/missed-updates.js'
 import { newPair } from '../groups/new-pair.js'
 import { offerSuccessor, sequencerGoneReason } from '../groups/successors.js'
 import { isOfItsName } from '../groups/unknown-members.js'
@@ -114,6 +116,10 @@ export async function takeApplication(
   }
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
+  if (sender.name !== parts.name) {
+    releaseLeafUpdate(parts, transaction, group.key)
+    confirmUpdates(transaction, group.key, epoch)
+  }
   if (content.kind === 'profile') return takeProfile(parts, transaction, group, sender, content)
   if (content.kind === 'group-note' && content.note === 'removed') {
     const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }
