@@ -17,6 +17,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { owe } from '../texts/receipts.js'
 import { returnKey } from './doubts.js'
 import { tellLink } from './group-link.js'
+import { sendMissedUpdates } from './missed-updates.js'
 import { queueRemovalNotice } from './removals.js'
 
 /** As long as a letter can be on its way: at its sender, and then in a mailbox. */
@@ -74,6 +75,7 @@ async function answer(
   }
   const contact = transaction.find('contacts', name)
   if (contact !== undefined && isChanged(contact)) return
+  if (await sendMissedUpdates(parts, transaction, row, request)) return
   // Its state may be newer than ours: what leads there is on its way then.
   const aheadMs = request.epoch > row.epoch ? parts.timings.catchUpMs : 0
   const delayMs = request.turn * parts.timings.turnMs + aheadMs
