@@ -11,7 +11,7 @@ import { receive } from '../../mls/messages.js'
 import { putLetters } from '../outgoing/letters.js'
 import { queueText } from '../outgoing/outgoing-messages.js'
 import { leavesOf, openGroup } from '../records/group-states.js'
-import { putChange } from '../records/pending-changes.js'
+import { isOnlyUpdating, putChange } from '../records/pending-changes.js'
 import { commitTriesMax } from '../state/limits.js'
 import {
   canRepeat,
@@ -31,6 +31,7 @@ import { type Commit, takeCommit, wake } from './commits-of-others.js'
 import { isOnlyUnlisted } from './departures.js'
 import { fallBehind } from './doubts.js'
 import { goOnElsewhere, silentSinceMs } from './left-sequencer.js'
+import { isKeptUpdate } from './missed-updates.js'
 import { byName } from './new-group.js'
 
 export function dueProofs(parts: MessengerParts): WorkQueue[] {
@@ -206,14 +207,16 @@ async function putOff(
     const group = currentOf(transaction, row)
     const current = transaction.find('unproven', row.key)
     if (group === undefined || current === undefined) return
-    const attempts = row.attempts + 1
+    // An unconfirmed leaf update is reported only once a change of the user waits for it.
+    const isQuiet = isKeptUpdate(transaction, row) && isOnlyUpdating(transaction, row.key)
+    const attempts = isQuiet ? Math.min(row.attempts + 1, commitTriesMax - 1) : row.attempts + 1
     const dueAtMs = isWorthRepeating
       ? repeatAtMs(parts, attempts)
       : parts.clock.nowMs() + parts.timings.checkMaxMs
     transaction.put('unproven', { ...current, attempts, dueAtMs, silentSinceMs: row.silentSinceMs })
     // The next commit need not wait any more.
     if (attempts === 1) wake(transaction, row.key)
-    if (isWorthRepeating && attempts !== commitTriesMax) return
+    if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
     transaction.tell({
       kind: 'warning',
       code: 'group-stuck',
