@@ -4,6 +4,7 @@ import { createReadStream, existsSync, mkdirSync, renameSync, writeFileSync } fr
 import { buffer } from 'node:stream/consumers'
 import { createGunzip } from 'node:zlib'
 import tar from 'tar-stream'
+import { ClientError } from '../../../client/core/errors.js'
 import type { openMessenger } from '../../../client/messaging/talk/messenger.js'
 import { repositoryFile } from '../../support/vectors.js'
 import { Device, register, type World } from './people.js'
@@ -20,8 +21,20 @@ export async function earlierMessenger(
     await unpack(version, unpacked)
     writeFileSync(complete, '')
   }
-  const file = new URL('package/dist/client/messaging/talk/messenger.js', unpacked)
-  return (await import(file.href)).openMessenger
+  const load = (path: string) => import(new URL(`package/dist/client/${path}`, unpacked).href)
+  const open: typeof openMessenger = (await load('messaging/talk/messenger.js')).openMessenger
+  const EarlierError: typeof ClientError = (await load('core/errors.js')).ClientError
+  // The earlier code recognises a sequencer's refusal only by its own error class.
+  const convert = (error: unknown): never => {
+    throw error instanceof ClientError
+      ? new EarlierError(error.code, error.message, error.details)
+      : error
+  }
+  return ({ mail, ...options }) =>
+    open({
+      ...options,
+      mail: { ...mail, postInOrder: (...request) => mail.postInOrder(...request).catch(convert) },
+    })
 }
 
 /** Each file appears whole, because another test process may be unpacking or importing at the same time. */
