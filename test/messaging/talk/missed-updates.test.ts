@@ -1,6 +1,7 @@
 /** Checks that leaf updates cost nobody a message: neither members who were away, nor anybody while the sequencer is down. */
 import t, { type Test } from 'tap'
 import { keptUpdatesMax } from '../../../client/messaging/talk/state/limits.js'
+import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
 import { closeAtEnd } from './hostile.js'
 import { type Device, one, person, type World, world } from './people.js'
@@ -98,7 +99,7 @@ for (const isReleased of [false, true]) {
     await alice.open()
     await clock.pass(hourMs)
     t.strictSame(await alice.texts(key), ['Farewell'])
-    t.match(alice.messenger.conversation(key), { title: 'Hikes' })
+    matches(t, alice.messenger.conversation(key), { title: 'Hikes' })
     t.strictSame(alice.messenger.conversation(key)?.members, ['bob', 'dave'])
     t.strictSame(await alice.memory.all('doubts'), [])
     await expectNoLoss(t, alice, key)
@@ -215,7 +216,7 @@ t.test('an update that waits for the sequencer delays no text, and warns nobody'
   for (const { messenger } of [bob, carol]) await messenger.invite(key, ['dave'])
   await clock.pass(20 * minuteMs)
   for (const device of [bob, carol])
-    t.match(device.warnings(), [/^group-stuck/], 'an invitation waits')
+    matches(t, device.warnings(), [/^group-stuck/], 'an invitation waits')
 })
 
 t.test('a leaf of f24a687 is replaced once after an upgrade', async (t) => {
