@@ -38,12 +38,10 @@ export async function beRemoved(
   const standing = now.standing === 'left' ? 'left' : 'removed'
   const removed = { ...now, standing } as const
   transaction.put('conversations', removed)
-  putNote(parts, transaction, {
-    conversation: now.key,
-    note: 'removed',
-    sender: by,
-    names: [parts.name],
-  })
+  if (standing === 'removed') {
+    const note = { conversation: now.key, note: 'removed', sender: by } as const
+    putNote(parts, transaction, { ...note, names: [parts.name] })
+  }
   transaction.tell({
     kind: 'group-changed',
     conversation: conversationOf(transaction, removed, parts.name),
