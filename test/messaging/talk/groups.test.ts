@@ -181,7 +181,7 @@ t.test('who is removed reads no more; who leaves is removed by another', async (
   await place.clock.until(joined(alice.messenger, key, []), 'bob is gone')
   const history = await alice.messenger.history(key)
   const notes = history.flatMap(({ note, names }) => (note ? [`${note} ${names?.join()}`] : []))
-  t.strictSame(notes, ['created bob,carol', 'removed carol', 'left bob', 'removed bob'])
+  t.strictSame(notes, ['created bob,carol', 'removed carol', 'left bob'])
   const deliveries = history.find(({ text }) => text === 'Are you going?')?.deliveries
   t.strictSame(
     deliveries,

@@ -11,8 +11,8 @@ import type { Received } from '../../mls/messages.js'
 import { announcesRemovals } from '../../mls/versions.js'
 import { hasKey, leavesOf, namesOf } from '../records/group-states.js'
 import { putNote } from '../records/history.js'
-import { isRemoved } from '../records/membership.js'
 import { followRegistration, isRemovalQueued, unseenSequence } from '../records/pending-changes.js'
+import { removedAtMs } from '../records/removed-senders.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow, LeafRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
@@ -33,7 +33,14 @@ export function isOnlyUnlisted(reading: Reading, group: GroupRow, leaf: LeafRow)
 }
 
 function isLeaving(reading: Reading, group: GroupRow, name: string): boolean {
-  return isRemoved(group, name) || isRemovalQueued(reading, group.key, name)
+  return isAnnounced(reading, group, name) || isRemovalQueued(reading, group.key, name)
+}
+
+/** Whether the chat already shows that the name has left or was removed. */
+function isAnnounced(reading: Reading, group: GroupRow, name: string): boolean {
+  return group.members.some(
+    (leaf) => leaf.name === name && removedAtMs(reading, group, leaf) !== undefined,
+  )
 }
 
 /**
@@ -74,7 +81,7 @@ export function followDepartures(
     const isUnlisted = leaves.every(({ leafIndex }) => unlisted.includes(leafIndex))
     if (!isUnlisted || isLeaving(transaction, before, name)) {
       forgetNewDevices(transaction, after.key, name)
-      if (isRemoved(before, name)) explained.push(name)
+      if (isAnnounced(transaction, before, name)) explained.push(name)
       continue
     }
     explained.push(name)
