@@ -194,6 +194,35 @@ t.test('a text that was written offline arrives soon, after any number of update
   for (const device of [alice, bob]) t.strictSame(await device.texts(key), ['From the train'])
 })
 
+for (const [missed, awayDays] of [
+  [6, 1],
+  [6, 15],
+  [keptUpdatesMax + 1, 15],
+] as const) {
+  t.test(
+    `a member leaves before she has read ${missed} updates of ${awayDays} days ago`,
+    async (t) => {
+      const place = world(809)
+      const { clock, office } = place
+      const { alice, bob, carol, key } = await three(place)
+      closeAtEnd(t, alice, bob, carol)
+      await clock.pass(hourMs)
+      await carol.messenger.close()
+      await updateLeaf(bob, missed)
+      await clock.pass(awayDays * dayMs)
+      office.isDown = true
+      await carol.open()
+      await carol.messenger.leave(key)
+      office.isDown = false
+      await clock.pass(hourMs)
+      t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
+      t.equal((await notesOf(alice, key)).at(-1), 'carol left carol')
+      t.equal(carol.messenger.conversation(key)?.standing, 'left')
+      t.strictSame(await carol.memory.all('groups'), [])
+    },
+  )
+}
+
 t.test('an update that waits for the sequencer delays no text, and warns nobody', async (t) => {
   const place = world(807)
   const { clock, office } = place

@@ -8,6 +8,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { livingGroups } from '../records/pending-changes.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import { putDoubt } from './doubts.js'
+import { groupsLeftSince } from './left-notes.js'
 
 /** Of the row that stands for every home node before such rows were kept. */
 export const anyHome = ''
@@ -59,7 +60,9 @@ export async function noteRead(
     const awayMs = Math.min(sinceLast(atMs, byNodes), sinceLast(readAtOwnMs, byUs))
     if (awayMs <= parts.timings.awayMs) return
     const sinceMs = Math.min(atMs, parts.timeMs())
-    for (const group of livingGroups(transaction)) putDoubt(parts, transaction, group.key, sinceMs)
+    // A leave note that was written during the absence may be unreadable for the others.
+    const groups = [...livingGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
+    for (const group of groups) putDoubt(parts, transaction, group.key, sinceMs)
   })
 }
 

@@ -34,6 +34,7 @@ import type { DoubtRow, GroupRow, LeafRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
 import { recreate } from './change-group.js'
 import { dropChanges } from './commit-order.js'
+import { groupsLeftSince } from './left-notes.js'
 import { byName } from './new-group.js'
 
 /** @param sinceMs by the nodes' clocks */
@@ -222,7 +223,9 @@ async function workOff(
 ): Promise<string | undefined> {
   const { timings, timeMs, clock } = parts
   const doubt = transaction.find('doubts', key)
-  const group = livingGroups(transaction).find((one) => one.key === key)
+  // After leaving we catch up for as long as a request is kept, so that the others can read the leave note.
+  const left = groupsLeftSince(transaction, timeMs() - timings.outboxMs)
+  const group = [...livingGroups(transaction), ...left].find((one) => one.key === key)
   if (doubt === undefined) return undefined
   if (group === undefined) {
     transaction.remove('doubts', key)

@@ -5,14 +5,24 @@
 
 import type { Member } from '../../mls/group.js'
 import { queueContent } from '../outgoing/outgoing-messages.js'
+import { pastEpochsMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
-import type { Transaction } from '../storage/transactions.js'
+import type { Reading, Transaction } from '../storage/transactions.js'
 
 const keyOf = (group: string) => `${group}/left`
 
-function noteTold({ timeMs }: MessengerParts, transaction: Transaction, group: string): void {
-  transaction.put('returns', { key: keyOf(group), shelf: group, atMs: timeMs() })
+function noteTold({ timeMs }: MessengerParts, transaction: Transaction, group: GroupRow): void {
+  const { key, epoch } = group
+  transaction.put('returns', { key: keyOf(key), shelf: key, atMs: timeMs(), epoch })
+}
+
+/** Returns the groups that we have left after `sinceMs`, and that still contain this device. */
+export function groupsLeftSince(reading: Reading, sinceMs: number): GroupRow[] {
+  return reading.list('groups').filter(({ key, conversation }) => {
+    const isLeft = reading.find('conversations', conversation)?.standing === 'left'
+    return isLeft && (reading.find('returns', keyOf(key))?.atMs ?? sinceMs) > sinceMs
+  })
 }
 
 export async function queueLeftNote(
@@ -21,11 +31,11 @@ export async function queueLeftNote(
   group: GroupRow,
 ): Promise<void> {
   await queueContent(parts, transaction, group, { kind: 'group-note', note: 'left', text: '' })
-  noteTold(parts, transaction, group.key)
+  noteTold(parts, transaction, group)
 }
 
 /**
- * Repeats the note where somebody takes us for a member long after it.
+ * Repeats the note where somebody takes us for a member long after it, or where the others no longer have the keys of its epoch.
  * @param arrivedAtMs of what was sent to us. What has only waited for us says nothing: we may be removed and invited again by now
  */
 export async function repeatLeftNote(
@@ -36,10 +46,12 @@ export async function repeatLeftNote(
 ): Promise<void> {
   const group = transaction.find('groups', key)
   if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
-  const toldAtMs = transaction.find('returns', keyOf(key))?.atMs
+  const told = transaction.find('returns', keyOf(key))
   // Another device of ours has told it.
-  if (toldAtMs === undefined) return noteTold(parts, transaction, key)
-  if (arrivedAtMs - toldAtMs > parts.timings.awayMs) await queueLeftNote(parts, transaction, group)
+  if (told === undefined) return noteTold(parts, transaction, group)
+  const isOutdated = group.epoch - (told.epoch ?? group.epoch) > pastEpochsMax
+  if (isOutdated || arrivedAtMs - told.atMs > parts.timings.awayMs)
+    await queueLeftNote(parts, transaction, group)
 }
 
 /** In a group with admins, our devices stay until an admin removes them. New devices need to know that we have left to accept a successor. */

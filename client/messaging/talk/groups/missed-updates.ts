@@ -14,7 +14,7 @@ import type { RejoinClaim } from '../../content/rejoin-request.js'
 import type { Member } from '../../mls/group.js'
 import { putLetters } from '../outgoing/letters.js'
 import { leavesOf } from '../records/group-states.js'
-import { activeNames } from '../records/membership.js'
+import { activeNames, isRemoved } from '../records/membership.js'
 import { keptUpdatesMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow, ReturnRow, UnprovenRow } from '../storage/message-store.js'
@@ -102,6 +102,7 @@ export async function sendMissedUpdates(
   { name, deviceKey, epoch: firstEpoch, sentAtMs }: RejoinClaim,
 ): Promise<boolean> {
   const { timeMs, timings } = parts
+  if (isRemoved(group, name)) return false
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
     const update = findUpdate(transaction, group.key, epoch)

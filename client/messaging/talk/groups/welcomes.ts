@@ -24,10 +24,11 @@ import type { Reading, Transaction } from '../storage/transactions.js'
 import { wantHeld } from '../texts/receipts.js'
 import { wake } from './commits-of-others.js'
 import { decline } from './declining.js'
-import { comeBack, putDoubt } from './doubts.js'
+import { comeBack, putDoubt, settleDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { consumeKeyPackage } from './key-packages.js'
 import { firstLeafUpdate } from './leaf-updates.js'
+import { queueLeftNote } from './left-notes.js'
 import { pruneUpdates } from './missed-updates.js'
 import { resendInNewPair } from './new-devices.js'
 import { isAdmin, isLongInDoubt, recordNewAdmins } from './permissions.js'
@@ -103,6 +104,13 @@ async function follow(
     keepGroup(transaction, joined.group, { ...fresh, conversation })
     // What it says to us alone is answered when it says something. A new text of a deleted stranger is a new request.
     return facts.kind === 'pair' ? wake(transaction, key) : decline(parts, transaction, key)
+  }
+  if (before?.standing === 'left' && isInDoubt && !isAsked) {
+    // This answers our request to be added again. The others have not read that we have left.
+    dropCommits(transaction, key)
+    settleDoubt(parts, transaction, key)
+    const group = keepGroup(transaction, joined.group, { ...fresh, conversation: before.key })
+    return queueLeftNote(parts, transaction, group)
   }
   const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
   const isBlocked = transaction.find('contacts', inviter)?.isBlocked

@@ -4,16 +4,14 @@
  * not understand us any more, that happens in a pair made anew.
  */
 
-import { groupDevicesMax } from '../../../../proto/limits.js'
 import { undeliveredReasons } from '../../mail/undelivered-reasons.js'
-import { keyRetention } from '../../mls/engine.js'
 import type { Member } from '../../mls/group.js'
 import { knowsTextStates } from '../../mls/versions.js'
 import type { Reporter } from '../records/delivery-states.js'
 import { hasKey, leavesOf, openGroup, writingGroup } from '../records/group-states.js'
 import { putDelivery } from '../records/history.js'
 import { activeNames } from '../records/membership.js'
-import { timesAgainMax } from '../state/limits.js'
+import { pastEpochsMax, timesAgainMax } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
 import type { Delivery, GroupRow, OutboxRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
@@ -203,9 +201,6 @@ export async function resendToReturned(
     }
   }
 }
-
-/** Members keep the keys of this many past epochs, and silently drop older messages. */
-const pastEpochsMax = keyRetention(groupDevicesMax).retainKeysForEpochs
 
 /**
  * Encrypts messages again that we sent before we had read the commits in our mailbox, if those commits have made them unreadable.

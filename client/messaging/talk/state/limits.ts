@@ -45,6 +45,8 @@ export const unprovenMax = 16
 export const commitTriesMax = 30
 /** A device renews its keys after so many messages, so that whoever missed most of them can still read on. */
 export const encryptedMax = 500
+/** All released clients keep the keys of this many past epochs, and silently drop older messages. */
+export const pastEpochsMax = 5
 /** Leaf updates of this many epochs are kept for members who were away. A member who has missed more is added again. */
 export const keptUpdatesMax = 32
 /** So many times, for a minute or two, messages that wait are read before members are asked. */

@@ -565,7 +565,7 @@ export interface ReturnRow extends Row {
   readonly committer?: Uint8Array
   /** When that update was last repeated, by this device's clock. Absent unless it is of our name, and unconfirmed. */
   readonly repeatedAtMs?: number
-  /** The epoch to which the updates lead that a device was sent. */
+  /** The epoch of our leave note, or the one to which the updates lead that a device was sent. */
   readonly epoch?: number
 }
 
