@@ -1,6 +1,6 @@
 /** Checks that leaf updates cost nobody a message: neither members who were away, nor anybody while the sequencer is down. */
 import t, { type Test } from 'tap'
-import { keptUpdatesMax } from '../../../client/messaging/talk/state/limits.js'
+import { keptUpdatesMax, pastEpochsMax } from '../../../client/messaging/talk/state/limits.js'
 import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
 import { closeAtEnd } from './hostile.js'
@@ -155,72 +155,60 @@ t.test('an update is repeated at most hourly, and only until another name answer
   t.strictSame(counts, [2, 1, 2, 1])
 })
 
-for (const missed of [keptUpdatesMax, keptUpdatesMax + 1]) {
-  t.test(`a member who has missed ${missed} updates is back in the group`, async (t) => {
-    const place = world(805)
-    const { clock } = place
-    const { alice, bob, carol, key } = await three(place)
-    closeAtEnd(t, alice, bob, carol)
-    await clock.pass(hourMs)
-    await carol.messenger.close()
-    await updateLeaf(bob, missed)
-    await clock.pass(15 * dayMs)
+/** Returns a group whose member carol is back, and still offline, after she has missed updates that are so many days old. */
+async function afterAbsence(t: Test, missed: number, awayDays: number) {
+  const place = world(805)
+  const members = await three(place)
+  const { alice, bob, carol } = members
+  closeAtEnd(t, alice, bob, carol)
+  await place.clock.pass(hourMs)
+  await carol.messenger.close()
+  await updateLeaf(bob, missed)
+  await place.clock.pass(awayDays * dayMs)
+  place.office.isDown = true
+  await carol.open()
+  return { ...members, ...place }
+}
+
+for (const [missed, awayDays] of [
+  [pastEpochsMax, 1],
+  [pastEpochsMax + 1, 1],
+  [keptUpdatesMax, 15],
+  [keptUpdatesMax + 1, 15],
+] as const) {
+  t.test(`a member writes before she has read ${missed} updates of day -${awayDays}`, async (t) => {
+    const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
     const epoch = await epochOf(alice)
-    await carol.open()
     await carol.messenger.sendGroup(key, 'Back again')
+    await carol.messenger.rename(key, 'Hikes')
+    await carol.messenger.changeLink(key, { entry: 'by-hand' })
+    office.isDown = false
     await clock.pass(4 * minuteMs)
     t.strictSame(await alice.texts(key), ['Back again'])
-    t.equal(
-      await epochOf(carol),
-      epoch + (missed > keptUpdatesMax ? 1 : 0),
-      'added again only beyond the limit',
-    )
+    matches(t, alice.messenger.conversation(key), { title: 'Hikes', entry: 'by-hand' })
+    const additions = missed > keptUpdatesMax ? 1 : 0
+    t.equal(await epochOf(carol), epoch + additions, 'she is added again only beyond the limit')
+    await updateLeaf(alice, pastEpochsMax + 1)
+    const renamings = (await notesOf(alice, key)).filter((note) => note.includes('renamed'))
+    t.equal(renamings.length, 1)
   })
 }
 
-t.test('a text that was written offline arrives soon, after any number of updates', async (t) => {
-  const place = world(806)
-  const { clock, office } = place
-  const { alice, bob, carol, key } = await three(place)
-  closeAtEnd(t, alice, bob, carol)
-  await clock.pass(hourMs)
-  await carol.messenger.close()
-  await updateLeaf(bob, 6)
-  office.isDown = true
-  await carol.open()
-  await carol.messenger.sendGroup(key, 'From the train')
-  office.isDown = false
-  await clock.pass(2 * minuteMs)
-  for (const device of [alice, bob]) t.strictSame(await device.texts(key), ['From the train'])
-})
-
 for (const [missed, awayDays] of [
-  [6, 1],
-  [6, 15],
+  [pastEpochsMax + 1, 1],
+  [pastEpochsMax + 1, 15],
   [keptUpdatesMax + 1, 15],
 ] as const) {
-  t.test(
-    `a member leaves before she has read ${missed} updates of ${awayDays} days ago`,
-    async (t) => {
-      const place = world(809)
-      const { clock, office } = place
-      const { alice, bob, carol, key } = await three(place)
-      closeAtEnd(t, alice, bob, carol)
-      await clock.pass(hourMs)
-      await carol.messenger.close()
-      await updateLeaf(bob, missed)
-      await clock.pass(awayDays * dayMs)
-      office.isDown = true
-      await carol.open()
-      await carol.messenger.leave(key)
-      office.isDown = false
-      await clock.pass(hourMs)
-      t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
-      t.equal((await notesOf(alice, key)).at(-1), 'carol left carol')
-      t.equal(carol.messenger.conversation(key)?.standing, 'left')
-      t.strictSame(await carol.memory.all('groups'), [])
-    },
-  )
+  t.test(`a member leaves before she has read ${missed} updates of day -${awayDays}`, async (t) => {
+    const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
+    await carol.messenger.leave(key)
+    office.isDown = false
+    await clock.pass(hourMs)
+    t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
+    t.equal((await notesOf(alice, key)).at(-1), 'carol left carol')
+    t.equal(carol.messenger.conversation(key)?.standing, 'left')
+    t.strictSame(await carol.memory.all('groups'), [])
+  })
 }
 
 t.test('an update that waits for the sequencer delays no text, and warns nobody', async (t) => {

@@ -14,6 +14,7 @@ import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { knowsTextStates } from '../../mls/versions.js'
 import { putLetters } from '../outgoing/letters.js'
+import { behindSinceMs, resendOutdatedSettings } from '../outgoing/outdated-messages.js'
 import { queueRow, queueText } from '../outgoing/outgoing-messages.js'
 import { beginAnew } from '../outgoing/repeats.js'
 import { amendmentsShelf } from '../records/amendment-shelf.js'
@@ -95,7 +96,7 @@ export function fallBehind(parts: MessengerParts, transaction: Transaction, key:
 /** A missed commit has arrived after all. The state is judged again once those behind it have had time to arrive. */
 export function postponeDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
   const doubt = transaction.find('doubts', key)
-  if (!doubt?.isForgotten) return
+  if (doubt === undefined || !(doubt.isForgotten || doubt.asked.length > 0)) return
   transaction.put('doubts', { ...doubt, dueAtMs: parts.clock.nowMs() + parts.timings.turnMs })
 }
 
@@ -133,10 +134,11 @@ export async function comeBack(
   group: GroupRow,
 ): Promise<void> {
   const { conversation, key, epoch } = group
-  const sinceMs = transaction.find('doubts', key)?.sinceMs ?? parts.timeMs()
+  const sinceMs = behindSinceMs(transaction, key, parts.timeMs())
   // The commits that we missed may have removed these names and added them again.
   const { removals: _, ...rejoined } = group
   transaction.put('groups', rejoined)
+  await resendOutdatedSettings(parts, transaction, key, sinceMs)
   settleDoubt(parts, transaction, key)
   loseWaiting(parts, transaction, key, conversation, epoch)
   const newest = await Promise.all(

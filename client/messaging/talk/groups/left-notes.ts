@@ -4,8 +4,8 @@
  */
 
 import type { Member } from '../../mls/group.js'
+import { isOutdated } from '../outgoing/outdated-messages.js'
 import { queueContent } from '../outgoing/outgoing-messages.js'
-import { pastEpochsMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
 import type { Reading, Transaction } from '../storage/transactions.js'
@@ -49,8 +49,7 @@ export async function repeatLeftNote(
   const told = transaction.find('returns', keyOf(key))
   // Another device of ours has told it.
   if (told === undefined) return noteTold(parts, transaction, group)
-  const isOutdated = group.epoch - (told.epoch ?? group.epoch) > pastEpochsMax
-  if (isOutdated || arrivedAtMs - told.atMs > parts.timings.awayMs)
+  if (isOutdated(group, told) || arrivedAtMs - told.atMs > parts.timings.awayMs)
     await queueLeftNote(parts, transaction, group)
 }
 

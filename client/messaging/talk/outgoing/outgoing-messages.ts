@@ -23,6 +23,7 @@ import { putDelivery } from '../records/history.js'
 import { isRemoved } from '../records/membership.js'
 import { putChange } from '../records/pending-changes.js'
 import { isReacting, reactingNames } from '../records/reacting-devices.js'
+import { keepSetting } from '../records/sent-settings.js'
 import { lastEdit } from '../records/text-versions.js'
 import { encryptedMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -81,6 +82,7 @@ export async function queueContent(
     ...(delayMs && { delayMs }),
   }
   await putLetters(parts, transaction, mailing)
+  if (devices === undefined) keepSetting(parts, transaction, group, content, names)
   if (!isExpendable && names.some((name) => name !== parts.name))
     await repeatOwnUpdates(parts, transaction, transaction.find('groups', group.key) ?? group)
 }

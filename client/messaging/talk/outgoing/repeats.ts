@@ -11,7 +11,7 @@ import type { Reporter } from '../records/delivery-states.js'
 import { hasKey, leavesOf, openGroup, writingGroup } from '../records/group-states.js'
 import { putDelivery } from '../records/history.js'
 import { activeNames } from '../records/membership.js'
-import { pastEpochsMax, timesAgainMax } from '../state/limits.js'
+import { timesAgainMax } from '../state/limits.js'
 import { type MessengerParts, pairKey } from '../state/messenger-parts.js'
 import type { Delivery, GroupRow, OutboxRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
@@ -199,36 +199,6 @@ export async function resendToReturned(
         timesAgain,
       })
     }
-  }
-}
-
-/**
- * Encrypts messages again that we sent before we had read the commits in our mailbox, if those commits have made them unreadable.
- * A message that was posted before the commit reaches its recipients first, and is not repeated.
- * @param committedAtMs when the commit that led to the group's epoch reached our mailbox
- */
-export async function resendOutdated(
-  parts: MessengerParts,
-  transaction: Transaction,
-  { key, epoch }: GroupRow,
-  committedAtMs: number,
-): Promise<void> {
-  const doubt = transaction.find('doubts', key)
-  // After a long absence the commit may be a repeat, and older than all that we have sent since our return.
-  const sinceMs = doubt ? Math.min(committedAtMs, doubt.sinceMs - expiringMs) : committedAtMs
-  const rows = transaction
-    .list('outbox')
-    .filter((row) => row.group === key && epoch - (row.epoch ?? epoch) > pastEpochsMax)
-    .filter(({ stage, postedAtMs = sinceMs }) => stage === 'waiting' || postedAtMs >= sinceMs)
-    .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
-  for (const textKey of new Set(rows.map(({ text }) => text))) {
-    const text = await transaction.get('history', textKey ?? '')
-    const group = transaction.find('groups', key)
-    if (text === undefined || group === undefined) continue
-    const letters = rows.filter((row) => row.text === textKey)
-    const names = letters.map(({ recipient }) => recipient)
-    const timesAgain = letters[0]?.timesAgain
-    await queueRow(parts, transaction, group, text, { names, text: text.key, timesAgain })
   }
 }
 

@@ -565,7 +565,9 @@ export interface ReturnRow extends Row {
   readonly committer?: Uint8Array
   /** When that update was last repeated, by this device's clock. Absent unless it is of our name, and unconfirmed. */
   readonly repeatedAtMs?: number
-  /** The epoch of our leave note, or the one to which the updates lead that a device was sent. */
+  /** Only in rows of `../records/sent-settings.ts`: an encoded content that we have sent, and its recipients. */
+  readonly setting?: { readonly content: Uint8Array; readonly names: readonly string[] }
+  /** The epoch of that content or of our leave note, or the one to which the updates lead that a device was sent. */
   readonly epoch?: number
 }
 

@@ -20,7 +20,11 @@ import { takeRemovalNotice } from '../groups/removals.js'
 import { noteRefusedCommit } from '../groups/role-effects.js'
 import { askOwnDevices } from '../groups/unknown-groups.js'
 import { takeWelcome } from '../groups/welcomes.js'
-import { resendOutdated } from '../outgoing/repeats.js'
+import {
+  behindSinceMs,
+  resendOutdatedSettings,
+  resendOutdatedTexts,
+} from '../outgoing/outdated-messages.js'
 import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
 import { arrivalOf, putNote } from '../records/history.js'
 import { putChange } from '../records/pending-changes.js'
@@ -226,7 +230,9 @@ async function takeUnproven(
     (one) => !hasKey(leavesOf(after, one.name), one.deviceKey),
   )
   recordRemoval(transaction, row.key, removed, arrivedAtMs)
-  await resendOutdated(parts, transaction, after, arrivedAtMs)
+  const sinceMs = behindSinceMs(transaction, row.key, arrivedAtMs)
+  await resendOutdatedSettings(parts, transaction, row.key, sinceMs)
+  await resendOutdatedTexts(parts, transaction, after, sinceMs)
 }
 
 // ---------------------------------------------------------------- what cannot be read yet
