@@ -5,11 +5,10 @@
  * (`doubts.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { livingGroups, putChange } from '../records/pending-changes.js'
-import { smallGroupMax } from '../state/limits.js'
+import { livingGroups } from '../records/pending-changes.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
-import { drawnBelow } from '../state/timings.js'
 import { putDoubt } from './doubts.js'
+import { groupsLeftSince } from './left-notes.js'
 
 /** Of the row that stands for every home node before such rows were kept. */
 export const anyHome = ''
@@ -18,12 +17,9 @@ const notedMs = 3_600_000
 /** Clocks of nodes differ by less. */
 const backMs = 86_400_000
 
-/**
- * What is known from an earlier version: that we were there when the newest message came. Its groups do not know yet what
- * our program can do by now. The next renewal of our keys tells them; in small ones that is soon.
- */
+/** Older clients did not record when they read the mailbox, so the arrival of the newest message stands in for that. */
 export async function rememberLastRead(parts: MessengerParts): Promise<void> {
-  const { transactions, timeMs, timings, random, name } = parts
+  const { transactions, timeMs } = parts
   if (transactions.list('homes').length > 0) return
   const arrivals = [0]
   for (const { key } of transactions.list('conversations')) {
@@ -34,11 +30,6 @@ export async function rememberLastRead(parts: MessengerParts): Promise<void> {
   const readAtMs = newestMs === 0 ? timeMs() : newestMs
   await transactions.step(async (transaction) => {
     transaction.put('homes', { key: anyHome, readAtMs })
-    for (const { key, members } of livingGroups(transaction)) {
-      if (members.length > smallGroupMax) continue
-      const delayMs = drawnBelow(timings.renewalSpreadMs, random)
-      putChange(parts, transaction, key, { want: 'refresh', name, delayMs })
-    }
   })
 }
 
@@ -69,9 +60,9 @@ export async function noteRead(
     const awayMs = Math.min(sinceLast(atMs, byNodes), sinceLast(readAtOwnMs, byUs))
     if (awayMs <= parts.timings.awayMs) return
     const sinceMs = Math.min(atMs, parts.timeMs())
-    for (const { key } of livingGroups(transaction)) {
-      putDoubt(parts, transaction, key, sinceMs, { isAfterAbsence: true })
-    }
+    // A leave note that was written during the absence may be unreadable for the others.
+    const groups = [...livingGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
+    for (const group of groups) putDoubt(parts, transaction, group.key, sinceMs, { isAfterAbsence: true })
   })
 }
 

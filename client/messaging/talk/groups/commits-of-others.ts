@@ -20,21 +20,26 @@ import type { Admission } from './admissions.js'
 import { repeatAnnouncements } from './announced-removals.js'
 import { openOrdered } from './commit-order.js'
 import { departureOf, followDepartures } from './departures.js'
-import { fallBehind } from './doubts.js'
+import { fallBehind, postponeDoubt } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { settleKnocks } from './knocks.js'
+import { keepUpdate, pruneUpdates } from './missed-updates.js'
 import { resendToNewDevices } from './new-devices.js'
 import { isAdmin, may } from './permissions.js'
 import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
 import { followRoles, sendMissedRoles } from './role-effects.js'
 
-/** @throws NotAsked */
+/**
+ * @param message the commit's bytes, which are kept for absent members if it changes no membership
+ * @throws NotAsked
+ */
 export async function takeCommit(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
   received: Commit,
+  message?: Uint8Array,
 ): Promise<void> {
   dropCommits(transaction, before.key)
   if (received.isSelfRenewed)
@@ -64,6 +69,10 @@ export async function takeCommit(
     })
     return
   }
+  pruneUpdates(transaction, after.key, after.epoch - 1)
+  if (message !== undefined && received.added.length + received.removed.length === 0)
+    keepUpdate(parts, transaction, before, message, received.committer)
+  postponeDoubt(parts, transaction, after.key)
   const departure = departureOf(parts, transaction, before, after, received)
   const explained = followDepartures(parts, transaction, before, after, departure)
   noteMembers(parts, transaction, received.committer.name, before, after, explained)
@@ -186,7 +195,7 @@ export async function takeConflict(
       giveUpChange(parts, transaction, change, sentence)
     } else transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, 0) })
   }
-  if (received?.kind === 'commit') return takeCommit(parts, transaction, row, received)
+  if (received?.kind === 'commit') return takeCommit(parts, transaction, row, received, winner)
   // Ours, whose outcome we no longer have; or one of another branch, which a member follows who can add us again.
   fallBehind(parts, transaction, row.key)
 }

@@ -21,6 +21,11 @@ import { takeRemovalNotice } from '../groups/removals.js'
 import { noteRefusedCommit } from '../groups/role-effects.js'
 import { askOwnDevices } from '../groups/unknown-groups.js'
 import { takeWelcome } from '../groups/welcomes.js'
+import {
+  behindSinceMs,
+  resendOutdatedSettings,
+  resendOutdatedTexts,
+} from '../outgoing/outdated-messages.js'
 import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
 import { arrivalOf, putNote } from '../records/history.js'
 import { putChange } from '../records/pending-changes.js'
@@ -217,7 +222,7 @@ async function takeUnproven(
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
   const unproven = withLater(earlier, await unprovenOf(parts, transaction, row, message, isHeld))
-  if (!isHeld) await takeCommit(parts, transaction, row, received)
+  if (!isHeld) await takeCommit(parts, transaction, row, received, message)
   const after = transaction.find('groups', row.key)
   if (after === undefined) return
   transaction.put('unproven', unproven)
@@ -226,6 +231,9 @@ async function takeUnproven(
     (one) => !hasKey(leavesOf(after, one.name), one.deviceKey),
   )
   recordRemoval(transaction, row.key, removed, arrivedAtMs)
+  const sinceMs = behindSinceMs(transaction, row.key, arrivedAtMs)
+  await resendOutdatedSettings(parts, transaction, row.key, sinceMs)
+  await resendOutdatedTexts(parts, transaction, after, sinceMs)
 }
 
 // ---------------------------------------------------------------- what cannot be read yet
