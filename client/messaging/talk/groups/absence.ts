@@ -62,7 +62,8 @@ export async function noteRead(
     const sinceMs = Math.min(atMs, parts.timeMs())
     // A leave note that was written during the absence may be unreadable for the others.
     const groups = [...livingGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
-    for (const group of groups) putDoubt(parts, transaction, group.key, sinceMs, { isAfterAbsence: true })
+    for (const group of groups)
+      putDoubt(parts, transaction, group.key, sinceMs, { isAfterAbsence: true })
   })
 }
 

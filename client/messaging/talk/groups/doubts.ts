@@ -35,8 +35,8 @@ import type { DoubtRow, GroupRow, LeafRow } from '../storage/message-store.js'
 import type { Transaction } from '../storage/transactions.js'
 import { recreate } from './change-group.js'
 import { dropChanges } from './commit-order.js'
-import { isBehind, recordFalseAlarm } from './missed-commits.js'
 import { groupsLeftSince } from './left-notes.js'
+import { isBehind, recordFalseAlarm } from './missed-commits.js'
 import { byName } from './new-group.js'
 
 /** @param sinceMs by the nodes' clocks */

@@ -29,7 +29,13 @@ export async function openGroup(
 
 export type GroupMarks = Pick<
   GroupRow,
-  'conversation' | 'isConfirmed' | 'isSuperseded' | 'encrypted' | 'unchecked' | 'inviter' | 'leafUpdate'
+  | 'conversation'
+  | 'isConfirmed'
+  | 'isSuperseded'
+  | 'encrypted'
+  | 'unchecked'
+  | 'inviter'
+  | 'leafUpdate'
 >
 
 /** Keeps a group after a message of a member, which has changed no more than the keys of that. Nobody may use this state again. */
