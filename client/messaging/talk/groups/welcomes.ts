@@ -24,9 +24,12 @@ import type { Reading, Transaction } from '../storage/transactions.js'
 import { wantHeld } from '../texts/receipts.js'
 import { wake } from './commits-of-others.js'
 import { decline } from './declining.js'
-import { comeBack, putDoubt } from './doubts.js'
+import { comeBack, putDoubt, settleDoubt } from './doubts.js'
 import { isAskedFor, settleJoining, tellAccepted } from './joining.js'
 import { consumeKeyPackage } from './key-packages.js'
+import { firstLeafUpdate } from './leaf-updates.js'
+import { queueLeftNote } from './left-notes.js'
+import { pruneUpdates } from './missed-updates.js'
 import { resendInNewPair } from './new-devices.js'
 import { recordNewAdmins } from './permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
@@ -93,6 +96,7 @@ async function follow(
     isSuperseded: false,
     encrypted: 0,
     unchecked,
+    leafUpdate: firstLeafUpdate(parts, facts.members.length),
     ...(trust === 'full' && { inviter }),
   }
   if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
@@ -104,6 +108,13 @@ async function follow(
     keepGroup(transaction, joined.group, { ...fresh, conversation })
     // What it says to us alone is answered when it says something. A new text of a deleted stranger is a new request.
     return facts.kind === 'pair' ? wake(transaction, key) : decline(parts, transaction, key)
+  }
+  if (before?.standing === 'left' && isInDoubt && !isAsked) {
+    // This answers our request to be added again. The others have not read that we have left.
+    dropCommits(transaction, key)
+    settleDoubt(parts, transaction, key)
+    const group = keepGroup(transaction, joined.group, { ...fresh, conversation: before.key })
+    return queueLeftNote(parts, transaction, group)
   }
   const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
   const isBlocked = transaction.find('contacts', inviter)?.isBlocked
@@ -121,6 +132,8 @@ async function follow(
     await supersede(parts, transaction, conversation, key, facts.creatorName)
   const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
   forgetRemovals(transaction, group)
+  // Commits from before the Welcome may belong to another branch.
+  pruneUpdates(transaction, key, 0)
   if (before !== undefined && inviter !== parts.name)
     recordNewAdmins(transaction, known, group, arrivedAtMs)
   // A device that comes to a group that its name is in already has not seen what was said before.

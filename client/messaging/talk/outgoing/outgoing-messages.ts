@@ -8,6 +8,7 @@ import { undeliveredReasons } from '../../mail/undelivered-reasons.js'
 import type { Group } from '../../mls/group.js'
 import { encrypt } from '../../mls/messages.js'
 import { takesWholeTexts } from '../../mls/versions.js'
+import { repeatOwnUpdates } from '../groups/missed-updates.js'
 import { dropDeliveries } from '../records/amendments.js'
 import {
   hasKey,
@@ -22,6 +23,7 @@ import { putDelivery } from '../records/history.js'
 import { isRemoved } from '../records/membership.js'
 import { putChange } from '../records/pending-changes.js'
 import { isReacting, reactingNames } from '../records/reacting-devices.js'
+import { keepSetting } from '../records/sent-settings.js'
 import { lastEdit } from '../records/text-versions.js'
 import { encryptedMax } from '../state/limits.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
@@ -80,6 +82,9 @@ export async function queueContent(
     ...(delayMs && { delayMs }),
   }
   await putLetters(parts, transaction, mailing)
+  if (devices === undefined) keepSetting(parts, transaction, group, content, names)
+  if (!isExpendable && names.some((name) => name !== parts.name))
+    await repeatOwnUpdates(parts, transaction, transaction.find('groups', group.key) ?? group)
 }
 
 /** Returns the recipients without names whose removal is announced. A message that still waited for one of them fails. */

@@ -29,7 +29,13 @@ export async function openGroup(
 
 export type GroupMarks = Pick<
   GroupRow,
-  'conversation' | 'isConfirmed' | 'isSuperseded' | 'encrypted' | 'unchecked' | 'inviter'
+  | 'conversation'
+  | 'isConfirmed'
+  | 'isSuperseded'
+  | 'encrypted'
+  | 'unchecked'
+  | 'inviter'
+  | 'leafUpdate'
 >
 
 /** Keeps a group after a message of a member, which has changed no more than the keys of that. Nobody may use this state again. */
@@ -82,6 +88,7 @@ function putGroup(
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
     ...(!isConfirmed && marks.inviter !== undefined && { inviter: marks.inviter }),
+    ...(marks.leafUpdate && { leafUpdate: marks.leafUpdate }),
   }
   transaction.put('states', { key: row.key, state })
   // Most messages change nothing else.
