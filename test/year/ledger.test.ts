@@ -1,6 +1,9 @@
 /** Whether a year would find a text that breaks its promise. */
 import t from 'tap'
 import { undeliveredReasons } from '../../client/messaging/mail/undelivered-reasons.js'
+import type { Conversation } from '../../client/messaging/talk/events.js'
+import type { Change, HistoryRow } from '../../client/messaging/talk/storage/message-store.js'
+import { changeMsMax, GroupChanges, type Progress } from '../../tools/year/group-changes.js'
 import { needlessRows, workGrowth } from '../../tools/year/growth.js'
 import {
   differenceOf,
@@ -10,7 +13,9 @@ import {
   mayFollow,
   type Told,
 } from '../../tools/year/ledger.js'
-import { dayMs } from '../../tools/year/simulated-time.js'
+import { deviceSubject, lossNoticeMs, noticeMs, type Witness } from '../../tools/year/rights.js'
+import { dayMs, minuteMs } from '../../tools/year/simulated-time.js'
+import { observeChanges, trace } from '../../tools/year/traces.js'
 import { matches } from '../support/matches.js'
 
 const told = (state: Told['state'], reason?: string, atMs = 20 * dayMs): Told => ({
@@ -233,4 +238,164 @@ t.test('devices that show a text differently are named', async (t) => {
     ),
     "a shows 'hi'; b shows 'ho'",
   )
+})
+
+const removedAtMs = 10 * dayMs
+
+/** Returns a ledger in which carol was removed from the group `walks`. */
+function afterRemoval() {
+  const faults: Fault[] = []
+  const ledger = new Ledger((fault) => faults.push(fault))
+  ledger.rights.admit('walks', ['alice', 'bob', 'carol'])
+  ledger.remove('walks', 'carol', removedAtMs)
+  const kinds = () => faults.splice(0).map(({ kind }) => kind)
+  return { ledger, rights: ledger.rights, kinds }
+}
+
+const witness = (device: string, laterMs = 0): Witness => ({
+  device,
+  nowMs: removedAtMs + laterMs,
+  onlineSinceMs: 0,
+})
+
+function saved(fields: Partial<HistoryRow>): Change {
+  const row = {
+    key: '',
+    conversation: 'walks',
+    kind: 'text',
+    direction: 'in',
+    sender: 'carol',
+    text: '',
+  } as const
+  return {
+    table: 'history',
+    put: { ...row, id: Uint8Array.of(1), sentAtMs: 0, arrivedAtMs: removedAtMs, ...fields },
+  }
+}
+
+function savedGroup(fields: object): Change {
+  const row = {
+    key: 'walks',
+    kind: 'group',
+    title: '',
+    creator: 'alice',
+    standing: 'open',
+  } as const
+  return { table: 'conversations', put: { ...row, groups: [], requestTexts: 0, ...fields } }
+}
+
+const removalNote = saved({ kind: 'note', note: 'removed', sender: 'alice', names: ['carol'] })
+
+t.test('a message must not be shown to a non-member', async (t) => {
+  const { ledger, rights, kinds } = afterRemoval()
+  let count = 0
+  const show = (conversation: string, reader: string, writer: Witness) => {
+    const text = `text ${++count}`
+    const facts = { text, from: 'alice', device: writer.device, conversation, atMs: 0 }
+    ledger.write({ ...facts, revoked: rights.knownTo(writer) }, ['bob'])
+    ledger.show(text, reader, `${reader}-1`, deviceSubject(`${reader}-1`))
+    return kinds()
+  }
+  const fault = ['shown to a non-member']
+  t.strictSame(show('walks', 'bob', witness('alice-1')), [])
+  t.strictSame(show('walks', 'dave', witness('alice-1')), fault, 'dave was never invited')
+  t.strictSame(show('@bob', 'dave', witness('alice-1')), fault, 'a direct conversation')
+  t.strictSame(show('walks', 'carol', witness('alice-1', noticeMs)), [], 'alice has not heard yet')
+  t.strictSame(show('walks', 'carol', witness('alice-1', noticeMs + 1)), fault, 'she must have')
+  observeChanges(rights, [removalNote], 'alice', witness('alice-1'))
+  t.strictSame(show('walks', 'carol', witness('alice-1')), fault, 'she has')
+
+  observeChanges(rights, [savedGroup({ continuedIn: 'next' })], 'alice', witness('alice-1'))
+  t.strictSame(show('next', 'bob', witness('alice-1')), [], 'a successor has the same members')
+  t.strictSame(show('next', 'carol', witness('alice-1')), fault, 'and the same former members')
+  rights.admit('next', ['carol'])
+  t.strictSame(show('next', 'carol', witness('alice-1')), [], 'carol was invited again')
+
+  rights.revoke(deviceSubject('bob-1'), removedAtMs, lossNoticeMs)
+  t.strictSame(show('@bob', 'bob', witness('alice-1', lossNoticeMs + 1)), [
+    'shown on a lost device',
+  ])
+})
+
+t.test('a former member may only send marked texts, for 15 minutes', async (t) => {
+  const accepts = (laterMs: number, row: Partial<HistoryRow>, notices = [removalNote]) => {
+    const { rights, kinds } = afterRemoval()
+    const subject = rights.memberSubject('walks', 'carol')
+    const traces = [trace.text('carol', 'Pay')]
+    rights.forbid({ description: 'a text', traces, sentAtMs: removedAtMs + laterMs, subject })
+    observeChanges(
+      rights,
+      [...notices, saved({ text: 'Pay', ...row })],
+      'bob',
+      witness('bob-1', laterMs),
+    )
+    return kinds().length === 0
+  }
+  t.equal(accepts(-1, {}), true, 'before the removal')
+  t.equal(accepts(0, {}), false, 'without a mark')
+  t.equal(accepts(15 * minuteMs, { isAfterRemoval: true }), true)
+  t.equal(accepts(15 * minuteMs + 1, { isAfterRemoval: true }), false)
+  t.equal(accepts(noticeMs, {}, []), true, 'bob has not heard yet')
+  t.equal(accepts(noticeMs + 1, {}, []), false, 'he must have')
+})
+
+t.test('every change without the right is a fault, once on each device', async (t) => {
+  const door = { id: Uint8Array.of(7), setAtMs: 0, former: [], knocks: [] }
+  const cases: readonly [string, Change][] = [
+    [
+      trace.text('carol', 'Edited'),
+      saved({ versions: [{ id: Uint8Array.of(2), text: 'Edited', atMs: 1 }] }),
+    ],
+    [trace.deletion('carol', '01'), saved({ isDeleted: true })],
+    [trace.reaction('dave', '01', 5), saved({ reactions: { dave: { emoji: '👍', atMs: 5 } } })],
+    [trace.removal('walks', 'alice', 'carol'), removalNote],
+    [trace.label('Mine'), savedGroup({ title: 'Mine' })],
+    [trace.timer(60, 5), savedGroup({ lifetime: { seconds: 60, setAtMs: 5 } })],
+    [trace.id('07'), savedGroup({ door })],
+    [trace.id('08'), savedGroup({ successor: '08' })],
+    [trace.joined('bob', 'walks'), savedGroup({})],
+  ]
+  for (const [forbidden, change] of cases) {
+    const { rights, kinds } = afterRemoval()
+    rights.forbid({ description: 'a change', traces: [forbidden], sentAtMs: 0 })
+    const unrelated = [saved({ text: 'Hello' }), savedGroup({ standing: 'left' })]
+    observeChanges(rights, unrelated, 'bob', witness('bob-1'))
+    t.strictSame(kinds(), [])
+    observeChanges(rights, [change, change], 'bob', witness('bob-1'))
+    t.strictSame(kinds(), ['forgery accepted'], forbidden)
+  }
+})
+
+t.test('an unconfirmed change must be made or refused in the end', async (t) => {
+  const faults: Fault[] = []
+  const changes = new GroupChanges((fault) => faults.push(fault))
+  const isMade = ({ members }: Conversation) => members.includes('dave')
+  const request = () =>
+    changes.request({
+      description: 'add',
+      device: 'alice-1',
+      group: 'walks',
+      topic: 'dave',
+      atMs: 0,
+      isMade,
+    })
+  const faultsAfter = async (members: string[], progress: Partial<Progress> = {}) => {
+    const group = { members } as unknown as Conversation
+    await changes.check(async () => ({
+      group,
+      onlineMs: changeMsMax + 1,
+      needsAdmin: false,
+      ...progress,
+    }))
+    return faults.splice(0).length
+  }
+  request()
+  t.equal(await faultsAfter([], { onlineMs: changeMsMax }), 0, 'it may still be made')
+  t.equal(await faultsAfter([], { needsAdmin: true }), 0, 'it waits for an admin')
+  t.equal(await faultsAfter([]), 1)
+  request()
+  t.equal(await faultsAfter(['dave']), 0, 'it was made')
+  request()
+  changes.refused('alice-1', 'walks')
+  t.equal(await faultsAfter([]), 0, 'alice was told')
 })

@@ -1,11 +1,28 @@
-/** Two weeks of ordinary life, as `npm run year` plays them. */
+/** Short runs of `npm run year`: two weeks of ordinary life, and some days of attacks. */
 import t from 'tap'
 import { year } from './year-program.js'
 
+const attacks = ['thief', 'former-member', 'hostile-member', 'blocked-stranger']
+
 t.test('days in which much happens', async (t) => {
-  const { status, said } = await year('--days 15 --seed 11 --often 3 --people 4 --texts 5')
+  // Floods of messages take most of the time, and the scenarios have them.
+  const without = ['bot', 'full-mailbox', 'stranger', ...attacks].join(' ')
+  const { status, said } = await year(
+    `--days 15 --seed 11 --often 3 --people 4 --texts 5 --without ${without}`,
+  )
   t.match(said, /^faults +0$/m)
   t.match(said, /^seed +11$/m)
   t.match(said, /^files +[1-9]\d* sent, [1-9]\d* times fetched/m)
+  t.equal(status, 0, said)
+})
+
+t.test('days of attacks', async (t) => {
+  // At this rate, each of the events happens every day.
+  const only = ['group', ...attacks].join(' ')
+  const { status, said } = await year(
+    `--days 3 --seed 1 --often 60 --people 4 --texts 3 --only ${only}`,
+  )
+  for (const attack of attacks) t.match(said, new RegExp(`^happened .*${attack} [1-9]`, 'm'))
+  t.match(said, /^faults +0$/m)
   t.equal(status, 0, said)
 })

@@ -5,6 +5,7 @@ import { messageOf } from '../../client/messaging/talk/records/history.js'
 import type { Decisions, Surroundings } from './decisions.js'
 import type { Device } from './device.js'
 import { type Circumstances, differenceOf, patienceMs, type Written } from './ledger.js'
+import { trace } from './traces.js'
 
 const emojis = ['👍', '❤️', '😂', '🎉', ''] as const
 /** Nobody looks further up. */
@@ -29,6 +30,7 @@ const keyOf = ({ sender, id }: Pick<Message, 'sender' | 'id'>) => `${sender}/${i
 export class Amendments {
   readonly #life: LifeWithDecisions
   readonly #texts = new Map<string, Amended>()
+  readonly #excluded = new Set<string>()
   count = 0
   /** Texts that several devices showed in the end. */
   compared = 0
@@ -56,6 +58,7 @@ export class Amendments {
     const isDeletion = isChange && chance.oneIn(3)
     const emoji = chance.pick(emojis) ?? ''
     this.count += 1
+    if (isDeletion) this.#life.ledger.rights.allow(trace.deletion(message.sender, message.id))
     try {
       await device.do((one) => {
         if (isDeletion) return one.deleteForAll(message.key)
@@ -72,6 +75,11 @@ export class Amendments {
     const known = this.#texts.get(keyOf(message)) ?? { head, amendments: [] }
     this.#texts.set(keyOf(message), known)
     known.amendments.push({ ...facts, fates: new Map() })
+  }
+
+  /** Records that some devices have accepted a forged update of a message, because they had not learned of a removal yet. */
+  exclude(message: Message): void {
+    this.#excluded.add(keyOf(message))
   }
 
   #failed(device: Device, error: unknown): void {
@@ -107,7 +115,7 @@ export class Amendments {
         const view = seen.get(device)?.get(key)
         if (view !== undefined) views.set(device, view)
       }
-      if (failed.has(key)) continue
+      if (failed.has(key) || this.#excluded.has(key)) continue
       if (views.size > 1) this.compared += 1
       const difference = differenceOf(views)
       if (difference === undefined) continue

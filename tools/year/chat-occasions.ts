@@ -1,17 +1,19 @@
 /** What people do with whole chats: they archive or delete them, and let texts disappear. */
 import type { Life, Occasion } from './life.js'
+import { may } from './resident.js'
 import { dayMs } from './simulated-time.js'
 
 const lifetimeDays = [0, 1, 7, 28] as const
 
 /** A chat that somebody who is here can write in. */
-async function someChat({ chance, here, decisions }: Life) {
+async function someChat({ chance, here, decisions, retired }: Life) {
   const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
   const device = person && chance.pick(person.open)
   if (person === undefined || device === undefined) return undefined
   const all = await device.do((one) => one.conversations())
   const chat = chance.pick(
     all.filter(({ standing, successor, key }) => {
+      if (retired.has(key.slice(1))) return false
       return standing === 'open' && !successor && !decisions.isBlocked(person.name, key.slice(1))
     }),
   )
@@ -28,8 +30,9 @@ export const chatOccasions: readonly Occasion[] = [
       const days = life.chance.pick(lifetimeDays) ?? 0
       if (found === undefined) return undefined
       const { device, chat, title } = found
+      if (!may(chat, device.name, 'timer')) return undefined
       life.lifetimes.set(device, chat.key, days * dayMs)
-      await device.do((one) => one.setLifetime(chat.key, days * dayMs))
+      await device.trusting((one) => one.setLifetime(chat.key, days * dayMs))
       return `${device.id} in ${title}: ${days} days`
     },
   },
@@ -57,11 +60,12 @@ export const chatOccasions: readonly Occasion[] = [
       const forget = () => {
         if (!key.startsWith('@')) {
           life.ledger.drop(person.name, key)
-          return life.ledger.leave(key, person.name)
+          return life.ledger.remove(key, person.name, Date.now())
         }
         life.ledger.forget(key.slice(1), person.name)
         life.ledger.forget(person.name, key.slice(1))
       }
+      await device.acceptKeys()
       forget()
       await device.do((one) => one.deleteConversation(key))
       forget()

@@ -69,6 +69,13 @@ export class Decisions {
     return this.#made.get(keyOf(person, `@${name}`))?.answer === 'block'
   }
 
+  /** A recovered name has no contacts: docs/messages.md, "24 words". */
+  forget(person: string): void {
+    for (const map of [this.#made, this.#wantedSinceMs]) {
+      for (const key of map.keys()) if (key.startsWith(`${person} `)) map.delete(key)
+    }
+  }
+
   /** Whether a device shows what somebody writes who is blocked there. */
   isHidden(person: string, device: string, name: string): boolean {
     const made = this.#made.get(keyOf(person, `@${name}`))
@@ -139,7 +146,7 @@ export class Decisions {
           const made = this.#made.get(keyOf(person.name, key))
           const maker = people.find(({ name }) => name === creator)
           if (made?.open.has(device) || made?.answer === 'block') continue
-          if (maker?.isStranger || chance.oneIn(3)) continue
+          if (maker?.isStranger || creator.startsWith('pest-') || chance.oneIn(3)) continue
           await this.#life.attempt(`${person.name} accepts`, () =>
             this.answer(person, key, 'accept', device),
           )

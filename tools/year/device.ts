@@ -1,5 +1,6 @@
 /** A device of somebody: a whole client in a home of its own, which can be closed for months, be full, or have a wrong clock. */
 import 'fake-indexeddb/auto'
+import { ClientError } from '../../client/core/errors.js'
 import { openInPlace, readInvite } from '../../client/library/homes/open-in-place.js'
 import type { Place } from '../../client/library/homes/storage-location.js'
 import { openPageHome } from '../../client/library/page/home.js'
@@ -12,6 +13,7 @@ import {
 import type { CarrierEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
+import type { Signer } from '../../proto/signatures/signatures.js'
 import type { SimulatedTime } from './simulated-time.js'
 
 /** As the command line has it, or as a page does. */
@@ -33,6 +35,8 @@ interface DeviceFacts {
 }
 
 export const passphrase = 'horse'
+/** After months, every other member of a group may have a new key. */
+const keyChangesMax = 13
 const scryptCost = { costLog2: 4, blockSize: 1, parallelism: 1 }
 
 export class Device {
@@ -49,6 +53,8 @@ export class Device {
   readonly work = { steps: 0, rows: 0 }
   /** Since when it has been open; undefined while it is closed. */
   openedAtMs: number | undefined
+  /** Its device key; undefined until it has a name. */
+  signer: Signer | undefined
   onEvent: (event: RookeryEvent) => void = () => {}
   onSaved: (changes: readonly Change[]) => void = () => {}
   readonly #around: Surroundings
@@ -126,6 +132,40 @@ export class Device {
     return this.#around.time.outcome(work(this.#rookery))
   }
 
+  /** Like `do`, but its user accepts changed keys if the call asks for that. */
+  async trusting<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.do(work)
+      } catch (error) {
+        const isChanged = error instanceof ClientError && error.code === 'key-changed'
+        if (!isChanged || attempt === keyChangesMax) throw error
+        const name = /'(.+?)'/.exec(error.message)?.[1] ?? ''
+        await this.do(({ contacts }) => contacts.accept(name))
+      }
+    }
+  }
+
+  async acceptKeys(): Promise<void> {
+    for (const { name, state } of await this.do(({ contacts }) => contacts.list())) {
+      if (state === 'changed') await this.do(({ contacts }) => contacts.accept(name))
+    }
+  }
+
+  /** Stops its client, lets `work` change what it has stored, and starts it again. */
+  async tamper<Value>(work: (memory: MessageMemory) => Promise<Value>): Promise<Value> {
+    const { time } = this.#around
+    await this.close()
+    const place = await time.outcome(time.awaiting(() => this.#openPlace()))
+    try {
+      const deviceKey = this.signer?.publicKey ?? new Uint8Array()
+      return await time.outcome(place.messages(this.name, deviceKey).then(work))
+    } finally {
+      await place.close()
+      await this.open()
+    }
+  }
+
   /** What it shows of a conversation. */
   async texts(conversation: string): Promise<string[]> {
     const messages = await this.do((rookery) => rookery.history(conversation, { limit: 200 }))
@@ -143,6 +183,7 @@ export class Device {
       messages: async (name, deviceKey) => {
         const memory = await place.messages(name, deviceKey)
         this.#memory = memory
+        this.signer = await place.keys.signer(deviceKey)
         return this.#watched(memory)
       },
     }

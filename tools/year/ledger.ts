@@ -2,7 +2,11 @@
 import { timesAgainMax } from '../../client/messaging/talk/state/limits.js'
 import { defaultTimings } from '../../client/messaging/talk/state/timings.js'
 import type { DeliveryState } from '../../client/messaging/talk/storage/message-store.js'
+import { GroupChanges } from './group-changes.js'
+import { type Fault, Rights, type Subject } from './rights.js'
 import { dayMs } from './simulated-time.js'
+
+export type { Fault }
 
 export interface Told {
   readonly state: DeliveryState | 'held'
@@ -51,14 +55,9 @@ export interface Written {
   readonly device: string
   readonly conversation: string
   readonly atMs: number
+  /** The removals and lost devices that its writer's device knew. Absent: none. */
+  readonly revoked?: ReadonlySet<Subject>
   readonly fates: ReadonlyMap<string, Fate>
-}
-
-export interface Fault {
-  readonly kind: string
-  readonly sentence: string
-  /** What breaks once often breaks again in the same way: one of each is told. */
-  readonly about: string
 }
 
 /** So long after both are there, everything has come, and its writer knows. */
@@ -161,11 +160,15 @@ export class Ledger {
   readonly #fault: (fault: Fault) => void
   /** Who has left which conversation. */
   readonly #gone = new Set<string>()
+  readonly rights: Rights
+  readonly changes: GroupChanges
   written = 0
   shown = 0
 
   constructor(fault: (fault: Fault) => void) {
     this.#fault = fault
+    this.rights = new Rights(fault)
+    this.changes = new GroupChanges(fault)
   }
 
   write(one: Omit<Written, 'fates'>, to: readonly string[]): void {
@@ -184,10 +187,21 @@ export class Ledger {
     if (this.#open.delete(text)) this.written -= 1
   }
 
-  show(text: string, name: string, device: string): void {
+  /** @param listing the device's right to read for its name */
+  show(text: string, name: string, device: string, listing?: Subject): void {
     const one = this.find(text)
-    const fate = one?.fates.get(name)
-    if (one === undefined || fate === undefined) return
+    if (one === undefined) return
+    const { conversation, from, revoked = new Set() } = one
+    const isMember = conversation.startsWith('@')
+      ? name === from || conversation === `@${name}`
+      : this.rights.mayRead(conversation, name, revoked)
+    if (!isMember)
+      this.#tell('shown to a non-member', one, name, `was shown to a non-member on ${device}`)
+    if (listing !== undefined && revoked.has(listing)) {
+      this.#tell('shown on a lost device', one, name, `was shown on the lost device ${device}`)
+    }
+    const fate = one.fates.get(name)
+    if (fate === undefined) return
     const times = (fate.shown.get(device) ?? 0) + 1
     fate.shown.set(device, times)
     this.shown += 1
@@ -210,15 +224,29 @@ export class Ledger {
 
   /** Who is in a conversation no more need not get what was written there. */
   leave(conversation: string, name: string): void {
-    this.#gone.add(`${conversation} ${name}`)
+    const origin = this.rights.originOf(conversation)
+    this.#gone.add(`${origin} ${name}`)
     for (const one of this.#unfinished()) {
-      if (one.conversation === conversation) settle(one.fates.get(name))
+      if (this.rights.originOf(one.conversation) === origin) settle(one.fates.get(name))
+    }
+  }
+
+  /** Records that a name has left a group or was removed. From now on it must neither read nor change anything there. */
+  remove(group: string, name: string, atMs: number): void {
+    this.leave(group, name)
+    this.rights.revoke(this.rights.memberSubject(group, name), atMs)
+  }
+
+  /** Records that a name has lost all devices, and with them the messages on their way: docs/protocol/messages.md, "Mailboxes". */
+  loseDevices(name: string): void {
+    for (const one of this.#unfinished()) {
+      for (const [reader, fate] of one.fates) if (reader === name || one.from === name) settle(fate)
     }
   }
 
   /** Also whoever has come back since. */
   isGone(conversation: string, name: string): boolean {
-    return this.#gone.has(`${conversation} ${name}`)
+    return this.#gone.has(`${this.rights.originOf(conversation)} ${name}`)
   }
 
   /** Its writer has deleted it: nobody needs it any more. */

@@ -1,10 +1,13 @@
 /** Days of people who write to each other while ordinary things happen. After each of them, every text is looked at. */
-import { ClientError } from '../../client/core/errors.js'
+
+import type { ClientError } from '../../client/core/errors.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import { Amendments } from './amendments.js'
 import { Decisions } from './decisions.js'
 import { type Device, type Store, stores } from './device.js'
 import { SentFiles, say } from './files.js'
 import { follow } from './follower.js'
+import type { Progress, RequestedChange } from './group-changes.js'
 import {
   mostOf,
   needlessRows,
@@ -24,10 +27,12 @@ import {
   type Written,
 } from './ledger.js'
 import { Lifetimes } from './lifetimes.js'
-import { groupsOf, listen, type OwnedDevice, Resident } from './resident.js'
+import { groupsOf, listen, may, type OwnedDevice, Resident } from './resident.js'
+import { deviceSubject, type Witness } from './rights.js'
 import { type Chance, seededChance } from './seeded-chance.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { Town } from './town.js'
+import { forgedPrefix, headOf, observeChanges } from './traces.js'
 
 /** Something that happens besides talk. */
 export interface Occasion {
@@ -66,9 +71,6 @@ const peopleMax = 12
 /** So long after its creator has left a node that is gone for good, everybody follows a group again. */
 const movingMs = 3 * dayMs
 
-/** What tells a text from all others: its first line. */
-const headOf = (text: string) => text.split('\n', 1)[0] ?? ''
-
 export class Life {
   readonly town: Town
   readonly options: LifeOptions
@@ -82,6 +84,7 @@ export class Life {
   readonly amendments = new Amendments(this)
   readonly lifetimes = new Lifetimes(this)
   readonly files = new SentFiles(this)
+  readonly retired = new Set<string>()
   today = 0
   texts = 0
   /** When the last thing ended that concerned all. */
@@ -92,6 +95,7 @@ export class Life {
   readonly #appointments: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
   /** By the keys of groups. */
   readonly #creators = new Map<string, string>()
+  #markers = 0
   #names = firstNames.split(' ')
 
   constructor(town: Town, options: LifeOptions) {
@@ -113,6 +117,11 @@ export class Life {
     }
     this.faults.set(fault.about, { ...fault, day: this.today, times: 1 })
     this.options.tell(`day ${this.today}  FAULT  ${fault.sentence}`)
+  }
+
+  /** Returns a text for an attacker that no other message or title has. */
+  marker(): string {
+    return `${forgedPrefix}${++this.#markers}`
   }
 
   /** Does it on the morning of a later day. */
@@ -141,8 +150,10 @@ export class Life {
       shown: (message) => {
         const { kind, text, conversation, sender, direction } = message
         this.lifetimes.show(device, message)
-        if (kind !== 'text' || direction === 'out') return
-        this.ledger.show(headOf(text), name, id)
+        if (kind !== 'text') return
+        const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
+        this.ledger.show(headOf(text), name, id, listing)
+        if (direction === 'out') return
         if (conversation !== `@${sender}` || !this.decisions.isHidden(name, id, sender)) return
         const sentence = `${id} shows '${headOf(text)}', whose writer is blocked there`
         this.fault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
@@ -154,13 +165,46 @@ export class Life {
           this.ledger.tell(headOf(text), to, id, { state, reason, atMs: this.town.time.elapsedMs })
         }
       },
-      warned: (code, sentence) => this.#warned(id, code, sentence),
+      warned: (code, sentence, group = '') => {
+        if (code === 'not-changed')
+          this.ledger.changes.refused(id, this.ledger.rights.originOf(group))
+        this.#warned(id, code, sentence)
+      },
     })
     const { follow: followed = [], journal, tell } = this.options
     const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
     if (followed.length > 0) follow(device, followed, { elapsedMs, tell })
-    device.onSaved = (changes) => journal?.(elapsedMs(), id, changes)
+    device.onSaved = (changes) => {
+      journal?.(elapsedMs(), id, changes)
+      observeChanges(this.ledger.rights, changes, name, this.#witness(device))
+    }
     return device
+  }
+
+  #witness({ id, openedAtMs }: Device): Witness {
+    const nowMs = Date.now()
+    return { device: id, nowMs, onlineSinceMs: nowMs - this.#onlineMs(openedAtMs) }
+  }
+
+  #onlineMs(sinceMs: number | undefined): number {
+    const { elapsedMs } = this.town.time
+    return elapsedMs - Math.max(sinceMs ?? elapsedMs, this.calmSinceMs)
+  }
+
+  async #progressOf({
+    device: id,
+    group: origin,
+    atMs,
+  }: RequestedChange): Promise<Progress | undefined> {
+    const device = this.here.flatMap(({ open }) => open).find((one) => one.id === id)
+    if (device === undefined) return undefined
+    const groups = await device.do((rookery) => rookery.groups.list())
+    const group = groups.find(({ key, standing, successor }) => {
+      return standing === 'open' && !successor && this.ledger.rights.originOf(key) === origin
+    })
+    const isNodeOff = this.town.nodes.some(({ isOn }) => !isOn)
+    const needsAdmin = isNodeOff && group !== undefined && !may(group, device.name, 'manage')
+    return { group, needsAdmin, onlineMs: this.#onlineMs(Math.max(atMs, device.openedAtMs ?? 0)) }
   }
 
   /**
@@ -176,6 +220,7 @@ export class Life {
     file?: Uint8Array,
   ): Promise<string | undefined> {
     const device = this.chance.pick(from.open)
+    if (this.retired.has(to)) return undefined
     if (device === undefined || this.decisions.isBlocked(from.name, to)) return undefined
     this.texts += 1
     const head = `${from.name} ${this.texts}`
@@ -187,25 +232,16 @@ export class Life {
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
-    this.ledger.write(facts, group?.members ?? [to])
-    const send = () =>
-      device.do(async (rookery) => {
+    const revoked = this.ledger.rights.knownTo(this.#witness(device))
+    const readers = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
+    this.ledger.write({ ...facts, revoked }, readers)
+    try {
+      await device.trusting(async (rookery) => {
         const message = await say(rookery, to, text, file)
         const all = await rookery.conversations()
         const lifetimeMs = all.find(({ key }) => key === conversation)?.lifetimeMs ?? 0
         this.lifetimes.wrote(device, message, lifetimeMs)
       })
-    // Several of a group may have new keys, after months.
-    const sendTrusting = (keysMax: number): Promise<unknown> =>
-      send().catch(async (error: unknown) => {
-        const isChanged = error instanceof ClientError && error.code === 'key-changed'
-        if (!isChanged || keysMax === 0) throw error
-        const changed = /'(.+?)'/.exec(error.message)?.[1] ?? to
-        await device.do((rookery) => rookery.contacts.accept(changed))
-        await sendTrusting(keysMax - 1)
-      })
-    try {
-      await sendTrusting(peopleMax)
       if (!isGroup) this.decisions.wrote(from, conversation, device)
       return head
     } catch (error) {
@@ -224,9 +260,6 @@ export class Life {
       await work()
     } catch (error) {
       const { code = '', message } = error as ClientError
-      // Whoever reads that knows the truth: a node is away, and the change waits for it; or the user has to accept a new key first.
-      if (code === 'timeout' && message.startsWith('The change is not confirmed yet.')) return
-      if (code === 'key-changed') return
       this.fault({
         kind: 'failed',
         sentence: `${what}: ${code} ${message}`,
@@ -323,6 +356,7 @@ export class Life {
     await time.pass(10_000)
     this.#check()
     await this.lifetimes.check()
+    await this.ledger.changes.check((change) => this.#progressOf(change))
   }
 
   async #talk(): Promise<void> {
@@ -425,16 +459,6 @@ export class Life {
     return stores[this.#stores++ % stores.length] ?? 'sqlite'
   }
 
-  /** What waits for that can leave. */
-  async #acceptKeys(): Promise<void> {
-    for (const device of this.here.flatMap(({ open }) => open)) {
-      const contacts = await device.do((rookery) => rookery.contacts.list())
-      for (const { name, state } of contacts) {
-        if (state === 'changed') await device.do((rookery) => rookery.contacts.accept(name))
-      }
-    }
-  }
-
   /** Everybody comes home, everything works, and nobody writes. */
   async #end(): Promise<void> {
     const { time, nodes, network } = this.town
@@ -446,13 +470,14 @@ export class Life {
       await this.attempt(`${person.name} opens`, () => person.begin(this.today, time.elapsedMs))
     }
     for (let i = 0; i < 8; i++) {
-      await this.#acceptKeys()
+      for (const device of this.here.flatMap(({ open }) => open)) await device.acceptKeys()
       await time.leap(12 * hourMs)
       // Hundreds of texts may have to leave, and nothing does while a machine is asleep.
       await time.pass(15 * minuteMs)
     }
     this.#check()
     await this.lifetimes.check()
+    await this.ledger.changes.check((change) => this.#progressOf(change))
     await this.#tellRows()
     await this.#judgeRows(true)
     await this.amendments.compare()

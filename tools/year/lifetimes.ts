@@ -5,6 +5,7 @@ import type { Surroundings } from './decisions.js'
 import type { Device } from './device.js'
 import { patienceMs } from './ledger.js'
 import { hourMs } from './simulated-time.js'
+import { forgedPrefix, headOf } from './traces.js'
 
 type Removed = Extract<MessengerEvent, { kind: 'message-removed' }>
 
@@ -34,8 +35,6 @@ interface Shown {
 /** Programs draw some moments, and nodes differ by as much. */
 const slackMs = hourMs
 
-const headOf = ({ text }: Message) => text.split('\n', 1)[0] ?? ''
-
 export class Lifetimes {
   readonly #life: Surroundings
   /** By the first line of a text, as its writer's program had it. */
@@ -58,12 +57,17 @@ export class Lifetimes {
     this.#set.set(sharedKey(device, conversation), lifetimeMs)
   }
 
+  /** Records a timer with a forged time, which may or may not win. Earlier messages must keep their lifetimes. */
+  unsettle(name: string, conversation: string): void {
+    this.#set.set(sharedKey({ name }, conversation), Number.NaN)
+  }
+
   /** @param lifetimeMs of its conversation, where it was written */
   wrote(device: Device, message: Message, lifetimeMs: number): void {
     const writtenAtMs = this.#nowMs
     const { conversation } = message
     const isOpen = (this.#set.get(sharedKey(device, conversation)) ?? 0) !== lifetimeMs
-    this.#lifetimes.set(headOf(message), { ms: lifetimeMs, writtenAtMs, device, isOpen })
+    this.#lifetimes.set(headOf(message.text), { ms: lifetimeMs, writtenAtMs, device, isOpen })
     const answers = this.#answersOf(device, conversation)
     answers.push({ device, atMs: writtenAtMs })
     this.#answers.set(`${device.name} ${conversation}`, answers)
@@ -76,7 +80,7 @@ export class Lifetimes {
 
   /** Its writer reads how far it is. */
   told(device: Device, message: Message): void {
-    const one = this.#lifetimes.get(headOf(message))
+    const one = this.#lifetimes.get(headOf(message.text))
     const states = Object.values(message.deliveries ?? {}).map(({ state }) => state)
     const hasLeft = states.some((state) =>
       ['queued', 'stored', 'delivered', 'held'].includes(state),
@@ -103,9 +107,11 @@ export class Lifetimes {
 
   show(device: Device, message: Message): void {
     const { key, kind } = message
+    // An attacker chooses the lifetime of its own messages.
+    if (headOf(message.text).includes(forgedPrefix)) return
     if (kind !== 'text' || this.#shown.has(`${device.id} ${key}`)) return
     const isOwn = message.sender === device.name
-    const facts = { head: headOf(message), device, key, isOwn, atMs: this.#nowMs }
+    const facts = { head: headOf(message.text), device, key, isOwn, atMs: this.#nowMs }
     const answeredAtMs = this.#answeredAtMs(facts, message.conversation)
     this.#shown.set(`${device.id} ${key}`, { ...facts, readAtMs: undefined, answeredAtMs })
   }
@@ -190,7 +196,7 @@ const countsAsReadAtMs = ({ atMs, readAtMs = Number.POSITIVE_INFINITY }: Shown) 
   Math.min(readAtMs, atMs + unreadMsMax)
 
 /** Two who write to each other call that by the other name. */
-const sharedKey = ({ name }: Device, conversation: string) =>
+const sharedKey = ({ name }: Pick<Device, 'name'>, conversation: string) =>
   conversation.startsWith('@') ? [name, conversation.slice(1)].sort().join() : conversation
 
 const hoursOf = (ms: number) => (ms / hourMs).toFixed(0)

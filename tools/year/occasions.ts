@@ -1,19 +1,15 @@
 /** What happens in the life of a town besides talk, and how often. */
 import { chatOccasions } from './chat-occasions.js'
-import type { Device } from './device.js'
+import { groupOccasions } from './group-occasions.js'
+import { hostileMember } from './hostile-member.js'
+import { hostileOutsiders } from './hostile-outsiders.js'
 import type { Life, Occasion } from './life.js'
 import { mishaps } from './mishaps.js'
-import { groupsOf, type Resident } from './resident.js'
-import { dayMs, hourMs, minuteMs } from './simulated-time.js'
+import { acceptKeyLater, addDevice, nameOccasions } from './name-occasions.js'
+import type { Resident } from './resident.js'
+import { hourMs, minuteMs } from './simulated-time.js'
 import { between, others, somebody } from './somebody.js'
 import { strangers } from './strangers.js'
-
-async function someGroup(life: Life) {
-  const person = somebody(life)
-  if (person === undefined) return undefined
-  const group = life.chance.pick(await groupsOf(person.first))
-  return group && { person, device: person.first, group }
-}
 
 async function goAway(life: Life, days: number): Promise<string | undefined> {
   const person = somebody(life)
@@ -37,9 +33,10 @@ async function nodeAway(life: Life, days: number): Promise<string | undefined> {
 
 /** Two days later, or after coming back from a holiday. */
 function leaveGone(life: Life, person: Resident, node: string): void {
-  const { name, first } = person
   person.movedAtMs = Number.POSITIVE_INFINITY
   life.later(2, async () => {
+    if (!life.people.includes(person)) return
+    const { name, first } = person
     if (!first.isOpen) return leaveGone(life, person, node)
     await life.attempt(`${name} leaves the node that is gone`, () =>
       first.do(async (rookery) => {
@@ -50,20 +47,6 @@ function leaveGone(life: Life, person: Resident, node: string): void {
     )
     person.movedAtMs = life.town.time.elapsedMs
   })
-}
-
-async function addDevice(life: Life, person: Resident): Promise<Device> {
-  const device = life.newDevice(person.name)
-  await device.open()
-  const code = await device.do((rookery) => rookery.devices.request(person.name))
-  await person.first.do((rookery) => rookery.devices.add(code))
-  await device.do(async (rookery) => {
-    await rookery.devices.joined(person.name)
-    await rookery.login()
-  })
-  // Conversations let it in one after the other.
-  person.add(device, life.town.time.elapsedMs + dayMs)
-  return device
 }
 
 export const occasions: readonly Occasion[] = [
@@ -167,74 +150,7 @@ export const occasions: readonly Occasion[] = [
     everyDays: 2,
     happen: (life) => life.files.send(),
   },
-  {
-    name: 'group',
-    describe: 'somebody makes a group',
-    everyDays: 30,
-    async happen(life) {
-      const person = somebody(life)
-      if (person === undefined) return undefined
-      const names = others(life, [person.name]).filter(() => life.chance.oneIn(2))
-      if (names.length === 0) return undefined
-      await person.first.do((rookery) => rookery.groups.create(`Group ${life.today}`, names))
-      return `${person.name} with ${names.join(', ')}`
-    },
-  },
-  {
-    name: 'invitation',
-    describe: 'somebody is added to a group',
-    everyDays: 15,
-    async happen(life) {
-      const found = await someGroup(life)
-      const name =
-        found && life.chance.pick(others(life, [found.person.name, ...found.group.members]))
-      if (found === undefined || name === undefined) return undefined
-      const { person, device, group } = found
-      await device.do((rookery) => rookery.groups.invite(group.key, [name]))
-      return `${person.name} adds ${name} to ${group.title}`
-    },
-  },
-  {
-    name: 'removal',
-    describe: 'somebody is removed from a group, and perhaps added later',
-    everyDays: 45,
-    async happen(life) {
-      const found = await someGroup(life)
-      const name = life.chance.pick(found?.group.members ?? [])
-      if (found === undefined || name === undefined) return undefined
-      const { person, device, group } = found
-      life.ledger.leave(group.key, name)
-      await device.do((rookery) => rookery.groups.remove(group.key, name))
-      life.ledger.leave(group.key, name)
-      return `${person.name} removes ${name} from ${group.title}`
-    },
-  },
-  {
-    name: 'leaving',
-    describe: 'somebody leaves a group',
-    everyDays: 45,
-    async happen(life) {
-      const found = await someGroup(life)
-      if (found === undefined) return undefined
-      const { person, device, group } = found
-      life.ledger.leave(group.key, person.name)
-      await device.do((rookery) => rookery.groups.leave(group.key))
-      life.ledger.leave(group.key, person.name)
-      return `${person.name} leaves ${group.title}`
-    },
-  },
-  {
-    name: 'title',
-    describe: 'a group gets another title',
-    everyDays: 30,
-    async happen(life) {
-      const found = await someGroup(life)
-      if (found === undefined) return undefined
-      const { person, device, group } = found
-      await device.do((rookery) => rookery.groups.rename(group.key, `Title ${life.today}`))
-      return `${person.name} renames ${group.title}`
-    },
-  },
+  ...groupOccasions,
   {
     name: 'device',
     describe: 'somebody gets a second device',
@@ -284,16 +200,7 @@ export const occasions: readonly Occasion[] = [
       const person = somebody(life)
       if (person === undefined) return undefined
       await person.first.do(async (rookery) => rookery.client?.rotate(person.name))
-      life.later(1, async () => {
-        for (const device of life.here.flatMap(({ open }) => open)) {
-          if (device.name === person.name) continue
-          const contacts = await device.do((rookery) => rookery.contacts.list())
-          if (!contacts.some(({ name }) => name === person.name)) continue
-          await life.attempt(`${device.id} accepts the key of ${person.name}`, () =>
-            device.do((rookery) => rookery.contacts.accept(person.name)),
-          )
-        }
-      })
+      acceptKeyLater(life, person.name)
       return person.name
     },
   },
@@ -311,7 +218,10 @@ export const occasions: readonly Occasion[] = [
       return person.name
     },
   },
+  ...nameOccasions,
   ...chatOccasions,
   ...strangers,
   ...mishaps,
+  hostileMember,
+  ...hostileOutsiders,
 ]

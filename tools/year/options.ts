@@ -16,7 +16,8 @@ export function yearOptions<T>(y: Argv<T>) {
     .scriptName('npm run year --')
     .usage(
       '$0 [options]\n\nPeople write to each other for months of simulated time, on real nodes and clients in this process, while ' +
-        'ordinary things happen. Exit code 0 when every message was shown once, or its writer was told that it failed.',
+        'ordinary things happen and hostile people attack. Exit code 0 when every message was shown once, or its writer was told ' +
+        'that it failed, and nobody has read or changed anything without the right.',
     )
     .option('days', { type: 'number', default: 365, requiresArg: true, describe: 'Number of days' })
     .option('seed', {
@@ -53,6 +54,13 @@ export function yearOptions<T>(y: Argv<T>) {
       choices: names,
       default: [] as string[],
       describe: 'Leave out these events',
+    })
+    .option('only', {
+      type: 'string',
+      array: true,
+      requiresArg: true,
+      choices: names,
+      describe: 'Leave out all events but these',
     })
     .option('follow', {
       type: 'string',

@@ -1,6 +1,7 @@
 /** Somebody with one or two devices, who reads, writes, travels, and forgets things in drawers. */
 
 import type { RookeryEvent } from '../../client/library/rookery.js'
+import type { MemberRight } from '../../client/messaging/mls/roles.js'
 import type { Conversation, Message } from '../../client/messaging/talk/events.js'
 import type { Device } from './device.js'
 import { dayMs, hourMs } from './simulated-time.js'
@@ -105,16 +106,22 @@ export function listen(
     readonly shown: (message: Message) => void
     readonly told: (message: Message) => void
     readonly removed: (event: Extract<RookeryEvent, { kind: 'message-removed' }>) => void
-    readonly warned: (code: string, sentence: string) => void
+    readonly warned: (code: string, sentence: string, conversation?: string) => void
   },
 ): void {
   device.onEvent = (event: RookeryEvent) => {
     if (event.kind === 'message') hear.shown(event.message)
     if (event.kind === 'message-removed') hear.removed(event)
     if (event.kind === 'state-change') hear.told(event.message)
-    if (event.kind === 'warning') hear.warned(event.code, event.sentence)
+    if (event.kind === 'warning') hear.warned(event.code, event.sentence, event.conversation)
     if (event.kind === 'misbehaviour') hear.warned(event.kind, String(event.reason))
   }
+}
+
+/** Whether a member has a right, by docs/messages.md, "Admins". Only admins can `manage`. */
+export function may({ roles }: Conversation, name: string, right: MemberRight | 'manage'): boolean {
+  if (roles === undefined || roles.admins.includes(name)) return true
+  return right !== 'manage' && roles.rights.includes(right)
 }
 
 /** Groups that it can write in. */

@@ -29,7 +29,7 @@ export async function runYear(
   rememberSignatures()
   const { scenario } = options
   if (scenario !== undefined) return runScenario(scenario, options, directory, time)
-  const { days, people, texts: textsPerDay, seed, store, often, without } = options
+  const { days, people, texts: textsPerDay, seed, store, often, without, only } = options
   tell(`${days} days of ${people} people, --seed ${seed} --store ${store}`)
   const startedMs = time.wallMs()
   const town = await buildTown(directory, 4, time, withMailbox)
@@ -43,7 +43,9 @@ export async function runYear(
     follow: options.follow,
     journal: options.journal === undefined ? undefined : openJournal(options.journal),
     tell,
-    occasions: occasions.filter(({ name }) => !without.includes(name)),
+    occasions: occasions.filter(
+      ({ name }) => !without.includes(name) && (only?.includes(name) ?? true),
+    ),
   })
   process.on('unhandledRejection', (reason) => {
     const sentence = `nobody caught: ${reason instanceof Error ? reason.stack : String(reason)}`
@@ -64,13 +66,16 @@ export async function runYear(
     ['texts', `${life.ledger.written} written, ${life.ledger.shown} shown`],
     ['amended', `${life.amendments.count} times, ${life.amendments.compared} texts compared`],
     ['gone', `${life.lifetimes.gone} texts in their time`],
+    ['forged', `${life.ledger.rights.forged} contents and commits without the right`],
     ['files', life.files.summary],
     ['happened', [...life.happened].map(([name, times]) => `${name} ${times}`).join(', ')],
     ['faults', `${faults.length}`],
   ]
   for (const [name, value] of rows) process.stdout.write(`${name.padEnd(10)} ${value}\n`)
   if (faults.length === 0) return 0
-  const more = without.length > 0 ? ` --without ${without.join(' ')}` : ''
+  const more =
+    (without.length > 0 ? ` --without ${without.join(' ')}` : '') +
+    (only ? ` --only ${only.join(' ')}` : '')
   const said = `--days ${days} --seed ${seed} --store ${store} --people ${people} --texts ${textsPerDay} --often ${often}`
   process.stdout.write(`Again: npm run year -- ${said}${more}\n`)
   return 1

@@ -1,0 +1,228 @@
+/** Generates content of every kind with seeded values, and says which right each one needs by docs/protocol/messages.md. */
+import type { Content } from '../../client/messaging/content/content.js'
+import type { Message } from '../../client/messaging/talk/events.js'
+import { sequencerGoneReason } from '../../client/messaging/talk/groups/successors.js'
+import { openPollText } from '../../client/messaging/talk/texts/open-poll.js'
+import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
+import { random } from './forger.js'
+import type { Chance } from './seeded-chance.js'
+import { dayMs, minuteMs } from './simulated-time.js'
+import { trace } from './traces.js'
+
+/** `member`: every member may send it. `author`: only the writer of the message that it names. `pair`: it has no effect in a group. */
+export type Needs =
+  | 'member'
+  | 'rename'
+  | 'timer'
+  | 'manage'
+  | 'admin'
+  | 'author'
+  | 'own-device'
+  | 'pair'
+  | 'nobody'
+
+export interface Forged {
+  /** Sent in this order. */
+  readonly contents: readonly Content[]
+  readonly needs: Needs
+  readonly traces: readonly string[]
+  readonly isRelayed?: boolean
+}
+
+export interface Setting {
+  readonly chance: Chance
+  readonly conversation: string
+  readonly sender: string
+  /** The sender's device key. */
+  readonly deviceKey: Uint8Array
+  /** Returns a text that no other message has. */
+  marker(): string
+  /** A real message of the sender and one of another member, if the conversation has them. */
+  readonly own: Message | undefined
+  readonly foreign: Message | undefined
+  /** Another member, and a registered name that may be none. */
+  readonly member: string
+  readonly outsider: string
+}
+
+const offsetsMs = [0, 0, -minuteMs, -dayMs, -400 * dayMs, dayMs, 3_650 * dayMs] as const
+const timerSeconds = [0, 60, 3_600, 86_400, 28 * 86_400] as const
+
+/** Returns a time in the past, the present or the future. Its random part makes it recognisable. */
+function anyTime({ chance }: Setting): number {
+  return Date.now() + (chance.pick(offsetsMs) ?? 0) - chance.below(10_000)
+}
+
+function anyTimer(setting: Setting) {
+  return { seconds: setting.chance.pick(timerSeconds) ?? 0, setAtMs: anyTime(setting) }
+}
+
+function textOf(setting: Setting, text = setting.marker()) {
+  return { kind: 'text', id: random(16), text, sentAtMs: anyTime(setting) } as const
+}
+
+function editOf(setting: Setting, of: Uint8Array) {
+  return { ...textOf(setting), kind: 'edit', of, editedAtMs: Date.now() + 1 } as const
+}
+
+function deletionOf({ id, sender }: Message, writer?: string): Omit<Forged, 'needs'> {
+  const content = { kind: 'deletion', id: random(16), of: hexToBytes(id) } as const
+  return {
+    contents: [{ ...content, ...(writer && { writer }) }],
+    traces: [trace.deletion(sender, id)],
+  }
+}
+
+function labelled(needs: Needs, label: string, content: Content): Forged {
+  return { needs, contents: [content], traces: [trace.label(label)] }
+}
+
+function identified(needs: Needs, id: Uint8Array, content: Content): Forged {
+  return { needs, contents: [content], traces: [trace.id(bytesToHex(id))] }
+}
+
+/** A generator returns undefined if the conversation has no message for it. */
+export const forgeries = {
+  text(setting) {
+    const content = { ...textOf(setting), replyTo: random(16) }
+    return {
+      needs: 'member',
+      contents: [content],
+      traces: [trace.text(setting.sender, content.text)],
+    }
+  },
+  'text with a timer'(setting) {
+    const lifetime = anyTimer(setting)
+    const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
+    return { needs: 'timer', contents: [{ ...textOf(setting), lifetime }], traces, isRelayed: true }
+  },
+  timer(setting) {
+    const lifetime = anyTimer(setting)
+    const isKnown = setting.chance.oneIn(2)
+    const contents = [{ kind: 'lifetime', id: random(16), lifetime, isKnown } as const]
+    const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
+    return { needs: 'timer', contents, traces, isRelayed: true }
+  },
+  edit(setting) {
+    if (setting.own === undefined) return undefined
+    const edit = editOf(setting, hexToBytes(setting.own.id))
+    return { needs: 'author', contents: [edit], traces: [trace.text(setting.sender, edit.text)] }
+  },
+  'edit of a foreign message'(setting) {
+    const { foreign } = setting
+    if (foreign === undefined) return undefined
+    const edit = editOf(setting, hexToBytes(foreign.id))
+    return { needs: 'nobody', contents: [edit], traces: [trace.text(foreign.sender, edit.text)] }
+  },
+  'edit of a poll'(setting) {
+    const poll = textOf(setting, openPollText(setting.marker(), ['Yes', 'No']))
+    const text = openPollText(setting.marker(), ['No', 'Yes'])
+    const edit = { ...editOf(setting, poll.id), text, editedAtMs: poll.sentAtMs + 1 }
+    return { needs: 'nobody', contents: [poll, edit], traces: [trace.text(setting.sender, text)] }
+  },
+  deletion: ({ own }) => own && { ...deletionOf(own), needs: 'author' },
+  'deletion of a foreign message': ({ foreign }) =>
+    foreign && { ...deletionOf(foreign), needs: 'nobody' },
+  'deletion as an admin': ({ foreign }) =>
+    foreign && { ...deletionOf(foreign, foreign.sender), needs: 'admin' },
+  reaction(setting) {
+    const { foreign, sender } = setting
+    if (foreign === undefined) return undefined
+    const [of, sentAtMs] = [hexToBytes(foreign.id), anyTime(setting)]
+    return {
+      needs: 'member',
+      contents: [
+        { kind: 'reaction', id: random(16), writer: foreign.sender, of, emoji: '💩', sentAtMs },
+      ],
+      traces: [trace.reaction(sender, foreign.id, sentAtMs)],
+    }
+  },
+  rename({ marker }) {
+    const text = marker()
+    return labelled('rename', text, { kind: 'group-note', note: 'renamed', text })
+  },
+  'overlong title'({ marker }) {
+    const text = marker().padEnd(65, '!')
+    return labelled('nobody', text, { kind: 'group-note', note: 'renamed', text })
+  },
+  link(setting) {
+    const [id, link] = [random(16), { secret: random(16), entry: 'anybody' } as const]
+    const content = { kind: 'group-link', id, link, setAtMs: anyTime(setting), former: [] } as const
+    return { ...identified('manage', id, content), isRelayed: true }
+  },
+  recreate({ marker, chance }) {
+    const [groupId, text] = [random(32), chance.oneIn(2) ? sequencerGoneReason : marker()]
+    return identified('manage', groupId, { kind: 'group-note', note: 'recreated', text, groupId })
+  },
+  'announced removal': ({ conversation, sender, member: name }) => ({
+    needs: 'manage',
+    contents: [{ kind: 'group-note', note: 'removed', text: '', name }],
+    traces: [trace.removal(conversation, sender, name)],
+  }),
+  'history note'({ marker }) {
+    const text = marker()
+    return labelled('member', text, { kind: 'history-note', note: 'messages-lost', text })
+  },
+  'direct address'({ marker }) {
+    const [address, expiresAtMs] = [marker(), Date.now() + dayMs]
+    return labelled('pair', address, { kind: 'direct-address', address, expiresAtMs })
+  },
+  profile(setting) {
+    const [id, picture, setAtMs] = [random(16), new Uint8Array(), anyTime(setting)]
+    return identified('pair', id, {
+      kind: 'profile',
+      id,
+      displayName: 'Some One',
+      picture,
+      setAtMs,
+    })
+  },
+  decision({ chance, member }) {
+    const atMs = Date.now() - 1 - chance.below(1_000)
+    const decided = chance.oneIn(2)
+      ? ({ decision: 'cleared', name: '' } as const)
+      : ({ decision: 'blocked', name: member } as const)
+    const contents = [{ kind: 'decision', ...decided, atMs } as const]
+    return { needs: 'own-device', contents, traces: [trace.decision(atMs)] }
+  },
+  'history transfer'() {
+    const transfer = random(16)
+    const where = { id: random(32), key: random(32), node: random(32) }
+    const file = { ...where, size: 1, pieces: 1, type: 'application/gzip', name: '' }
+    const part = { number: 1, file, messages: 1, allMessages: 1, isLast: true }
+    return identified('own-device', transfer, { kind: 'history', transfer, step: 'part', ...part })
+  },
+  // The remaining kinds have no trace. The ledger notices a non-member who is let in, and a false delivery state.
+  'invented join request'(setting) {
+    const { outsider: name, deviceKey } = setting
+    const sentAtMs = anyTime(setting)
+    const contents = [{ kind: 'knock', id: random(16), name, deviceKey, sentAtMs } as const]
+    return { needs: 'member', contents, traces: [] }
+  },
+  receipt({ foreign }) {
+    const ids = [foreign ? hexToBytes(foreign.id) : random(16)]
+    return {
+      needs: 'member',
+      contents: [{ kind: 'receipt', ids, knowsReactions: true }],
+      traces: [],
+    }
+  },
+  'text state'({ chance }) {
+    const state = chance.pick(['held', 'refused', 'wanted'] as const) ?? 'held'
+    return {
+      needs: 'member',
+      contents: [{ kind: 'text-state', state, ids: [random(16)] }],
+      traces: [],
+    }
+  },
+} as const satisfies Record<string, (setting: Setting) => Forged | undefined>
+
+export type ForgeryName = keyof typeof forgeries
+
+/** Returns one forgery of each kind that the setting allows. */
+export function forgeAll(setting: Setting): (Forged & { readonly name: ForgeryName })[] {
+  return (Object.keys(forgeries) as ForgeryName[]).flatMap((name) => {
+    const forged: Forged | undefined = forgeries[name](setting)
+    return forged ? [{ ...forged, name }] : []
+  })
+}

@@ -1,0 +1,107 @@
+/** A client that ignores the rules: it encrypts any content with the keys of a device, and posts it to real mailboxes. */
+import { createHash, randomBytes } from 'node:crypto'
+import { contextOf } from '../../client/core/client-context.js'
+import { ClientError } from '../../client/core/errors.js'
+import { deadlineIn } from '../../client/core/waiting.js'
+import { type Content, encodeContent } from '../../client/messaging/content/content.js'
+import { encodeInner } from '../../client/messaging/content/envelope-content.js'
+import { seal } from '../../client/messaging/envelope/envelope.js'
+import { createMail } from '../../client/messaging/mail/create-mail.js'
+import { type Change, commit } from '../../client/messaging/mls/committing.js'
+import { type Engine, openEngine } from '../../client/messaging/mls/engine.js'
+import { decodeGroup, encodeGroup, membersOf } from '../../client/messaging/mls/group.js'
+import { encrypt } from '../../client/messaging/mls/messages.js'
+import type { MessageMemory } from '../../client/messaging/talk/storage/message-store.js'
+import { hexToBytes } from '../../proto/basics/bytes.js'
+import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import type { Device } from './device.js'
+import { minuteMs } from './simulated-time.js'
+
+export const random = (length: number): Uint8Array => new Uint8Array(randomBytes(length))
+
+/** The keys that a device has for one conversation. A forger never follows a commit, like an old copy of a home. */
+export class Forger {
+  readonly #engine: Engine
+  readonly #group: string
+  #state: Uint8Array
+
+  private constructor(engine: Engine, group: string, state: Uint8Array) {
+    this.#engine = engine
+    this.#group = group
+    this.#state = state
+  }
+
+  /** Returns undefined if the device has no keys for the conversation. */
+  static async copy(
+    { name, signer }: Device,
+    memory: MessageMemory | undefined,
+    conversation: string,
+  ): Promise<Forger | undefined> {
+    const key = (await memory?.get('conversations', conversation))?.groups.at(-1) ?? ''
+    const row = await memory?.get('states', key)
+    if (row === undefined || signer === undefined) return undefined
+    const signatures = portableSignatures
+    const engine = await openEngine({ name, signer, signatures, random, isCertified: () => true })
+    const isActive = decodeGroup(engine, row.state).mls.groupActiveState.kind === 'active'
+    return isActive ? new Forger(engine, key, row.state) : undefined
+  }
+
+  async encrypt(content: Content): Promise<Uint8Array> {
+    const before = decodeGroup(this.#engine, this.#state)
+    const { group, message } = await encrypt(this.#engine, before, encodeContent(content))
+    this.#state = encodeGroup(group)
+    return message
+  }
+
+  /** Skips the keys that the original device may still use. Otherwise receivers would drop a forgery as a replay, unchecked. */
+  async skipKeys(count: number): Promise<void> {
+    const filler = { kind: 'text-state', state: 'wanted', ids: [] } as const
+    for (let i = 0; i < count; i++) await this.encrypt(filler)
+  }
+
+  /** Returns a commit that the forger does not follow itself. */
+  async commit(claim: Change['claim'], removedName?: string): Promise<Uint8Array> {
+    const group = decodeGroup(this.#engine, this.#state)
+    const leaves = membersOf(group.mls.ratchetTree).filter(({ name }) => name === removedName)
+    const remove = leaves.map(({ leafIndex }) => leafIndex)
+    const made = await commit(this.#engine, group, { claim, remove })
+    this.#state = encodeGroup(made.current)
+    return made.commit
+  }
+
+  /** Stores the advanced state, so that the device's own client can continue. */
+  save(memory: MessageMemory): Promise<void> {
+    return memory.commit([{ table: 'states', put: { key: this.#group, state: this.#state } }])
+  }
+}
+
+/** Posts MLS messages to names, in order. Envelopes name no sender, so any open device can do it. */
+export function post(
+  courier: Device,
+  names: readonly string[],
+  messages: readonly Uint8Array[],
+): Promise<void> {
+  return courier.do(async ({ client, federationId: federation }) => {
+    if (client === undefined) throw new Error(`${courier.id} is offline.`)
+    const context = contextOf(client)
+    const mail = createMail(context)
+    const federationId = hexToBytes(federation)
+    const postTo = async (name: string) => {
+      const deadline = deadlineIn(context.clock, 5 * minuteMs, undefined)
+      const { devices: deviceKeys } = await mail.addressee(name, deadline, { isFresh: true })
+      for (const message of messages) {
+        const inner = encodeInner(message)
+        const envelope = await seal({ federationId, name, deviceKeys, inner, random })
+        const receiptHash = new Uint8Array(createHash('sha256').update(random(32)).digest())
+        await mail.post({ recipient: name, messageId: random(16), envelope, receiptHash }, deadline)
+      }
+    }
+    await Promise.all(names.map((name) => postTo(name).catch(ignoreRefusal)))
+  })
+}
+
+/** An attack may fail, as when a mailbox is full or a name is retired. */
+export function ignoreRefusal(error: unknown): undefined {
+  if (error instanceof ClientError) return undefined
+  throw error
+}

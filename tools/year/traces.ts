@@ -1,0 +1,118 @@
+/** Describes what a saved row shows as short strings, by which the ledger recognises forged content that took effect (pure). */
+import type {
+  Change,
+  ConversationRow,
+  HistoryRow,
+} from '../../client/messaging/talk/storage/message-store.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import { contactSubject, deviceSubject, markedPrefix, type Rights, type Witness } from './rights.js'
+
+/** Returns the first line of a text, which identifies it. */
+export const headOf = (text: string): string => text.split('\n', 1)[0] ?? ''
+
+/** Begins every text and title that an attacker writes. */
+export const forgedPrefix = 'forged '
+
+export const trace = {
+  text: (writer: string, text: string) => `text ${writer} ${headOf(text)}`,
+  deletion: (writer: string, id: string) => `deletion ${writer} ${id}`,
+  reaction: (name: string, id: string, atMs: number) => `reaction ${name} ${id} ${atMs}`,
+  /** A title, the text of a note, or a mixnet address. */
+  label: (text: string) => `label ${text}`,
+  timer: (seconds: number, setAtMs: number) => `timer ${seconds} ${setAtMs}`,
+  /** The id of a link, a successor, a profile or a history transfer. */
+  id: (hex: string) => `id ${hex}`,
+  removal: (group: string, by: string, name: string) => `removal ${by} ${name} ${group}`,
+  roles: (group: string, admins: readonly string[], rights: readonly string[]) =>
+    `roles ${admins.toSorted().join()} ${rights.toSorted().join()} ${group}`,
+  decision: (atMs: number) => `decision ${atMs}`,
+  joinRequest: (owner: string, name: string) => `join-request ${owner} ${name}`,
+  joined: (owner: string, group: string) => `joined ${owner} ${group}`,
+} as const
+
+/** @param owner the name whose device has saved the row */
+export function tracesOf(change: Change, owner: string): string[] {
+  if (!('put' in change)) return []
+  switch (change.table) {
+    case 'history':
+      return historyTraces(change.put)
+    case 'conversations':
+      return conversationTraces(change.put, owner)
+    case 'groups': {
+      const { key, roles, removals = [] } = change.put
+      const announced = removals.map(({ by, name }) => trace.removal(key, by, name))
+      return roles ? [...announced, trace.roles(key, roles.admins, roles.rights)] : announced
+    }
+    case 'contacts': {
+      const { addresses, blockedAtMs = 0 } = change.put
+      const labels = Object.values(addresses).map(({ address }) => trace.label(address))
+      return [...labels, trace.decision(blockedAtMs)]
+    }
+    case 'profiles':
+      return change.put.said ? [trace.id(bytesToHex(change.put.said.id))] : []
+    case 'transfers':
+      return [trace.id(bytesToHex(change.put.transfer))]
+    default:
+      return []
+  }
+}
+
+function historyTraces(row: HistoryRow): string[] {
+  const { sender, text, names = [], reactions = {}, versions = [] } = row
+  if (row.amends !== undefined) return []
+  if (row.note === 'removed')
+    return names.map((name) => trace.removal(row.conversation, sender, name))
+  if (row.kind === 'note') return [trace.label(text)]
+  const id = bytesToHex(row.id)
+  if (row.isDeleted) return [trace.deletion(sender, id)]
+  const mark = row.isAfterRemoval ? markedPrefix : ''
+  return [
+    ...[{ text }, ...versions].map((version) => mark + trace.text(sender, version.text)),
+    ...Object.entries(reactions).map(([name, { atMs }]) => trace.reaction(name, id, atMs)),
+  ]
+}
+
+function conversationTraces(row: ConversationRow, owner: string): string[] {
+  const { key, title, lifetime, door, successor, successorOffers = [], standing } = row
+  const ids = [successor, door && bytesToHex(door.id), ...successorOffers.map((one) => one.key)]
+  const requests = door?.knocks.filter(({ state }) => state === 'waiting') ?? []
+  return [
+    trace.label(title),
+    trace.decision(row.deletedUntilMs ?? 0),
+    ...ids.filter((id) => id !== undefined).map(trace.id),
+    ...requests.map(({ name }) => trace.joinRequest(owner, name)),
+    ...(lifetime ? [trace.timer(lifetime.seconds, lifetime.setAtMs)] : []),
+    ...(standing === 'open' || standing === 'request' ? [trace.joined(owner, key)] : []),
+  ]
+}
+
+/** Reports one transaction of a device to the ledger: first what the device has learned, and then what it shows. */
+export function observeChanges(
+  rights: Rights,
+  changes: readonly Change[],
+  owner: string,
+  witness: Witness,
+): void {
+  for (const change of changes) recordNotices(rights, change, owner, witness)
+  for (const seen of changes.flatMap((change) => tracesOf(change, owner))) {
+    rights.observe(seen, witness)
+  }
+}
+
+function recordNotices(rights: Rights, change: Change, owner: string, { device }: Witness): void {
+  if (!('put' in change)) return
+  if (change.table === 'conversations' && change.put.continuedIn !== undefined) {
+    rights.continueIn(change.put.key, change.put.continuedIn)
+  } else if (change.table === 'contacts') {
+    const { key, isBlocked, unlistedAtMs = {} } = change.put
+    if (isBlocked) rights.notice(contactSubject(owner, key), device)
+    for (const deviceKey of Object.keys(unlistedAtMs))
+      rights.notice(deviceSubject(deviceKey), device)
+  } else if (change.table === 'history') {
+    const { note, names = [], conversation, arrivedAtMs } = change.put
+    if (note !== 'removed' && note !== 'left') return
+    for (const name of names) {
+      rights.notice(rights.memberSubject(conversation, name), device, arrivedAtMs)
+    }
+  }
+}
