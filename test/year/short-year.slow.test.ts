@@ -17,10 +17,9 @@ t.test('days in which much happens', async (t) => {
 })
 
 t.test('days of attacks', async (t) => {
-  // At this rate, each of the events happens every day.
   const only = ['group', ...attacks].join(' ')
   const { status, said } = await year(
-    `--days 3 --seed 1 --often 60 --people 4 --texts 3 --only ${only}`,
+    `--days 4 --seed 1 --often 30 --people 4 --texts 3 --only ${only}`,
   )
   for (const attack of attacks) t.match(said, new RegExp(`^happened .*${attack} [1-9]`, 'm'))
   t.match(said, /^faults +0$/m)

@@ -110,6 +110,10 @@ async function steal(life: Life, person: Resident): Promise<string> {
   person.remove(device)
   await (words === undefined ? reportLoss(life, person) : recover(life, person, words))
   revokeDevices(life, [device])
+  // One contact hears of it at once. The others may have to wait for their own check.
+  const contact = life.here.find(({ name }) => name === copies[0]?.setting.member)
+  for (const one of contact?.open ?? [])
+    await tryCall(one, ({ contacts }) => contacts.check(person.name))
   await attackAfterLoss(life, device, copies)
   return `${device.id} is stolen, and its owner runs '${words ? 'recover' : 'devices lost'}'`
 }
@@ -119,7 +123,9 @@ async function formerMember(life: Life): Promise<string | undefined> {
   const name = found && life.chance.pick(remainingMembers(life, found.group))
   const device = life.here.find((person) => person.name === name)?.open[0]
   if (found === undefined || device === undefined) return undefined
-  const group = (await groupsOf(device)).find(({ key }) => key === found.group.key)
+  const group = (await device.do(({ groups }) => groups.list())).find(
+    ({ key, standing }) => key === found.group.key && ['open', 'request'].includes(standing),
+  )
   const copy = group && (await copyChat(life, device, group))
   if (group === undefined || copy === undefined) return undefined
   const outcome = life.chance.oneIn(3)

@@ -126,8 +126,10 @@ export class Rights {
   }
 
   forbid(forgery: Forgery): void {
-    const entry = { ...forgery, judged: new Set([forgery.device ?? '']) }
-    for (const trace of forgery.traces) this.#forgeries.set(trace, entry)
+    for (const trace of forgery.traces) {
+      const judged = this.#forgeries.get(trace)?.judged ?? new Set([forgery.device ?? ''])
+      this.#forgeries.set(trace, { ...forgery, judged })
+    }
     this.forged += 1
   }
 
