@@ -13,6 +13,7 @@ import {
 import type { CarrierEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
+import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { SimulatedTime } from './simulated-time.js'
 
@@ -182,13 +183,15 @@ export class Device {
       ...place,
       messages: async (name, deviceKey) => {
         const memory = await place.messages(name, deviceKey)
-        this.#memory = memory
-        this.signer = await place.keys.signer(deviceKey)
-        return this.#watched(memory)
+        const signer = await place.keys.signer(deviceKey)
+        // The library also reads the rows of a name's other keys. The messenger's rows are those that are written.
+        if (equalBytes(this.signer?.publicKey ?? deviceKey, deviceKey)) this.#memory = memory
+        return this.#watched(memory, signer)
       },
     }
   }
-  #watched(memory: MessageMemory): MessageMemory {
+
+  #watched(memory: MessageMemory, signer: Signer | undefined): MessageMemory {
     const { work } = this
     return {
       ...memory,
@@ -204,6 +207,8 @@ export class Device {
       commit: async (changes) => {
         if (this.disk === 'full') throw new NothingSavedError('The disk is full.')
         if (this.disk === 'broken') throw new Error('The disk does not answer.')
+        this.#memory = memory
+        this.signer = signer
         work.steps += 1
         work.rows += changes.length
         await memory.commit(changes)
