@@ -16,8 +16,9 @@ import type { Message, MessengerEvent } from '../talk/events.js'
 import type { Messenger, WriteOptions } from '../talk/messenger.js'
 import { messageOf } from '../talk/records/history.js'
 import { sentenceOf, textKey } from '../talk/state/messenger-parts.js'
-import { backoffMs } from '../talk/state/timings.js'
+import { backoffMs, defaultTimings } from '../talk/state/timings.js'
 import type { MessageMemory, Upload } from '../talk/storage/message-store.js'
+import { isForNow } from '../talk/storage/transactions.js'
 import { roomOwner } from './file-homes.js'
 import { expectSize } from './file-size.js'
 import { inOrder } from './in-order.js'
@@ -182,7 +183,7 @@ export class FileTransfers {
       const message = await this.#messageOf(key)
       // Its text was never written, or is deleted.
       if (message?.file === undefined) await this.#kept.remove(key)
-      else if (isLeaving) this.#begin(message, message.file)
+      else if (isLeaving || message.upload?.state === 'waiting') this.#begin(message, message.file)
     }
   }
 
@@ -363,13 +364,26 @@ export class FileTransfers {
     if (this.#closing.signal.aborted) return told.end('stopped')
     const upload: Upload | undefined =
       failure === undefined ? undefined : { state: 'failed', reason: sentenceOf(failure) }
-    const row = this.#kept.get(key)
     const outcome = stopped.aborted ? 'stopped' : 'failed'
     try {
-      if (row !== undefined) await this.#kept.put({ ...row, isLeaving: false })
-      await this.#parts.messenger.noteUpload(key, upload)
+      await this.#saveOutcome(key, upload)
     } finally {
       told.end(upload === undefined ? 'done' : outcome, upload?.reason)
+    }
+  }
+
+  /** Retries while the disk is full. Otherwise the message would say for good that its file is waiting. */
+  async #saveOutcome(key: string, upload: Upload | undefined): Promise<void> {
+    const { clock, messenger } = this.#parts
+    for (;;) {
+      try {
+        const row = this.#kept.get(key)
+        if (row !== undefined) await this.#kept.put({ ...row, isLeaving: false })
+        return await messenger.noteUpload(key, upload)
+      } catch (error) {
+        if (!isForNow(error)) throw error
+      }
+      await pause(defaultTimings.noRoomMs, { clock, signal: this.#closing.signal })
     }
   }
 

@@ -1,0 +1,66 @@
+/** An upload that ends while the disk is full. */
+import t from 'tap'
+import type { Context } from '../../../client/core/context.js'
+import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
+import {
+  type MessageMemory,
+  NothingSavedError,
+} from '../../../client/messaging/talk/storage/message-store.js'
+import { closeAtEnd } from '../talk/hostile.js'
+import { one, world } from '../talk/people.js'
+import { clientOf, shelf } from './shelves.js'
+
+/** Returns a message whose file has not left, and a way to start the uploads. */
+async function unsentFile(t: Parameters<typeof closeAtEnd>[0]) {
+  const place = world(432)
+  const { clock, random } = place
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const { messenger } = alice
+  const home = shelf()
+  const disk = { isFull: false }
+  const memory: MessageMemory = {
+    ...alice.memory,
+    async commit(changes) {
+      if (disk.isFull) throw new NothingSavedError('The disk is full.')
+      await alice.memory.commit(changes)
+    },
+  }
+  const homesOf = async () => [home.key]
+  const parts = { name: 'alice', messenger, memory, homesOf, clock, random, fetchesPictures: false }
+  const offline = await FileTransfers.open({ ...parts, context: undefined })
+  const { options } = await offline.prepare('@bob', {
+    name: 'note.txt',
+    content: new Uint8Array(5),
+  })
+  const { key } = await messenger.send('bob', '', options)
+  await offline.close()
+  closeAtEnd(t, alice, bob)
+  const start = async () => {
+    const context = { openFresh: async () => clientOf(home) } as unknown as Context
+    const files = await FileTransfers.open({ ...parts, context })
+    t.teardown(() => files.close())
+    files.goOn()
+    await clock.pass(1_000)
+  }
+  const stateOf = async () => (await messenger.message(key))?.upload?.state ?? 'sent'
+  return { clock, home, disk, memory, start, stateOf }
+}
+
+t.test('the end of an upload is saved once the disk has room', async (t) => {
+  const { clock, home, disk, start, stateOf } = await unsentFile(t)
+  disk.isFull = true
+  await start()
+  t.equal(home.pieces.length, 1)
+  t.equal(await stateOf(), 'waiting')
+  disk.isFull = false
+  await clock.pass(60_000)
+  t.equal(await stateOf(), 'sent')
+})
+
+t.test('an upload whose end was saved by half is finished after a restart', async (t) => {
+  const { memory, start, stateOf } = await unsentFile(t)
+  const rows = await memory.all('files')
+  await memory.commit(rows.map((row) => ({ table: 'files', put: { ...row, isLeaving: false } })))
+  await start()
+  t.equal(await stateOf(), 'sent')
+})
