@@ -51,7 +51,9 @@ async function forbiddenCommit(
     const description = `a commit of the member ${device.name} that ${what}`
     life.ledger.rights.forbid({ description, traces: [seen], sentAtMs: Date.now() })
   }
-  const removed = life.chance.pick(remainingMembers(life, group))
+  const removed = life.chance.pick(
+    remainingMembers(life, group).filter((name) => !roles.admins.includes(name)),
+  )
   if (removed !== undefined && life.chance.oneIn(2)) {
     forbid('removes a member', trace.removal(key, device.name, removed))
     return [await forger.commit(claim, removed)]

@@ -421,16 +421,21 @@ export class Life {
 
   /** A device that comes to a group while the node is off that orders its changes may have to wait for that node. */
   #cutOff(
-    { conversation }: Written,
+    { conversation, atMs }: Written,
     writing: OwnedDevice | undefined,
     reader: Resident | undefined,
     nowMs: number,
   ): string[] {
     const off = this.town.nodes.find(({ isOn }) => !isOn)
-    if (off === undefined || conversation.startsWith('@')) return []
+    if (off === undefined) return []
+    const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
+    if (conversation.startsWith('@')) {
+      // docs/messages.md, "Home nodes": the message may be at the node that is off.
+      const mayWait = !off.isGone && atMs < off.stoppedAtMs
+      return (mayWait ? (reader?.owned ?? []) : []).filter(hasCome).map(({ device }) => device.id)
+    }
     const creator = this.people.find(({ name }) => name === this.#creators.get(conversation))
     if (off.isGone && nowMs - (creator?.movedAtMs ?? 0) > movingMs) return []
-    const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
     // Whoever has left it stays a member for so long.
     const isEach = hasCome(writing) || this.ledger.isGone(conversation, reader?.name ?? '')
     const cut = reader?.owned.filter((one) => isEach || hasCome(one)) ?? []
