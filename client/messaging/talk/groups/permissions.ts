@@ -110,14 +110,16 @@ export function mayRecreate(
 
 /** @throws NotAsked */
 function isSuccessor(
-  { nameCache }: MessengerParts,
+  { nameCache, name: ownName }: MessengerParts,
   reading: Reading,
   group: GroupRow,
   name: string,
 ): boolean {
-  return (
-    successorOf(reading, group, (leaf) => !nameCache.isListed(leaf.name, leaf.deviceKey)) === name
-  )
+  // A device records that others have left, but not that its own name has.
+  const hasLeft = reading.find('conversations', group.conversation)?.standing === 'left'
+  const isGone = (leaf: Device): boolean =>
+    (hasLeft && leaf.name === ownName) || !nameCache.isListed(leaf.name, leaf.deviceKey)
+  return successorOf(reading, group, isGone) === name
 }
 
 /**
