@@ -1,7 +1,7 @@
 /** A device is taken off its name before others have read what was written on it. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { one, person, register, world } from './people.js'
+import { Device, one, person, register, world } from './people.js'
 
 const hourMs = 3_600_000
 
@@ -71,4 +71,25 @@ t.test('what others have is not shown twice', async (t) => {
   }
   await clock.pass(80 * hourMs)
   await close()
+})
+
+t.test('a device that is removed before it has joined a conversation is not added', async (t) => {
+  const place = world(5013)
+  const { clock } = place
+  const [laptop, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  await laptop.messenger.send('bob', 'Hello')
+  await clock.pass(hourMs)
+  // The phone never logs in, so it has no key packages.
+  register(place, 'alice', [laptop, new Device(place, 'alice')], 2)
+  await laptop.messenger.syncDevices()
+  await clock.pass(10_000)
+  t.equal(laptop.messenger.conversation('@bob')?.changesWaiting, 1)
+  register(place, 'alice', [laptop], 3)
+  await laptop.messenger.syncDevices()
+  await clock.pass(7 * hourMs)
+  for (const device of [laptop, bob]) {
+    t.strictSame(await device.memory.all('wishes'), [], device.name)
+    t.strictSame(device.warnings(), [])
+    await device.messenger.close()
+  }
 })

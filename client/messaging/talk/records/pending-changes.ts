@@ -106,6 +106,10 @@ export function followRegistration(
 ): void {
   if (contact.sequence === unseenSequence) return
   const isTrusted = equalBytes(contact.pinnedKey, contact.ownerKey)
+  for (const { key, want, name, deviceKey } of transaction.list('wishes')) {
+    const isUnlisted = deviceKey && contact.unlistedAtMs?.[bytesToHex(deviceKey)] !== undefined
+    if (want === 'add' && name === contact.key && isUnlisted) transaction.remove('wishes', key)
+  }
   for (const group of livingGroups(transaction)) {
     const leaves = leavesOf(group, contact.key)
     const gone = leaves.filter((key) => !hasKey(contact.devices, key))
