@@ -69,6 +69,12 @@ export class Decisions {
     return this.#made.get(keyOf(person, `@${name}`))?.answer === 'block'
   }
 
+  /** Whether a name was unblocked on another device so recently that this one may not know. `look` checks that it learns of it. */
+  mayStillBlock(device: Device, name: string): boolean {
+    const made = this.#made.get(keyOf(device.name, `@${name}`))
+    return made?.answer === 'unblock' && made.open.has(device)
+  }
+
   /** A recovered name has no contacts: docs/messages.md, "24 words". */
   forget(person: string): void {
     for (const map of [this.#made, this.#wantedSinceMs]) {
@@ -146,6 +152,7 @@ export class Decisions {
           const made = this.#made.get(keyOf(person.name, key))
           const maker = people.find(({ name }) => name === creator)
           if (made?.open.has(device) || made?.answer === 'block') continue
+          // A blocked stranger (`hostile-outsiders.ts`) is not among the people.
           if (maker?.isStranger || creator.startsWith('pest-') || chance.oneIn(3)) continue
           await this.#life.attempt(`${person.name} accepts`, () =>
             this.answer(person, key, 'accept', device),

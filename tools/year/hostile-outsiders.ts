@@ -93,10 +93,10 @@ async function attackAfterLoss(life: Life, device: Device, copies: readonly Copy
   life.later(3, () => device.close())
 }
 
-/** The owner of a second device runs `devices lost`. The owner of an only device runs `recover`. */
+/** The owner of a second device runs `devices lost`. The owner of the first one runs `recover`. */
 async function steal(life: Life, person: Resident): Promise<string> {
   const device = person.open.at(-1) ?? person.first
-  const words = device === person.first ? await device.do((one) => one.words()) : undefined
+  const hasOwnerKey = device === person.first
   await actAsOwner(life, device)
   const chats = (await device.do((one) => one.conversations())).filter(
     ({ standing }) => standing === 'open',
@@ -108,14 +108,14 @@ async function steal(life: Life, person: Resident): Promise<string> {
     if (copy !== undefined) copies.push(copy)
   }
   person.remove(device)
-  await (words === undefined ? reportLoss(life, person) : recover(life, person, words))
+  await (hasOwnerKey ? recover(life, person, device) : reportLoss(life, person))
   revokeDevices(life, [device])
   // One contact hears of it at once. The others may have to wait for their own check.
   const contact = life.here.find(({ name }) => name === copies[0]?.setting.member)
   for (const one of contact?.open ?? [])
     await tryCall(one, ({ contacts }) => contacts.check(person.name))
   await attackAfterLoss(life, device, copies)
-  return `${device.id} is stolen, and its owner runs '${words ? 'recover' : 'devices lost'}'`
+  return `${device.id} is stolen, and its owner runs '${hasOwnerKey ? 'recover' : 'devices lost'}'`
 }
 
 async function formerMember(life: Life): Promise<string | undefined> {

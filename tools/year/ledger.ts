@@ -234,6 +234,7 @@ export class Ledger {
   /** Records that a name has left a group or was removed. From now on it must neither read nor change anything there. */
   remove(group: string, name: string, atMs: number): void {
     this.leave(group, name)
+    this.changes.withdraw(this.rights.originOf(group), name)
     this.rights.revoke(this.rights.memberSubject(group, name), atMs)
   }
 

@@ -222,6 +222,7 @@ export class Life {
     const device = this.chance.pick(from.open)
     if (this.retired.has(to)) return undefined
     if (device === undefined || this.decisions.isBlocked(from.name, to)) return undefined
+    if (this.decisions.mayStillBlock(device, to)) return undefined
     this.texts += 1
     const head = `${from.name} ${this.texts}`
     const text = length > head.length ? `${head}\n`.padEnd(length, '.') : head

@@ -1,8 +1,10 @@
 /** Events that change the keys or devices of a name: `devices lost`, `recover` and `retire`. */
+
+import type { Conversation } from '../../client/messaging/talk/events.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Device } from './device.js'
 import type { Life, Occasion } from './life.js'
-import type { Resident } from './resident.js'
+import { groupsOf, type Resident } from './resident.js'
 import { deviceSubject, lossNoticeMs } from './rights.js'
 import { dayMs } from './simulated-time.js'
 import { somebody } from './somebody.js'
@@ -59,9 +61,11 @@ export async function reportLoss(life: Life, person: Resident): Promise<void> {
   acceptKeyLater(life, person.name)
 }
 
-/** Replaces all devices of a name by a new one that has only the 24 words. */
-export async function recover(life: Life, person: Resident, words: string): Promise<void> {
+/** Replaces all devices of a name by a new one that has only the 24 words of the `old` one. */
+export async function recover(life: Life, person: Resident, old: Device): Promise<void> {
   const { name } = person
+  const words = await old.do((rookery) => rookery.words())
+  const groups = await groupsOf(old)
   const device = life.newDevice(name)
   await device.open()
   await device.do((rookery) => rookery.recover(words, { name }))
@@ -71,6 +75,33 @@ export async function recover(life: Life, person: Resident, words: string): Prom
   life.decisions.forget(name)
   life.ledger.loseDevices(name)
   acceptKeyLater(life, name)
+  life.later(1, () => expectReturn(life, name, groups))
+}
+
+/** docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key." */
+async function expectReturn(
+  life: Life,
+  name: string,
+  groups: readonly Conversation[],
+): Promise<void> {
+  const { rights, changes } = life.ledger
+  for (const { key, title, members } of groups) {
+    const device = life.here.find((person) => members.includes(person.name))?.open[0]
+    if (
+      device === undefined ||
+      life.retired.has(name) ||
+      rights.isRevoked(rights.memberSubject(key, name))
+    )
+      continue
+    changes.request({
+      description: `${name} returns to ${title}`,
+      device: device.id,
+      group: rights.originOf(key),
+      topic: name,
+      atMs: life.town.time.elapsedMs,
+      isMade: (group) => group.members.includes(name),
+    })
+  }
 }
 
 export const nameOccasions: readonly Occasion[] = [
@@ -94,7 +125,7 @@ export const nameOccasions: readonly Occasion[] = [
     async happen(life) {
       const person = somebody(life)
       if (person === undefined) return undefined
-      await recover(life, person, await person.first.do((rookery) => rookery.words()))
+      await recover(life, person, person.first)
       return person.name
     },
   },
