@@ -152,10 +152,15 @@ async function moveChanges(
     if (by === parts.name && hasRoom()) await removeName(parts, transaction, next, name)
     else await acceptRemoval(parts, transaction, key, { name, by, epoch, atMs: parts.timeMs() })
   }
+  // Only its creator can turn admins on in the successor.
+  const mayChangeRoles = next.roles !== undefined || next.creator === parts.name
+  const roleChanges = ['promote', 'demote', 'allow', 'restrict']
   for (const { want, name, deviceKey } of changesOf(old)) {
     const contact = transaction.find('contacts', name)
     if (!hasRoom()) break
     if (want === 'add' && deviceKey === undefined)
+      putChange(parts, transaction, key, { want, name })
+    else if (mayChangeRoles && roleChanges.includes(want))
       putChange(parts, transaction, key, { want, name })
     else if (deviceKey !== undefined && contact) followRegistration(parts, transaction, contact)
   }

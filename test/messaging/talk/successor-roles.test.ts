@@ -1,0 +1,25 @@
+/** A change of roles that waits for a silent sequencer. */
+import t from 'tap'
+import { closeAtEnd } from './hostile.js'
+import { one, world } from './people.js'
+
+const hourMs = 3_600_000
+
+t.test('a waiting change of roles is made in the successor', async (t) => {
+  const place = world(5151)
+  const { clock } = place
+  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const carol = await one(place, 'carol')
+  closeAtEnd(t, alice, bob, carol)
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'], { hasAdmins: true })
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await clock.pass(hourMs)
+  for (const member of [bob, carol]) await member.messenger.acceptRequest(key)
+  place.office.silent.add('alice')
+  const changed = bob.messenger.changeRoles(key, { restrict: ['rename'] })
+  await clock.pass(30 * hourMs)
+  await changed
+  const successor = carol.messenger.currentGroup(key)
+  t.not(successor, key)
+  t.strictSame(carol.messenger.conversation(successor)?.roles?.rights, ['invite', 'timer'])
+})
