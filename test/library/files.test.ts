@@ -274,3 +274,23 @@ t.test('a group has one upload, and files are saved where they belong', async (t
     t.equal(readFileSync(join(folder, 'here', one), 'utf8'), 'The way to the lake')
   }
 })
+
+t.test("a group's files go on when its creator has retired her name", async (t) => {
+  const network = createMemoryNetwork()
+  const node = await startTestNode(t, { network, clock: Date.now })
+  const [alice, bob, carol] = [
+    await enter({ network, node }, 'alice'),
+    await enter({ network, node }, 'bob'),
+    await enter({ network, node }, 'carol'),
+  ]
+  const { key } = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
+  for (const { rookery } of [bob, carol]) {
+    await until(async () => (await rookery.groups.list()).length === 1, 'the invitation')
+    await rookery.groups.accept(key)
+  }
+  await alice.rookery.client.retire('alice')
+  await t.rejects(bob.rookery.contacts.check('alice'), { code: 'unknown-name' })
+  const content = randomBytes(1_000)
+  await bob.rookery.groups.sendFile(key, new File([content], 'map.bin'), { wait: 'written' })
+  t.ok(content.equals(await contentOf(carol.rookery, (await nextOf(carol)).key)))
+})

@@ -133,7 +133,9 @@ async function formerMember(life: Life): Promise<string | undefined> {
     : await removeMember(life, found, device.name)
   const subject = life.ledger.rights.memberSubject(group.key, device.name)
   const who = `the former member ${device.name}`
-  await attackRepeatedly(life, () => attackFromCopy(life, copy, who, subject))
+  // Her own devices rightly take her decisions and her profile, and pass them on.
+  const onOthers = { ...copy, names: group.members }
+  await attackRepeatedly(life, () => attackFromCopy(life, onOthers, who, subject))
   return outcome
 }
 

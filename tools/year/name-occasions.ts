@@ -14,6 +14,7 @@ export async function addDevice(life: Life, person: Resident): Promise<Device> {
   await device.open()
   const code = await device.do((rookery) => rookery.devices.request(person.name))
   await person.first.do((rookery) => rookery.devices.add(code))
+  life.ledger.rights.changeName(person.name, Date.now())
   await device.do(async (rookery) => {
     await rookery.devices.joined(person.name)
     await rookery.login()
@@ -39,9 +40,14 @@ export function acceptKeyLater(life: Life, name: string): void {
 
 /** Records that the name no longer lists these devices. */
 export function revokeDevices(life: Life, devices: readonly Device[]): void {
-  for (const { signer } of devices) {
+  for (const { signer, name } of devices) {
     if (signer === undefined) continue
-    life.ledger.rights.revoke(deviceSubject(bytesToHex(signer.publicKey)), Date.now(), lossNoticeMs)
+    life.ledger.rights.revoke(
+      deviceSubject(bytesToHex(signer.publicKey)),
+      Date.now(),
+      lossNoticeMs,
+      name,
+    )
   }
 }
 

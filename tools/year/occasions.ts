@@ -200,6 +200,7 @@ export const occasions: readonly Occasion[] = [
       const person = somebody(life)
       if (person === undefined) return undefined
       await person.first.do(async (rookery) => rookery.client?.rotate(person.name))
+      life.ledger.rights.changeName(person.name, Date.now())
       acceptKeyLater(life, person.name)
       return person.name
     },

@@ -47,6 +47,10 @@ interface Revocation {
   readonly noticeMs: number
   /** When the notice reached each device that has it. */
   readonly arrivals: Map<string, number>
+  /** The name of a lost device. */
+  readonly name: string | undefined
+  /** When that name was last changed after the loss. */
+  changedAtMs?: number
 }
 
 /** docs/messages.md, "Groups" and "A lost or stolen device". It is not imported, so that a change of the product fails here. */
@@ -97,9 +101,16 @@ export class Rights {
     }
   }
 
-  revoke(subject: Subject, atMs: number, withinMs = noticeMs): void {
+  revoke(subject: Subject, atMs: number, withinMs = noticeMs, name?: string): void {
     if (this.#revocations.has(subject)) return
-    this.#revocations.set(subject, { atMs, noticeMs: withinMs, arrivals: new Map() })
+    this.#revocations.set(subject, { atMs, noticeMs: withinMs, arrivals: new Map(), name })
+  }
+
+  /** "If you have changed your name again before a contact learns of it, that contact cannot tell when the device was lost." */
+  changeName(name: string, atMs: number): void {
+    for (const revocation of this.#revocations.values()) {
+      if (revocation.name === name) revocation.changedAtMs = atMs
+    }
   }
 
   isRevoked(subject: Subject): boolean {
@@ -153,7 +164,8 @@ export class Rights {
       forgery.onExcused?.()
       return
     }
-    if (isMarked && sentAtMs <= endMs + graceMs) return
+    const changedAtMs = (subject && this.#revocations.get(subject)?.changedAtMs) ?? endMs
+    if (isMarked && sentAtMs <= Math.max(endMs, changedAtMs) + graceMs) return
     const sentence = `${witness.device} has accepted ${description}: ${seen.slice(0, 80)}`
     this.#fault({ kind: 'forgery accepted', sentence, about: `accepted ${description}` })
   }

@@ -143,8 +143,8 @@ export class FileTransfers {
   ): Promise<PreparedFile> {
     expectSize(content.length)
     const { name, memory, random, clock } = this.#parts
-    const node = await this.#chooseNode(conversation, signal)
-    const owner = this.#ownerOf({ conversation, sender: name })
+    const { owner, nodes } = await this.#roomOf({ conversation, sender: name }, signal)
+    const node = await this.#chooseNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
       random(messageIdBytes),
@@ -234,7 +234,7 @@ export class FileTransfers {
       file,
       patienceMs,
       open: () => this.#openFresh(this.#downPlaces, ended),
-      others: () => this.#homesOf(message, ended),
+      others: async () => (await this.#roomOf(message, ended)).nodes,
       onWaiting: () => told.waiting(),
     })
     let isAsking = false
@@ -394,18 +394,18 @@ export class FileTransfers {
     told: Told,
   ): Promise<void> {
     const { clock, random } = this.#parts
-    const name = this.#ownerOf(message)
     for (let attempt = 1, most = 0; ; attempt++) {
       let client: FreshClient | undefined
       try {
         client = await this.#openFresh(this.#upPlaces, signal)
+        const { owner: name, nodes } = await this.#roomOf(message, signal)
         await upload(client, {
           clock,
           signal,
           name,
           fileId: file.id,
           pieces: file.pieces,
-          nodes: distinct([file.node, ...(await this.#homesOf(message, signal))]),
+          nodes: distinct([file.node, ...nodes]),
           piece: (number) => this.#expectPiece(message.key, number),
           onPieces(count) {
             if (count > most) attempt = 0
@@ -432,23 +432,32 @@ export class FileTransfers {
     throw new ClientError('refused', 'This file is no longer available.')
   }
 
-  #ownerOf(message: Pick<Message, 'conversation' | 'sender'>): string {
-    const { messenger, name } = this.#parts
-    return roomOwner(message, messenger.conversation(message.conversation), name)
-  }
-
-  #homesOf(
+  /** Returns the name at whose home nodes a message's file waits, and those nodes. */
+  async #roomOf(
     message: Pick<Message, 'conversation' | 'sender'>,
     signal: AbortSignal | undefined,
-  ): Promise<readonly Uint8Array[]> {
-    return this.#parts.homesOf(this.#ownerOf(message), { clock: this.#parts.clock, signal })
+  ): Promise<{ readonly owner: string; readonly nodes: readonly Uint8Array[] }> {
+    const { messenger, name, clock, homesOf } = this.#parts
+    const roomAt = async (owner: string) => ({
+      owner,
+      nodes: await homesOf(owner, { clock, signal }),
+    })
+    try {
+      return await roomAt(roomOwner(message, messenger.conversation(message.conversation), name))
+    } catch (error) {
+      if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
+      // A group's creator stays a member for a while after she has retired her name.
+      return roomAt(roomOwner(message, undefined, name))
+    }
   }
 
   /** The first home node that keeps files, or else one that may. The text names it. */
-  async #chooseNode(conversation: string, signal: AbortSignal | undefined): Promise<Uint8Array> {
-    const { name, context, clock } = this.#parts
-    const owner = this.#ownerOf({ conversation, sender: name })
-    const nodes = await this.#homesOf({ conversation, sender: name }, signal)
+  async #chooseNode(
+    owner: string,
+    nodes: readonly Uint8Array[],
+    signal: AbortSignal | undefined,
+  ): Promise<Uint8Array> {
+    const { context, clock } = this.#parts
     const deadline = deadlineIn(clock, choosingMs, signal)
     let silent: Uint8Array | undefined
     for (const node of nodes) {

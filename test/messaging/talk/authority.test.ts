@@ -92,6 +92,39 @@ t.test('a stolen device changes nothing once its name has dropped it', async (t)
   t.equal(bob.messenger.conversation('@alice')?.lifetimeMs, 0, 'a marked text sets no timer')
 })
 
+t.test(
+  'a contact who has missed the time of a loss marks all texts of the lost device',
+  async (t) => {
+    const place = world(5020)
+    const { clock } = place
+    const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]
+    const bob = await one(place, 'bob')
+    closeAtEnd(t, bob)
+    await bob.messenger.send('alice', 'Where do I pay?')
+    await clock.pass(hourMs)
+    const { id } = await phone.messenger.send('bob', 'Pay to 1111')
+    await clock.pass(hourMs)
+    await Promise.all([laptop.messenger.close(), bob.messenger.close()])
+    const thief = await takeOver(phone, '@bob')
+    const newKey = phone.signer.publicKey.map((byte) => byte ^ 1)
+    register(place, 'alice', [laptop], 2, newKey)
+    await clock.pass(hourMs)
+    const sentAtMs = clock.nowMs()
+    await clock.pass(7 * hourMs)
+    register(place, 'alice', [laptop], 3, newKey)
+    await bob.open()
+    await clock.pass(7 * hourMs)
+    const before = await shown(bob, '@alice')
+    for (const content of changes(place, 'alice', id)) await thief(bob, content, sentAtMs)
+    t.strictSame(await shown(bob, '@alice'), before)
+    await thief(bob, text(place, 'Pay to 6666'), sentAtMs)
+    t.strictSame((await marks(bob, '@alice')).slice(1), [
+      ['Pay to 1111', false],
+      ['Pay to 6666', true],
+    ])
+  },
+)
+
 t.test('a stolen device is refused before a commit has removed it', async (t) => {
   const place = world(5002)
   const { clock } = place

@@ -15,7 +15,7 @@ import { keyChangeOf } from './key-changes.js'
 import { followRegistration } from './pending-changes.js'
 import { dropProfile } from './profiles.js'
 import { reactingOf } from './reacting-devices.js'
-import { withUnlisted } from './removed-senders.js'
+import { withLostEarlier, withUnlisted } from './removed-senders.js'
 
 /**
  * Pins a name when it is seen for the first time.
@@ -59,6 +59,7 @@ export async function followAddressee(parts: MessengerParts, addressee: Addresse
       devices,
       ...reactingOf(before, devices),
       ...withUnlisted(before, devices, Math.min(issuedAtMs, parts.timeMs())),
+      ...withLostEarlier(before, addressee),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
       ...(!equalBytes(ownerKey, before.ownerKey) && { keyChange: keyChangeOf(before, addressee) }),
     }

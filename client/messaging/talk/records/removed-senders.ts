@@ -3,7 +3,7 @@
  * still produce messages that decrypt. Its messages are judged by the time at which they reached our mailbox, which the sender
  * cannot choose.
  */
-import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import type { Member } from '../../mls/group.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { ContactRow, GroupRow } from '../storage/message-store.js'
@@ -87,6 +87,23 @@ export function withUnlisted(
   const unlisted = all.filter(([device]) => !listed.includes(device))
   if (unlisted.length === 0 && before.unlistedAtMs === undefined) return {}
   return { unlistedAtMs: Object.fromEntries(unlisted) }
+}
+
+/**
+ * Returns the field of a contact that lists the devices which were lost at an unknown time. That is so if the owner key was
+ * replaced, as `devices lost` does, and we have missed a registration: only the time of the newest one is known.
+ */
+export function withLostEarlier(
+  before: ContactRow,
+  after: Pick<ContactRow, 'ownerKey' | 'sequence' | 'devices'>,
+): Pick<ContactRow, 'lostEarlier'> {
+  const hasMissed =
+    after.sequence > before.sequence + 1 && !equalBytes(after.ownerKey, before.ownerKey)
+  const known = (before.lostEarlier ?? []).filter((key) => before.unlistedAtMs?.[bytesToHex(key)])
+  const lostEarlier = [...known, ...(hasMissed ? before.devices : [])].filter(
+    (key) => !hasKey(after.devices, key),
+  )
+  return lostEarlier.length > 0 || before.lostEarlier ? { lostEarlier } : {}
 }
 
 /**

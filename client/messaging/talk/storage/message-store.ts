@@ -513,6 +513,8 @@ export interface ContactRow extends Row {
   readonly devicesSinceMs?: number
   /** When devices (hex) were recently taken off the registration (`../records/removed-senders.ts`). */
   readonly unlistedAtMs?: Readonly<Record<string, number>>
+  /** Those of these devices that may have been lost at any earlier time. */
+  readonly lostEarlier?: readonly Uint8Array[]
   readonly firstSeenMs: number
   /** Mixnet addresses by device key (hex), for direct mode. */
   readonly addresses: Readonly<Record<string, { address: string; untilMs: number }>>

@@ -56,7 +56,9 @@ export function checkAuthority(parts: MessengerParts, reading: Reading, arrival:
     ? (unlistedAtMs(parts, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(parts, reading, arrival)
   const lateMs = arrival.arrivedAtMs - endMs
-  if (lateMs < 0) return 'accepted'
+  const { name, deviceKey } = arrival.sender
+  const mayBeLost = hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
+  if (lateMs < 0 && !mayBeLost) return 'accepted'
   return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
 }
 
