@@ -16,8 +16,9 @@ import type { Message, MessengerEvent } from '../talk/events.js'
 import type { Messenger, WriteOptions } from '../talk/messenger.js'
 import { messageOf } from '../talk/records/history.js'
 import { sentenceOf, textKey } from '../talk/state/messenger-parts.js'
-import { backoffMs } from '../talk/state/timings.js'
+import { backoffMs, defaultTimings } from '../talk/state/timings.js'
 import type { MessageMemory, Upload } from '../talk/storage/message-store.js'
+import { isForNow } from '../talk/storage/transactions.js'
 import { roomOwner } from './file-homes.js'
 import { expectSize } from './file-size.js'
 import { inOrder } from './in-order.js'
@@ -142,8 +143,8 @@ export class FileTransfers {
   ): Promise<PreparedFile> {
     expectSize(content.length)
     const { name, memory, random, clock } = this.#parts
-    const node = await this.#chooseNode(conversation, signal)
-    const owner = this.#ownerOf({ conversation, sender: name })
+    const { owner, nodes } = await this.#roomOf({ conversation, sender: name }, signal)
+    const node = await this.#chooseNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
       random(messageIdBytes),
@@ -182,7 +183,7 @@ export class FileTransfers {
       const message = await this.#messageOf(key)
       // Its text was never written, or is deleted.
       if (message?.file === undefined) await this.#kept.remove(key)
-      else if (isLeaving) this.#begin(message, message.file)
+      else if (isLeaving || message.upload?.state === 'waiting') this.#begin(message, message.file)
     }
   }
 
@@ -233,7 +234,7 @@ export class FileTransfers {
       file,
       patienceMs,
       open: () => this.#openFresh(this.#downPlaces, ended),
-      others: () => this.#homesOf(message, ended),
+      others: async () => (await this.#roomOf(message, ended)).nodes,
       onWaiting: () => told.waiting(),
     })
     let isAsking = false
@@ -363,13 +364,26 @@ export class FileTransfers {
     if (this.#closing.signal.aborted) return told.end('stopped')
     const upload: Upload | undefined =
       failure === undefined ? undefined : { state: 'failed', reason: sentenceOf(failure) }
-    const row = this.#kept.get(key)
     const outcome = stopped.aborted ? 'stopped' : 'failed'
     try {
-      if (row !== undefined) await this.#kept.put({ ...row, isLeaving: false })
-      await this.#parts.messenger.noteUpload(key, upload)
+      await this.#saveOutcome(key, upload)
     } finally {
       told.end(upload === undefined ? 'done' : outcome, upload?.reason)
+    }
+  }
+
+  /** Retries while the disk is full. Otherwise the message would say for good that its file is waiting. */
+  async #saveOutcome(key: string, upload: Upload | undefined): Promise<void> {
+    const { clock, messenger } = this.#parts
+    for (;;) {
+      try {
+        const row = this.#kept.get(key)
+        if (row !== undefined) await this.#kept.put({ ...row, isLeaving: false })
+        return await messenger.noteUpload(key, upload)
+      } catch (error) {
+        if (!isForNow(error)) throw error
+      }
+      await pause(defaultTimings.noRoomMs, { clock, signal: this.#closing.signal })
     }
   }
 
@@ -380,18 +394,18 @@ export class FileTransfers {
     told: Told,
   ): Promise<void> {
     const { clock, random } = this.#parts
-    const name = this.#ownerOf(message)
     for (let attempt = 1, most = 0; ; attempt++) {
       let client: FreshClient | undefined
       try {
         client = await this.#openFresh(this.#upPlaces, signal)
+        const { owner: name, nodes } = await this.#roomOf(message, signal)
         await upload(client, {
           clock,
           signal,
           name,
           fileId: file.id,
           pieces: file.pieces,
-          nodes: distinct([file.node, ...(await this.#homesOf(message, signal))]),
+          nodes: distinct([file.node, ...nodes]),
           piece: (number) => this.#expectPiece(message.key, number),
           onPieces(count) {
             if (count > most) attempt = 0
@@ -418,23 +432,32 @@ export class FileTransfers {
     throw new ClientError('refused', 'This file is no longer available.')
   }
 
-  #ownerOf(message: Pick<Message, 'conversation' | 'sender'>): string {
-    const { messenger, name } = this.#parts
-    return roomOwner(message, messenger.conversation(message.conversation), name)
-  }
-
-  #homesOf(
+  /** Returns the name at whose home nodes a message's file waits, and those nodes. */
+  async #roomOf(
     message: Pick<Message, 'conversation' | 'sender'>,
     signal: AbortSignal | undefined,
-  ): Promise<readonly Uint8Array[]> {
-    return this.#parts.homesOf(this.#ownerOf(message), { clock: this.#parts.clock, signal })
+  ): Promise<{ readonly owner: string; readonly nodes: readonly Uint8Array[] }> {
+    const { messenger, name, clock, homesOf } = this.#parts
+    const roomAt = async (owner: string) => ({
+      owner,
+      nodes: await homesOf(owner, { clock, signal }),
+    })
+    try {
+      return await roomAt(roomOwner(message, messenger.conversation(message.conversation), name))
+    } catch (error) {
+      if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
+      // A group's creator stays a member for a while after she has retired her name.
+      return roomAt(roomOwner(message, undefined, name))
+    }
   }
 
   /** The first home node that keeps files, or else one that may. The text names it. */
-  async #chooseNode(conversation: string, signal: AbortSignal | undefined): Promise<Uint8Array> {
-    const { name, context, clock } = this.#parts
-    const owner = this.#ownerOf({ conversation, sender: name })
-    const nodes = await this.#homesOf({ conversation, sender: name }, signal)
+  async #chooseNode(
+    owner: string,
+    nodes: readonly Uint8Array[],
+    signal: AbortSignal | undefined,
+  ): Promise<Uint8Array> {
+    const { context, clock } = this.#parts
     const deadline = deadlineIn(clock, choosingMs, signal)
     let silent: Uint8Array | undefined
     for (const node of nodes) {
