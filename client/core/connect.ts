@@ -49,8 +49,8 @@ export interface ConnectOptions {
   readonly inviteOrder?: 'drawn' | 'given'
   readonly openCarrier: OpenCarrier
   /**
-   * Opens further ways into the mixnet, each under a new identity and for a short time: one for each name that is
-   * asked about or written to and is not ours. Without it the nodes see, by the one Nym client that asks,
+   * Opens further lanes, each with new sender tags and for a short time: one for each name that is
+   * asked about or written to and is not ours. Without it the nodes see, by the one sender tag,
    * which names belong together: wanted where somebody logs in.
    */
   readonly openSeparateCarrier?: OpenSeparateCarrier | undefined

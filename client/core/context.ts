@@ -15,11 +15,11 @@ export interface Context {
   readonly clock: Clock
   readonly random: RandomBytes
   readonly tell: Tell
-  /** Our own mixnet address. */
+  /** Our own mixnet address. All lanes share it, so no request may contain it. */
   readonly address: string
   /**
-   * Does something that is about one name. Where it is none of ours, a Nym client that serves nothing else asks, if
-   * there can be any: nodes know a Nym client again, and must not see whose contacts it asks for.
+   * Does something that is about one name. Where it is none of ours, a lane that serves nothing else asks, if the
+   * carrier has lanes: nodes recognise a sender tag, and must not see whose contacts it asks for.
    * @throws ClientError `unreachable`, `timeout`, and what the work throws
    */
   readonly about: <T>(
@@ -29,19 +29,19 @@ export interface Context {
   ) => Promise<T>
   /**
    * The same, also for a name of ours: whoever writes to it is not seen to be the one who is online as it, if there can be
-   * a further Nym client.
+   * a further lane.
    */
   readonly apart: Context['about']
   /**
-   * A Nym client for one long piece of work, by which no node knows us again. Whoever opens it closes it. Where there can be no
+   * Opens a lane for one long piece of work, under sender tags that no node has seen. Whoever opens it closes it. Where there can be no
    * further one, it is the one that asks everything. @throws ClientError `unreachable`, `aborted`
    */
   readonly openFresh: (deadline: Deadline) => Promise<FreshClient>
-  /** Whether there can be a further Nym client. */
+  /** Whether there can be a further lane. */
   readonly canBeApart: boolean
   /**
-   * A Nym client by which this name of ours alone is online.
-   * @throws ClientError `invalid-input` when another one is and there can be no further client, `unreachable`, `timeout`
+   * Returns a lane on which only this name of ours is online.
+   * @throws ClientError `invalid-input` when another one is and there can be no further lane, `unreachable`, `timeout`
    */
   readonly onlineAs: (name: string, deadline: Deadline) => Promise<Online>
   /**
@@ -67,7 +67,7 @@ export interface FreshClient {
   close(): Promise<void>
 }
 
-/** Until `leave`, nobody else is online by this Nym client. */
+/** Until `leave`, nobody else is online on this lane. */
 export interface Online {
   readonly context: Context
   leave(): Promise<void>

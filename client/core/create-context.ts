@@ -1,4 +1,4 @@
-/** Which Nym client asks: one for our first name, one for each further one, and short-lived ones about all others. */
+/** Chooses the lane that asks: one for our first name, one for each further one, and short-lived ones about all others. */
 import type { Context, FreshClient } from './context.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
@@ -12,7 +12,7 @@ import {
 import { SeparateClients } from './requests/separate-clients.js'
 import type { Deadline } from './waiting.js'
 
-/** Opens another Nym client. @throws ClientError `unreachable`, `aborted` */
+/** Opens another lane. @throws ClientError `unreachable`, `aborted` */
 export type OpenAnother = (
   listeners: Pick<ExchangeOptions, 'onUnasked' | 'onForeign'>,
   deadline: Deadline,
@@ -20,22 +20,22 @@ export type OpenAnother = (
 
 export interface ContextParts
   extends Pick<Context, 'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed'> {
-  /** The Nym client that is open anyway, and what it hears unasked. */
+  /** The lane that is open anyway, and what it hears unasked. */
   readonly exchange: Exchange
   readonly unasked: UnaskedMessages
-  /** Undefined: there can be no other Nym client. */
+  /** Undefined: there can be no other lane. */
   readonly openAnother: OpenAnother | undefined
-  /** For opening Nym clients that several calls may wait for. */
+  /** For opening lanes that several calls may wait for. */
   readonly until: () => Deadline
 }
 
 export interface OpenContext {
   readonly context: Context
-  /** Closes all Nym clients but the first. */
+  /** Closes all lanes but the first. */
   close(): Promise<void>
 }
 
-/** A way into the mixnet for one name alone. */
+/** A lane for one name alone. */
 interface SeparateClient {
   readonly federation: Federation
   close(): Promise<void>
@@ -133,7 +133,7 @@ function contextAbout(name: string, context: Context, federation: Federation): C
   return separate
 }
 
-/** Of one of our names, by a Nym client of its own. */
+/** Of one of our names, on a lane of its own. */
 function contextOnline(
   name: string,
   context: Context,

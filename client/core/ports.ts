@@ -11,7 +11,7 @@ import type { Opener } from './hpke.js'
 /** Opens the way into the mixnet; the client closes it. */
 export type OpenCarrier = (events: CarrierEvents) => Promise<Asker>
 
-/** Opens a further way into the mixnet, under a new identity. @param ownAddress of the first one */
+/** Opens a lane: a carrier with new sender tags, whose address may be that of the first. @param ownAddress of the first one */
 export type OpenSeparateCarrier = (events: CarrierEvents, ownAddress: string) => Promise<Asker>
 
 /** @returns that many bytes fit for keys */

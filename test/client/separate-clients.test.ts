@@ -2,7 +2,7 @@
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Clock } from '../../client/core/ports.js'
-import { SeparateClients } from '../../client/core/requests/separate-clients.js'
+import { openMax, SeparateClients } from '../../client/core/requests/separate-clients.js'
 import { type Deadline, deadlineIn } from '../../client/core/waiting.js'
 import { CarrierError } from '../../client/mixnet/carrier.js'
 
@@ -78,25 +78,30 @@ t.test('none serves a name for long', async (t) => {
 })
 
 t.test(
-  'there are four at most: the fifth name waits, or takes the place of an idle one',
+  'their number is limited: a further name waits, or takes the place of an idle one',
   async (t) => {
     const { clients, deadline, serving, living } = open()
     const ends: (() => void)[] = []
-    const busy = ['a', 'b', 'c', 'd'].map((name) =>
-      clients.use(name, deadline, () => new Promise<void>((resolve) => ends.push(resolve))),
+    const numbers = Array.from({ length: openMax }, (_, i) => i + 1)
+    const busy = numbers.map((number) =>
+      clients.use(
+        `name-${number}`,
+        deadline,
+        () => new Promise<void>((resolve) => ends.push(resolve)),
+      ),
     )
     await new Promise((resolve) => setImmediate(resolve))
-    let fifth: number | undefined
+    let further: number | undefined
     const waiting = serving('e').then((number) => {
-      fifth = number
+      further = number
     })
     await new Promise((resolve) => setImmediate(resolve))
-    t.equal(fifth, undefined)
-    t.strictSame(living(), [1, 2, 3, 4])
+    t.equal(further, undefined)
+    t.strictSame(living(), numbers)
     ends[1]?.()
     await waiting
-    t.equal(fifth, 5)
-    t.strictSame(living(), [1, 3, 4, 5])
+    t.equal(further, openMax + 1)
+    t.strictSame(living(), [1, ...numbers.slice(2), openMax + 1])
     for (const end of ends) end()
     await Promise.all(busy)
   },

@@ -1,5 +1,5 @@
 /**
- * Which of our names is online by which Nym client. A node has one session for each Nym client: a second name that logs in
+ * Which of our names is online on which lane. A node has one session for each sender tag: a second name that logs in
  * there takes the place of the first, whose mailbox would then be given the second one's messages, and have them forgotten.
  */
 import type { Context, Online } from '../context.js'
@@ -7,13 +7,13 @@ import { ClientError } from '../errors.js'
 import type { Deadline } from '../waiting.js'
 
 export interface OnlineNamesParts {
-  /** Of the Nym client that is open anyway: the first name has it. */
+  /** Of the lane that is open anyway: the first name has it. */
   readonly first: () => Context
   /** Opens a further one; undefined: there can be none. */
   readonly openFurther: ((name: string, deadline: Deadline) => Promise<Online>) | undefined
 }
 
-/** @returns how a name goes online @throws ClientError `invalid-input`, and what opening a Nym client throws */
+/** @returns how a name goes online @throws ClientError `invalid-input`, and what opening a lane throws */
 export function createOnlineNames({ first, openFurther }: OnlineNamesParts): Context['onlineAs'] {
   let taken: { readonly name: string; users: number } | undefined
   return async (name, deadline) => {

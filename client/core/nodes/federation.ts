@@ -58,7 +58,7 @@ export class Federation {
   readonly #options: FederationOptions
   readonly #learned: Learned
   readonly #lookups: SharedLookups
-  /** It asks by a Nym client of its own, and spreads its questions over the members. */
+  /** It asks on a lane of its own, and spreads its questions over the members. */
   readonly #isSeparate: boolean
 
   /** @throws ClientError `memory` when what is remembered is damaged or of another federation */
@@ -96,7 +96,7 @@ export class Federation {
     )
   }
 
-  /** The same federation, asked by another Nym client. What one of them learns, both know. */
+  /** The same federation, asked on another lane. What one of them learns, both know. */
   askedBy(exchange: Exchange): Federation {
     return new Federation({ ...this.#options, exchange }, this.#learned, { isSeparate: true })
   }

@@ -63,7 +63,7 @@ export interface Answer<Body extends RequestBody> {
   readonly body: AnswerTo<Body>
 }
 
-/** What all Nym clients of one user have learnt together. */
+/** What all lanes of one user have learnt together. */
 export interface Learned {
   readonly nodes: KnownNodes
   /** With the time when each did, by the clock that never jumps. */

@@ -1,4 +1,4 @@
-/** Brings a ballot to all members of a poll, by a Nym client that has no name. docs/protocol/polls.md, "Ballots". */
+/** Brings a ballot to all members of a poll, on a lane that is used for nothing else. docs/protocol/polls.md, "Ballots". */
 import type { Manifest } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId, receiptSigningBytes } from '../../../proto/polls/ballot.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'

@@ -16,6 +16,7 @@ import {
   type CarrierEvents,
   type CarrierState,
   type Frame,
+  type SendOptions,
 } from '../../mixnet/carrier.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
@@ -46,6 +47,9 @@ type Settle = (outcome: ResponseBody | ClientError) => void
 
 /** Requests that were given up, and may be answered all the same. */
 const lateMax = 64
+
+/** These requests carry or fetch the chunks of a file, and may start a burst. */
+const bulkKinds: readonly RequestBody['kind'][] = ['shelve', 'take-piece']
 
 /** Owns the carrier and the requests that wait for an answer. */
 export class Exchange {
@@ -102,14 +106,12 @@ export class Exchange {
     })
     answer.catch(() => {})
     const sentAtMs = this.#options.clock.elapsedMs()
+    const withdrawal = new AbortController()
+    const options = { signal: withdrawal.signal, isBulk: bulkKinds.includes(body.kind) }
+    const surbs = this.#replyBlocks.take(address, body)
+    const send = () => this.#send(address, bytes, surbs, options)
     try {
-      const response = await this.#repeat(
-        address,
-        bytes,
-        this.#replyBlocks.take(address, body),
-        answer,
-        deadline,
-      )
+      const response = await this.#repeat(address, send, answer, deadline)
       if (response.kind === body.kind || response.kind === 'refusal') {
         return { requestId, body: response }
       }
@@ -122,6 +124,7 @@ export class Exchange {
       throw error
     } finally {
       this.#waiting.delete(key)
+      withdrawal.abort()
     }
   }
 
@@ -143,8 +146,7 @@ export class Exchange {
 
   async #repeat(
     address: string,
-    bytes: Uint8Array,
-    surbs: number,
+    send: () => Promise<'sent'>,
     answer: Promise<ResponseBody>,
     deadline: Deadline,
   ): Promise<ResponseBody> {
@@ -153,7 +155,7 @@ export class Exchange {
     for (let attempt = 1; remainingMs(deadline) > 0; attempt++) {
       expectGoingOn(deadline.signal)
       if (attempt > 1) this.#options.onRepeat(address, attempt)
-      const sent = this.#send(address, bytes, surbs)
+      const sent = send()
       const sentAtMs = clock.elapsedMs()
       const early = await within(Promise.race([sent, answer]), remainingMs(deadline), deadline)
       if (early === undefined) break
@@ -170,11 +172,16 @@ export class Exchange {
     throw timeoutError(address)
   }
 
-  async #send(address: string, bytes: Uint8Array, surbs: number): Promise<'sent'> {
+  async #send(
+    address: string,
+    bytes: Uint8Array,
+    surbs: number,
+    options?: SendOptions,
+  ): Promise<'sent'> {
     const carrier = this.#carrier
     if (carrier === undefined || this.#closed) throw closedError()
     try {
-      await carrier.send(address, bytes, surbs)
+      await carrier.send(address, bytes, surbs, options)
       return 'sent'
     } catch (error) {
       if (!(error instanceof CarrierError)) throw error

@@ -4,7 +4,7 @@ import type { Context } from '../context.js'
 
 export type UnaskedMessages = ReturnType<typeof createUnaskedMessages>
 
-/** Passes what a Nym client receives unasked to those who subscribe. */
+/** Passes what a lane receives unasked to those who subscribe. */
 export function createUnaskedMessages() {
   const unasked = createListeners<ResponseBody>()
   const foreign = createListeners<Uint8Array>()

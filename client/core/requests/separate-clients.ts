@@ -1,17 +1,20 @@
 /**
- * Short-lived Nym clients, one for each name that is not ours. A node knows a Nym client again for as long as it
- * lives, and would see otherwise that whoever logs in as one name asks for others.
+ * Short-lived lanes, one for each name that is not ours. A lane is a Nym client with sender tags of its own on the shared
+ * connection. With a single tag, a node would see which names a logged-in user asks about.
  */
 import { CarrierError } from '../../mixnet/carrier.js'
 import { ClientError } from '../errors.js'
 import type { Clock } from '../ports.js'
 import { type Deadline, expectGoingOn, remainingMs, within } from '../waiting.js'
 
-/** Each takes some 30 MB and a connection to the gateway: a phone can bear as many. */
-const openMax = 4
+/**
+ * A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124 instances, which must also cover lanes that are closing, file
+ * transfers and ballots. A message to a larger group reuses the place of a lane as soon as that lane is idle.
+ */
+export const openMax = 24
 /** What follows a question mostly follows soon. */
 const idleMs = 30_000
-/** Then the next question about that name comes from somebody new. */
+/** Then the next question about that name comes under new sender tags. */
 const ageMsMax = 10 * 60_000
 
 export interface SeparateClientsParts<NymClient> {
@@ -55,7 +58,7 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       }
       return await work(client)
     } catch (error) {
-      // Our own way into the mixnet: whoever asks next gets another one.
+      // The lane itself has failed, so the next caller gets a new one.
       const isBroken = error instanceof ClientError && error.cause instanceof CarrierError
       if (isBroken && this.#byName.get(name) === opened) this.#byName.delete(name)
       throw error

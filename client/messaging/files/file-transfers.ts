@@ -1,5 +1,5 @@
 /**
- * All files that are under way for one name. What is to be sent is saved here first and leaves beside the texts, by a Nym client of
+ * All files that are under way for one name. What is to be sent is saved here first and leaves beside the texts, on a lane of
  * its own, which says nothing of who we are; after a restart it goes on where it was.
  */
 
@@ -63,7 +63,7 @@ export interface FetchOptions {
   readonly patienceMs?: number | undefined
 }
 
-/** Each has a Nym client of its own, and those cost a phone much. */
+/** All transfers share one stream, so more of them at once would only slow each down. */
 const atOnce = 2
 const piecesAtOnce = { atOnce: 2, ahead: 8 }
 const openingMs = 60_000

@@ -14,7 +14,7 @@ import { askShelf, type Ending, isPassing, isWayLost, type Shelf, shelfAt } from
 export interface PieceTakerParts extends Ending {
   readonly signal: AbortSignal
   readonly file: AttachedFile
-  /** A Nym client that nobody knows. The piece taker closes it. */
+  /** Opens a lane with new sender tags. The piece taker closes it. */
   readonly open: () => Promise<FreshClient>
   /** Keys of further nodes that may have it. */
   readonly others: () => Promise<readonly Uint8Array[]>

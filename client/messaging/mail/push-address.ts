@@ -82,7 +82,7 @@ export function takePushAddressBack(
   )
 }
 
-/** By a Nym client that nodes have never met, and will not meet again. @throws ClientError `unreachable` */
+/** Works on a new lane, whose sender tags are used for nothing else. @throws ClientError `unreachable` */
 async function asNobody<Result>(
   context: Context,
   deadline: Deadline,

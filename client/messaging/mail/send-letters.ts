@@ -16,7 +16,7 @@ const nowhere = new Uint8Array()
 
 /** One letter on its way. */
 interface Posting {
-  /** Of the Nym client that sends it. */
+  /** Of the lane that sends it. */
   readonly context: Context
   readonly letter: Letter
   readonly deadline: Deadline
