@@ -37,7 +37,7 @@ import { login, logout, type Pong, ping, type Session } from './requests/session
 import { shuffled } from './shuffled.js'
 import { forgetfulKeys, forgetfulMemory } from './store-in-memory.js'
 import { turns } from './turns.js'
-import { type Deadline, deadlineIn } from './waiting.js'
+import { backgroundDeadline, type Deadline, deadlineIn } from './waiting.js'
 
 export interface ConnectOptions {
   /** As text (`rookery:<federation id>@<address>,…`) or parsed. */
@@ -172,7 +172,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       onNews: () => meeting.start(),
       onLeft: (node, deadline) => followNode(federation, node, deadline),
     })
-    const meeting = createMeeting(federation, until)
+    const meeting = createMeeting(federation, () => backgroundDeadline(clock, timeoutMs))
     const parts = {
       ...shared,
       federation,

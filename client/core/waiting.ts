@@ -2,31 +2,98 @@
 import { type RetryDelays, retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { ClientError, type ClientErrorCode } from './errors.js'
 import type { Clock } from './ports.js'
+import { Stopwatch } from './stopwatch.js'
 
 /** Until when something may take, and what ends it earlier. */
 export interface Deadline {
   readonly clock: Clock
-  /** By `clock.elapsedMs`. */
+  /** The end that the caller has set, by `clock.elapsedMs`. Nothing postpones it. */
   readonly atMs: number
   readonly signal: AbortSignal | undefined
+  /** Limits on the time that nodes may take. Time in our own queue does not count towards them. */
+  readonly allowances?: readonly Allowance[]
 }
+
+interface Allowance {
+  readonly stopwatch: Stopwatch
+  /** It ends when the stopwatch shows this time. */
+  readonly endMs: number
+}
+
+/** Work in the background gives up if the queue delays it by more than this, so that a stream that is stuck shows. */
+const queuedMsMax = 5 * 60_000
+/** While its requests are queued, a deadline that has almost passed is checked no more often. */
+const recheckMs = 100
 
 export function deadlineIn(clock: Clock, timeoutMs: number, signal?: AbortSignal): Deadline {
   return { clock, atMs: clock.elapsedMs() + timeoutMs, signal }
 }
 
-export function remainingMs({ clock, atMs }: Deadline): number {
-  return Math.max(0, atMs - clock.elapsedMs())
+/** Returns a deadline for work in the background. Time in our own queue does not count towards `timeoutMs`. */
+export function backgroundDeadline(
+  clock: Clock,
+  timeoutMs: number,
+  signal?: AbortSignal,
+): Deadline {
+  return sooner(deadlineIn(clock, timeoutMs + queuedMsMax, signal), timeoutMs)
 }
 
-/** The same abort, and the earlier of the two ends. */
-export function sooner(deadline: Deadline, timeoutMs: number): Deadline {
-  return { ...deadline, atMs: Math.min(deadline.atMs, deadline.clock.elapsedMs() + timeoutMs) }
+/** Returns the time that is left if no request has to wait in our own queue from now on. */
+export function remainingMs({ clock, atMs, allowances = [] }: Deadline): number {
+  const left = allowances.map(({ stopwatch, endMs }) => endMs - stopwatch.elapsedMs)
+  const leftMs = Math.min(atMs - clock.elapsedMs(), ...left)
+  // Rounding errors must not leave a rest that is too short for a timer.
+  return leftMs < 0.001 ? 0 : leftMs
+}
+
+/** Returns a deadline that also ends once nodes have taken `timeoutMs`. The requests made under it pause the stopwatch. */
+export function sooner(
+  deadline: Deadline,
+  timeoutMs: number,
+  stopwatch = new Stopwatch(deadline.clock),
+): Deadline {
+  const allowance = { stopwatch, endMs: stopwatch.elapsedMs + timeoutMs }
+  return { ...deadline, allowances: [...(deadline.allowances ?? []), allowance] }
+}
+
+/** Returns the same deadline, except that the requests made under it also pause the stopwatch. */
+export function timedBy(deadline: Deadline, stopwatch: Stopwatch): Deadline {
+  return sooner(deadline, Number.POSITIVE_INFINITY, stopwatch)
+}
+
+/** Pauses the deadline's allowances whenever the stopwatch of a request is paused. */
+export function pauseWith({ allowances = [] }: Deadline, request: Stopwatch): void {
+  for (const { stopwatch } of allowances) request.addFollower(stopwatch)
 }
 
 /** The deadline as if the time since `sinceMs` (by `clock.elapsedMs`), which was our own, had not passed. */
 export function notCounting(deadline: Deadline, sinceMs: number): Deadline {
-  return { ...deadline, atMs: deadline.atMs + deadline.clock.elapsedMs() - sinceMs }
+  const ownMs = deadline.clock.elapsedMs() - sinceMs
+  const allowances = (deadline.allowances ?? []).map((one) => ({
+    ...one,
+    endMs: one.endMs + ownMs,
+  }))
+  return { ...deadline, atMs: deadline.atMs + ownMs, allowances }
+}
+
+/**
+ * Returns what `work` gives, or undefined when the deadline passes first.
+ * @throws ClientError `aborted` as soon as the signal fires, and whatever `work` throws
+ */
+export async function before<T extends NonNullable<unknown>>(
+  work: Promise<T>,
+  deadline: Deadline,
+): Promise<T | undefined> {
+  const { clock, atMs, allowances = [] } = deadline
+  for (;;) {
+    const waitsMs = allowances.map(({ stopwatch, endMs }) => {
+      const leftMs = endMs - stopwatch.elapsedMs
+      return stopwatch.isPaused && leftMs > 0 ? Math.max(leftMs, recheckMs) : leftMs
+    })
+    const waitMs = Math.max(0, Math.min(atMs - clock.elapsedMs(), ...waitsMs))
+    const result = await within(work, waitMs, deadline)
+    if (result !== undefined || remainingMs(deadline) === 0) return result
+  }
 }
 
 /** @throws ClientError `aborted` */

@@ -5,7 +5,8 @@ import { meetMembers } from '../nodes/discover-members.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import { expectOtherHomeHelps } from '../requests/failures.js'
 import { shuffled } from '../shuffled.js'
-import type { Deadline } from '../waiting.js'
+import { Stopwatch } from '../stopwatch.js'
+import { type Deadline, timedBy } from '../waiting.js'
 
 /** Getting to know the members, and asking some, may take such a part of the time. */
 const part = 4
@@ -29,10 +30,12 @@ export async function drawHomes(
   const isNew = (nodeKey: Uint8Array) => !listed.some((one) => equalBytes(one, nodeKey))
   const members = federation.newest.members.map(({ nodeKey }) => nodeKey).filter(isNew)
   const drawn = shuffled(members, random)
-  const share = federation.share(deadline, part)
+  const stopwatch = new Stopwatch(clock)
+  const share = timedBy(federation.share(deadline, part), stopwatch)
   const answering = new Set<Uint8Array>()
   const answers = askInTurn(drawn, {
     clock,
+    stopwatch,
     width: wanted,
     doubtMs: () => federation.doubtMs,
     ask: (nodeKey) => federation.withMember({ nodeKey }, share, async () => undefined),

@@ -6,7 +6,8 @@ import { lookupNamesMax } from '../../../proto/limits.js'
 import type { LookupOutcome, ResponseBody } from '../../../proto/requests/requests.js'
 import { misbehaviour } from '../errors.js'
 import { type Answered, type Exchange, timeoutError } from '../requests/exchange.js'
-import { type Deadline, remainingMs, within } from '../waiting.js'
+import { Stopwatch } from '../stopwatch.js'
+import { before, type Deadline, pauseWith, remainingMs, timedBy } from '../waiting.js'
 
 /**
  * How long a name waits for company while a lookup at its node is under way. Little beside a round trip of
@@ -18,6 +19,7 @@ const companyMs = 25
 interface Asker {
   readonly name: string
   readonly deadline: Deadline
+  readonly stopwatch: Stopwatch
   readonly resolve: (answered: Answered) => void
   readonly reject: (reason: unknown) => void
   /** Has its answer, or waits no longer. */
@@ -55,12 +57,14 @@ export class SharedLookups {
     const { promise, ...settlers } = withSettlers<Answered>()
     // Whoever waits no longer misses nothing.
     promise.catch(() => {})
-    const asker: Asker = { name, deadline, ...settlers, isOver: false, onOver: () => {} }
+    const stopwatch = new Stopwatch(deadline.clock)
+    pauseWith(deadline, stopwatch)
+    const asker: Asker = { name, deadline, stopwatch, ...settlers, isOver: false, onOver: () => {} }
     queue.waiting.push(asker)
     this.#goOn(queue)
     try {
-      const answered = await within(promise, remainingMs(deadline), deadline)
-      if (answered === undefined) throw timeoutError(address)
+      const answered = await before(promise, deadline)
+      if (answered === undefined) throw timeoutError(address, deadline, stopwatch)
       return answered
     } finally {
       asker.isOver = true
@@ -133,7 +137,9 @@ function namesOf(askers: readonly Asker[]): readonly string[] {
 
 /** As long as any of them waits. */
 function deadlineOf(askers: readonly Asker[]): Deadline {
-  const [last] = askers.map(({ deadline }) => deadline).toSorted((a, b) => b.atMs - a.atMs)
+  const [last] = askers
+    .map(({ deadline }) => deadline)
+    .toSorted((a, b) => remainingMs(b) - remainingMs(a))
   if (last === undefined) throw new RangeError('Nobody asks')
   const stop = new AbortController()
   for (const asker of askers) {
@@ -141,7 +147,8 @@ function deadlineOf(askers: readonly Asker[]): Deadline {
       if (askers.every(({ isOver }) => isOver)) stop.abort()
     }
   }
-  return { ...last, signal: stop.signal }
+  const shared: Deadline = { ...last, signal: stop.signal }
+  return askers.reduce((deadline, { stopwatch }) => timedBy(deadline, stopwatch), shared)
 }
 
 /** Earlier versions know a Lookup of one name only. */

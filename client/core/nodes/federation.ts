@@ -13,8 +13,9 @@ import { SharedLookups } from '../names/shared-lookups.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import type { Answered, Exchange } from '../requests/exchange.js'
-import { expectOtherNodeHelps, worstOf } from '../requests/failures.js'
-import { type Deadline, pause, remainingMs, sooner } from '../waiting.js'
+import { expectOtherNodeHelps, isNodeTimeout, worstOf } from '../requests/failures.js'
+import { Stopwatch } from '../stopwatch.js'
+import { type Deadline, pause, remainingMs, sooner, timedBy } from '../waiting.js'
 import { ClocksSeen } from './clocks-seen.js'
 import { KnownNodes } from './known-nodes.js'
 import {
@@ -67,7 +68,7 @@ export class Federation {
     const nodes = await KnownNodes.load(memory, invite.addresses, options)
     const chain = await rememberedChain(memory, invite.federationId, signatures)
     const clocks = new ClocksSeen(options.clock)
-    const learned = { nodes, introduced: new Map(), clocks, chain }
+    const learned = { nodes, introduced: new Map(), greetings: new Map(), clocks, chain }
     return new Federation(options, learned, { isSeparate: false })
   }
 
@@ -214,10 +215,13 @@ export class Federation {
       }
       const shareOf = (place: number) =>
         candidates.length === 1 ? deadline : this.share(deadline, candidates.length - place, round)
+      const stopwatch = new Stopwatch(deadline.clock)
       const introductions = askInTurn(candidates, {
         clock: this.#options.clock,
+        stopwatch,
         doubtMs: () => this.doubtMs,
-        ask: (address, place) => this.answers.introduce(address, shareOf(place)),
+        ask: (address, place) =>
+          this.answers.introduce(address, timedBy(shareOf(place), stopwatch)),
         onDoubt: (address) => this.#nodes.noteSilence(address),
       })
       let place = 0
@@ -236,7 +240,7 @@ export class Federation {
           failures.push(failure)
           // Only silence may be the network's fault, and end.
           if (failure.code !== 'timeout') skipped.add(address)
-          else this.#noteSilence(address)
+          else if (isNodeTimeout(failure)) this.#noteSilence(address)
           const isLast = candidates.every((one) => skipped.has(one))
           if (failure.code === 'misbehaviour') this.#distrust(failure, address)
           else if (!isLast)
@@ -273,7 +277,7 @@ export class Federation {
       this.#nodes.noteAnswer(address)
       return result
     } catch (error) {
-      if (error instanceof ClientError && error.code === 'timeout') this.#noteSilence(address)
+      if (isNodeTimeout(error)) this.#noteSilence(address)
       if (error instanceof ClientError && error.code === 'misbehaviour')
         this.#distrust(error, address)
       throw error

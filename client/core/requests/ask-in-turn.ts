@@ -1,6 +1,7 @@
 /** Asking one after the other, without waiting for those that are silent. */
 import type { Clock } from '../ports.js'
-import { within } from '../waiting.js'
+import { Stopwatch } from '../stopwatch.js'
+import { before, deadlineIn, sooner } from '../waiting.js'
 
 export interface Turns<Asked, Answer> {
   readonly clock: Clock
@@ -10,6 +11,8 @@ export interface Turns<Asked, Answer> {
   readonly width?: number
   /** Who has said nothing for so long is doubted: the next one is asked besides. */
   readonly doubtMs: () => number
+  /** Measures that time. Ask under a deadline that is `timedBy` it, so that time in our own queue does not count. */
+  readonly stopwatch?: Stopwatch
   readonly onDoubt?: (asked: Asked) => void
 }
 
@@ -29,8 +32,16 @@ interface Question<Asked, Answer> extends InTurn<Asked, Answer> {
  */
 export async function* askInTurn<Asked, Answer>(
   all: readonly Asked[],
-  { clock, ask, width = 1, doubtMs, onDoubt }: Turns<Asked, Answer>,
+  {
+    clock,
+    ask,
+    width = 1,
+    doubtMs,
+    stopwatch = new Stopwatch(clock),
+    onDoubt,
+  }: Turns<Asked, Answer>,
 ): AsyncGenerator<InTurn<Asked, Answer>, void, undefined> {
+  const never = deadlineIn(clock, Number.POSITIVE_INFINITY)
   const queue = [...all.entries()]
   const underWay = new Map<Question<Asked, Answer>, Promise<Question<Asked, Answer>>>()
   const trusted = () => [...underWay.keys()].filter(({ isDoubted }) => !isDoubted)
@@ -46,9 +57,7 @@ export async function* askInTurn<Asked, Answer>(
     if (underWay.size === 0) return
     const first = Promise.race(underWay.values())
     const over =
-      queue.length === 0
-        ? await first
-        : await within(first, doubtMs(), { clock, signal: undefined })
+      queue.length === 0 ? await first : await before(first, sooner(never, doubtMs(), stopwatch))
     if (over === undefined) {
       for (const question of trusted()) {
         question.isDoubted = true

@@ -20,7 +20,16 @@ import {
 } from '../../mixnet/carrier.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
-import { type Deadline, expectGoingOn, remainingMs, within } from '../waiting.js'
+import { Stopwatch } from '../stopwatch.js'
+import {
+  before,
+  type Deadline,
+  expectGoingOn,
+  pauseWith,
+  remainingMs,
+  sooner,
+  within,
+} from '../waiting.js'
 import { readArrival } from './answers.js'
 import { ReplyBlocks } from './reply-blocks.js'
 import type { RoundTrips } from './round-trips.js'
@@ -45,6 +54,11 @@ export interface ExchangeOptions {
 
 type Settle = (outcome: ResponseBody | ClientError) => void
 
+interface LateRequest {
+  readonly address: string
+  readonly stopwatch: Stopwatch
+}
+
 /** Requests that were given up, and may be answered all the same. */
 const lateMax = 64
 
@@ -55,16 +69,24 @@ const bulkKinds: readonly RequestBody['kind'][] = ['shelve', 'take-piece']
 export class Exchange {
   readonly #options: ExchangeOptions
   readonly #waiting = new Map<string, { address: string; settle: Settle }>()
-  /** When those that were given up were first sent, by their ids. */
-  readonly #late = new Map<string, { readonly address: string; readonly sentAtMs: number }>()
+  /** The requests that were given up, by their ids. */
+  readonly #late = new Map<string, LateRequest>()
   readonly #replyBlocks = new ReplyBlocks()
+  /** For each request that the carrier has not accepted yet, a function that follows a change of the connection. */
+  readonly #queued = new Set<(state: CarrierState) => void>()
   #carrier: Asker | undefined
   #closed = false
 
   /** @throws CarrierError when the mixnet cannot be reached */
   static async open(options: ExchangeOptions, signal: AbortSignal): Promise<Exchange> {
     const exchange = new Exchange(options)
-    const events: CarrierEvents = { onFrame: (frame) => exchange.#onFrame(frame), signal }
+    const events: CarrierEvents = {
+      onFrame: (frame) => exchange.#onFrame(frame),
+      onState(state) {
+        for (const follow of exchange.#queued) follow(state)
+      },
+      signal,
+    }
     exchange.#carrier = await options.openCarrier(events)
     return exchange
   }
@@ -105,13 +127,16 @@ export class Exchange {
       this.#waiting.set(key, { address, settle })
     })
     answer.catch(() => {})
-    const sentAtMs = this.#options.clock.elapsedMs()
     const withdrawal = new AbortController()
     const options = { signal: withdrawal.signal, isBulk: bulkKinds.includes(body.kind) }
     const surbs = this.#replyBlocks.take(address, body)
-    const send = () => this.#send(address, bytes, surbs, options)
+    const stopwatch = new Stopwatch(this.#options.clock)
+    pauseWith(deadline, stopwatch)
+    const send = () =>
+      this.#whileQueued(this.#send(address, bytes, surbs, options), stopwatch, withdrawal.signal)
     try {
       const response = await this.#repeat(address, send, answer, deadline)
+      if (response === undefined) throw timeoutError(address, deadline, stopwatch)
       if (response.kind === body.kind || response.kind === 'refusal') {
         return { requestId, body: response }
       }
@@ -119,7 +144,7 @@ export class Exchange {
       throw misbehaviour(address, 'answer', sentence)
     } catch (error) {
       if (error instanceof ClientError && error.code === 'timeout') {
-        this.#keepLate(key, { address, sentAtMs })
+        this.#keepLate(key, { address, stopwatch })
       }
       throw error
     } finally {
@@ -128,7 +153,7 @@ export class Exchange {
     }
   }
 
-  #keepLate(key: string, late: { readonly address: string; readonly sentAtMs: number }): void {
+  #keepLate(key: string, late: LateRequest): void {
     this.#late.set(key, late)
     const [oldest] = this.#late.keys()
     if (this.#late.size > lateMax && oldest !== undefined) this.#late.delete(oldest)
@@ -139,29 +164,49 @@ export class Exchange {
     const late = this.#late.get(requestId)
     if (late === undefined) return
     this.#late.delete(requestId)
-    const { clock, roundTrips } = this.#options
     this.#replyBlocks.answered(late.address, bytes.length)
-    roundTrips.answeredLate(clock.elapsedMs() - late.sentAtMs)
+    this.#options.roundTrips.answeredLate(late.stopwatch.elapsedMs)
   }
 
+  /** Pauses the stopwatch until a request has left or is withdrawn. It runs on while the connection is down, so that outages show. */
+  async #whileQueued<T>(
+    sent: Promise<T>,
+    stopwatch: Stopwatch,
+    withdrawal: AbortSignal,
+  ): Promise<T> {
+    let resume = () => {}
+    const follow = (state: CarrierState): void => {
+      resume()
+      if (state === 'connected') resume = stopwatch.pause()
+    }
+    const end = (): void => {
+      resume()
+      this.#queued.delete(follow)
+      withdrawal.removeEventListener('abort', end)
+    }
+    follow(this.state)
+    this.#queued.add(follow)
+    withdrawal.addEventListener('abort', end)
+    return sent.finally(end)
+  }
+
+  /** Returns undefined when the deadline has passed. */
   async #repeat(
     address: string,
     send: () => Promise<'sent'>,
     answer: Promise<ResponseBody>,
     deadline: Deadline,
-  ): Promise<ResponseBody> {
+  ): Promise<ResponseBody | undefined> {
     const { clock, roundTrips } = this.#options
     let waitMs = roundTrips.firstMs
     for (let attempt = 1; remainingMs(deadline) > 0; attempt++) {
       expectGoingOn(deadline.signal)
       if (attempt > 1) this.#options.onRepeat(address, attempt)
-      const sent = send()
-      const sentAtMs = clock.elapsedMs()
-      const early = await within(Promise.race([sent, answer]), remainingMs(deadline), deadline)
+      const early = await before(Promise.race([send(), answer]), deadline)
       if (early === undefined) break
       if (early !== 'sent') return early
-      const wait = Math.min(remainingMs(deadline), this.#jittered(waitMs))
-      const response = await within(answer, wait, deadline)
+      const sentAtMs = clock.elapsedMs()
+      const response = await before(answer, sooner(deadline, this.#jittered(waitMs)))
       if (response !== undefined) {
         if (attempt === 1) roundTrips.answered(clock.elapsedMs() - sentAtMs)
         else roundTrips.answeredLate(waitMs)
@@ -169,7 +214,7 @@ export class Exchange {
       }
       waitMs = roundTrips.after(waitMs)
     }
-    throw timeoutError(address)
+    return undefined
   }
 
   async #send(
@@ -264,7 +309,11 @@ export async function openExchange(
   throw new ClientError('unreachable', 'The mixnet could not be reached in time.')
 }
 
-export function timeoutError(address: string): ClientError {
+/** The error names the node, unless the caller's time ran out on a request that had spent most of it in our own queue. */
+export function timeoutError(address: string, deadline: Deadline, request: Stopwatch): ClientError {
+  if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
+    return new ClientError('timeout', 'The time ran out before a node could answer.')
+  }
   const sentence = `Node ${shortAddress(address)} did not answer in time.`
   return new ClientError('timeout', sentence, { node: address })
 }

@@ -24,7 +24,14 @@ export function expectOtherNodeHelps(error: unknown): ClientError {
 /** Nobody was there, or nobody answered in time. */
 export function isSilence(error: unknown): error is ClientError {
   if (!(error instanceof ClientError)) return false
-  return error.code === 'timeout' || (error.code === 'unreachable' && error.cause === undefined)
+  return isNodeTimeout(error) || (error.code === 'unreachable' && error.cause === undefined)
+}
+
+/** A node had its time to answer, and did not. */
+export function isNodeTimeout(error: unknown): boolean {
+  return (
+    error instanceof ClientError && error.code === 'timeout' && error.details.node !== undefined
+  )
 }
 
 /** The mixnet or the nodes: what was asked can be done later, or without them. */
@@ -55,6 +62,7 @@ const byWeight: readonly ((error: ClientError) => boolean)[] = [
   ({ details: { refusal } }) => refusal !== undefined && !nodeBound.includes(refusal.code),
   ({ code }) => code === 'clock',
   ({ code }) => code === 'refused',
+  isNodeTimeout,
   ({ code }) => code === 'timeout',
   ({ code }) => code === 'unreachable',
 ]

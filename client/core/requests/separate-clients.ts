@@ -5,7 +5,8 @@
 import { CarrierError } from '../../mixnet/carrier.js'
 import { ClientError } from '../errors.js'
 import type { Clock } from '../ports.js'
-import { type Deadline, expectGoingOn, remainingMs, within } from '../waiting.js'
+import { Stopwatch } from '../stopwatch.js'
+import { before, type Deadline, expectGoingOn, pauseWith, remainingMs, within } from '../waiting.js'
 
 /**
  * A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124 instances, which must also cover lanes that are closing, file
@@ -83,7 +84,11 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       const isFree = new Promise<true>((resolve) => {
         this.#waiting.push(() => resolve(true))
       })
-      if ((await within(isFree, remainingMs(deadline), deadline)) === undefined) {
+      // Waiting for a lane is time in our own queue.
+      const waiting = new Stopwatch(deadline.clock)
+      pauseWith(deadline, waiting)
+      const resume = waiting.pause()
+      if ((await before(isFree, deadline).finally(resume)) === undefined) {
         const sentence = 'Too many lookups at the same time. Try again in a moment.'
         throw new ClientError('timeout', sentence)
       }

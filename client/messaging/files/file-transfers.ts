@@ -9,7 +9,7 @@ import { contactFileId } from '../../../proto/requests/contact-file-id.js'
 import type { Context, FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
-import { deadlineIn, expectGoingOn, pause } from '../../core/waiting.js'
+import { backgroundDeadline, deadlineIn, expectGoingOn, pause } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { withNodeOf } from '../mail/home-nodes.js'
 import type { Message, MessengerEvent } from '../talk/events.js'
@@ -435,7 +435,7 @@ export class FileTransfers {
     const { name, context, clock } = this.#parts
     const owner = this.#ownerOf({ conversation, sender: name })
     const nodes = await this.#homesOf({ conversation, sender: name }, signal)
-    const deadline = deadlineIn(clock, choosingMs, signal)
+    const deadline = backgroundDeadline(clock, choosingMs, signal)
     let silent: Uint8Array | undefined
     for (const node of nodes) {
       if (context === undefined) return node

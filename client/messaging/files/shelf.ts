@@ -4,7 +4,13 @@ import type { FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
 import { isOutOfReach } from '../../core/requests/failures.js'
-import { type Deadline, deadlineIn, pause, remainingMs, sooner } from '../../core/waiting.js'
+import {
+  backgroundDeadline,
+  type Deadline,
+  pause,
+  remainingMs,
+  sooner,
+} from '../../core/waiting.js'
 import { withNodeOf } from '../mail/home-nodes.js'
 
 export interface Shelf {
@@ -30,7 +36,7 @@ export async function shelfAt(
   node: Uint8Array,
   { clock, signal }: Ending,
 ): Promise<Shelf | undefined> {
-  const deadline = deadlineIn(clock, findingMs, signal)
+  const deadline = backgroundDeadline(clock, findingMs, signal)
   const { address, hasShelf } = await withNodeOf(client, node, deadline, 1, async (one) => one)
   return hasShelf ? { client, node, address } : undefined
 }
@@ -41,7 +47,7 @@ export async function askShelf<Body extends FileRequestBody>(
   body: Body,
   { clock, signal }: Ending,
 ): Promise<AnswerTo<Body>> {
-  const patience = deadlineIn(clock, busyMsMax, signal)
+  const patience = backgroundDeadline(clock, busyMsMax, signal)
   for (;;) {
     try {
       const answer = await client.federation.ask(address, body, sooner(patience, answerMsMax))

@@ -15,7 +15,13 @@ import { seekNode } from '../../core/nodes/discover-members.js'
 import type { AnswerTo, IntroducedNode } from '../../core/nodes/verified-answers.js'
 import { isRefusedFor, isSilence } from '../../core/requests/failures.js'
 import { loginAt } from '../../core/requests/sessions.js'
-import { type Deadline, deadlineIn, remainingMs, within } from '../../core/waiting.js'
+import {
+  backgroundDeadline,
+  type Deadline,
+  deadlineIn,
+  remainingMs,
+  within,
+} from '../../core/waiting.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
 import { LeftWords } from './left-words.js'
@@ -180,7 +186,7 @@ export class HomeMailbox {
   }
 
   #deadline(timeoutMs = this.#parts.timings.requestMs): Deadline {
-    return deadlineIn(this.#parts.context.clock, timeoutMs, this.#stop.signal)
+    return backgroundDeadline(this.#parts.context.clock, timeoutMs, this.#stop.signal)
   }
 
   /**

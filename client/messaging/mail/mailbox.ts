@@ -5,8 +5,8 @@ import type { Context, Online } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import { worstOf } from '../../core/requests/failures.js'
 import {
+  backgroundDeadline,
   type Deadline,
-  deadlineIn,
   pause,
   remainingMs,
   within,
@@ -209,7 +209,7 @@ class OpenMailbox implements Mailbox {
     for (;;) {
       try {
         await pause(this.#timings.homesMs, { clock, signal })
-        await this.follow(deadlineIn(clock, this.#timings.requestMs, signal))
+        await this.follow(backgroundDeadline(clock, this.#timings.requestMs, signal))
       } catch (error) {
         if (!(error instanceof ClientError)) throw error
         if (isOver(error)) return

@@ -1,0 +1,54 @@
+import type { Clock } from './ports.js'
+
+/** Measures how long nodes keep us waiting. It is paused while one of the requests that it times waits in our own queue. */
+export class Stopwatch {
+  readonly #clock: Pick<Clock, 'elapsedMs'>
+  readonly #startedAtMs: number
+  readonly #followers: Stopwatch[] = []
+  #pauses = 0
+  #pausedAtMs = 0
+  #pausedMs = 0
+
+  constructor(clock: Pick<Clock, 'elapsedMs'>) {
+    this.#clock = clock
+    this.#startedAtMs = clock.elapsedMs()
+  }
+
+  get isPaused(): boolean {
+    return this.#pauses > 0
+  }
+
+  /** The time since the start during which it was paused. */
+  get pausedMs(): number {
+    return this.#pausedMs + (this.isPaused ? this.#clock.elapsedMs() - this.#pausedAtMs : 0)
+  }
+
+  /** The time since the start during which it ran. */
+  get elapsedMs(): number {
+    const untilMs = this.isPaused ? this.#pausedAtMs : this.#clock.elapsedMs()
+    return untilMs - this.#startedAtMs - this.#pausedMs
+  }
+
+  /** Pauses may overlap. Returns a function that ends this one, and is safe to call twice. */
+  pause(): () => void {
+    let pauses = 1
+    this.#addPauses(pauses)
+    return () => {
+      this.#addPauses(-pauses)
+      pauses = 0
+    }
+  }
+
+  /** From now on, the other stopwatch is paused whenever this one is. */
+  addFollower(follower: Stopwatch): void {
+    this.#followers.push(follower)
+    follower.#addPauses(this.#pauses)
+  }
+
+  #addPauses(count: number): void {
+    this.#pausedMs = this.pausedMs
+    this.#pausedAtMs = this.#clock.elapsedMs()
+    this.#pauses += count
+    for (const follower of this.#followers) follower.#addPauses(count)
+  }
+}
