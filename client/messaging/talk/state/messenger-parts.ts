@@ -3,7 +3,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import type { Opener } from '../../../core/hpke.js'
 import type { Clock, RandomBytes } from '../../../core/ports.js'
-import { type Deadline, deadlineIn } from '../../../core/waiting.js'
+import { backgroundDeadline, type Deadline } from '../../../core/waiting.js'
 import type { HomeState, Mail } from '../../mail/mail.js'
 import type { Engine } from '../../mls/engine.js'
 import type { Transactions } from '../storage/transactions.js'
@@ -37,7 +37,7 @@ export interface MessengerParts {
 }
 
 export function callDeadline({ clock, timings, signal }: MessengerParts): Deadline {
-  return deadlineIn(clock, timings.callTimeoutMs, signal)
+  return backgroundDeadline(clock, timings.callTimeoutMs, signal)
 }
 
 /** When something that failed so many times is tried again. */
