@@ -1,0 +1,120 @@
+/** Real clients and four real nodes in simulated time, behind the paced stream and the public network's delay. */
+import t from 'tap'
+import type { Ways } from '../../client/library/homes/mixnet.js'
+import type { Rookery } from '../../client/library/rookery.js'
+import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
+import { replaceChance } from '../../tools/year/seeded-chance.js'
+import { hourMs, minuteMs, simulateTime } from '../../tools/year/simulated-time.js'
+import type { PacedConnection, Usage } from './paced-connection.js'
+
+// The product keeps the clocks and the random source that it finds when it is imported.
+const time = simulateTime()
+replaceChance(1)
+const { openInPlace, readInvite } = await import('../../client/library/homes/open-in-place.js')
+const { forgetfulPlace } = await import('../../client/library/homes/storage-location.js')
+const { nativeCipher } = await import('../../client/store/sealing.js')
+const { nodeSignatures } = await import('../../node/keys/signatures.js')
+const { rememberSignatures } = await import('../../tools/year/known-signatures.js')
+const { buildTown } = await import('../../tools/year/town.js')
+const { temporaryFolder } = await import('./local-federation.js')
+const { openPacedConnection } = await import('./paced-connection.js')
+
+rememberSignatures()
+const folder = temporaryFolder('rookery-paced-')
+t.teardown(folder.remove)
+const town = await buildTown(folder.path, 4, time)
+const publicLoss = 0.015
+
+function open(ways: Ways): Promise<Rookery> {
+  return time.outcome(
+    openInPlace({
+      place: forgetfulPlace(nativeCipher),
+      invite: readInvite(town.invite),
+      ways,
+      signatures: nodeSignatures,
+      options: {},
+      settings: {},
+    }),
+  )
+}
+
+interface User {
+  readonly rookery: Rookery
+  readonly connection: PacedConnection
+  /** Every state other than `live` that a home node was shown in since the registration. */
+  readonly outages: readonly string[]
+}
+
+async function register(name: string): Promise<User> {
+  const connection = openPacedConnection(town.network, 'balanced')
+  const rookery = await open(connection.ways)
+  await time.outcome(rookery.register(name))
+  await time.pass(10_000)
+  const outages: string[] = []
+  rookery.onEvent((event) => {
+    if (event.kind !== 'home-state') return
+    outages.push(...event.homes.map(({ state }) => state).filter((state) => state !== 'live'))
+  })
+  return { rookery, connection, outages }
+}
+
+function total({ requests }: Usage): number {
+  return Object.values(requests).reduce((sum, count) => sum + count, 0)
+}
+
+t.test('an untouched client', async (t) => {
+  const { rookery, connection, outages } = await register('ada')
+  connection.loss = publicLoss
+
+  await t.test('stays online for an hour without a burst, for about 1 MB', async (t) => {
+    await time.pass(minuteMs)
+    connection.takeUsage()
+    await time.pass(hourMs)
+    const { packetsUp, bursts } = connection.takeUsage()
+    t.equal(rookery.homes.length, 3)
+    t.strictSame(outages, [])
+    t.equal(bursts, 0)
+    // A packet and its answer take 4.6 KB.
+    t.ok(packetsUp <= 230, `${packetsUp} packets`)
+  })
+
+  await t.test('sends to a group of 20 without taking any node for silent', async (t) => {
+    const openCarrier = (events: CarrierEvents) => town.network.open(events)
+    const names = Array.from({ length: 19 }, (_, i) => `member-${i}`)
+    for (const [i, name] of names.entries()) {
+      const member = await open({ openCarrier })
+      // A single home node keeps the set-up cheap.
+      const homeNodes = [hexToBytes(town.nodes[i % 4]?.key ?? '')]
+      await time.outcome(member.register(name, { homeNodes }))
+      await time.outcome(member.close())
+    }
+    const group = await time.outcome(rookery.groups.create('twenty', names))
+    // By then no lookup is cached any more.
+    await time.pass(7 * minuteMs)
+    connection.takeUsage()
+    const sending = rookery.groups.send(group.key, 'Hello', { timeoutMs: 5 * minuteMs })
+    t.equal((await time.outcome(sending)).state, 'stored')
+    const usage = connection.takeUsage()
+    t.ok(total(usage) <= 70, JSON.stringify(usage))
+    t.equal(usage.requests.hello, undefined)
+    t.equal(usage.requests.presence, undefined)
+    t.strictSame(outages, [])
+  })
+
+  await t.test('still notices that a home node is gone', async (t) => {
+    const [home] = rookery.homes
+    const node = town.nodes.find(({ key }) => key === (home && bytesToHex(home.node)))
+    await node?.stop()
+    await time.pass(2 * minuteMs)
+    t.strictSame(
+      rookery.homes.map(({ state }) => state),
+      ['unreachable', 'live', 'live'],
+    )
+  })
+  await time.outcome(rookery.close())
+})
+
+t.test('the nodes stop', async () => {
+  for (const node of town.nodes) await node.stop()
+})
