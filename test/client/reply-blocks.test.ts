@@ -64,6 +64,7 @@ t.test('a node that was logged in at anew has none of before', async (t) => {
 t.test('a long answer brings its own, as many as fit one request', async (t) => {
   const blocks = new ReplyBlocks()
   t.equal(blocks.take('a', hello), 9)
+  t.equal(blocks.take('b', { ...hello, knownEpoch: 0 }), 2, 'without manifests it is short')
   const warm = new ReplyBlocks()
   warm.take('a', login)
   warm.answered('a', 100)

@@ -14,6 +14,7 @@ import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import type { Answered, Exchange } from '../requests/exchange.js'
 import { expectOtherNodeHelps, isNodeTimeout, worstOf } from '../requests/failures.js'
+import { SharedWork } from '../requests/shared-work.js'
 import { Stopwatch } from '../stopwatch.js'
 import { type Deadline, pause, remainingMs, sooner, timedBy } from '../waiting.js'
 import { ClocksSeen } from './clocks-seen.js'
@@ -68,7 +69,8 @@ export class Federation {
     const nodes = await KnownNodes.load(memory, invite.addresses, options)
     const chain = await rememberedChain(memory, invite.federationId, signatures)
     const clocks = new ClocksSeen(options.clock)
-    const learned = { nodes, introduced: new Map(), greetings: new Map(), clocks, chain }
+    const greetings = new SharedWork<IntroducedNode>()
+    const learned = { nodes, introduced: new Map(), greetings, clocks, chain }
     return new Federation(options, learned, { isSeparate: false })
   }
 

@@ -30,9 +30,8 @@ import {
   openCertificateFor,
 } from '../names/trust.js'
 import type { Clock, Memory } from '../ports.js'
-import { timeoutError } from '../requests/exchange.js'
-import { Stopwatch } from '../stopwatch.js'
-import { before, type Deadline, pauseWith, timedBy } from '../waiting.js'
+import type { SharedWork } from '../requests/shared-work.js'
+import type { Deadline } from '../waiting.js'
 import type { ClocksSeen } from './clocks-seen.js'
 import type { KnownNodes } from './known-nodes.js'
 import { clockSkewMaxMs, clockSkewMs } from './nodes-time.js'
@@ -65,19 +64,13 @@ export interface Answer<Body extends RequestBody> {
   readonly body: AnswerTo<Body>
 }
 
-interface Greeting {
-  /** Resolves when the Hello has succeeded or failed. */
-  readonly ended: Promise<true>
-  readonly stopwatch: Stopwatch
-}
-
 /** What all lanes of one user have learnt together. */
 export interface Learned {
   readonly nodes: KnownNodes
   /** With the time when each did, by the clock that never jumps. */
   readonly introduced: Map<string, IntroducedNode & { readonly atMs: number }>
-  /** The introductions that are under way, by address. */
-  readonly greetings: Map<string, Greeting>
+  /** The Hellos that are under way, by address. Lanes share them. */
+  readonly greetings: SharedWork<IntroducedNode>
   readonly clocks: ClocksSeen
   chain: ManifestChain | undefined
 }
@@ -150,29 +143,8 @@ export class VerifiedAnswers {
     const isOld = known !== undefined && clock.elapsedMs() - known.atMs > introductionMsMax
     if (isOld) onNews()
     const isToAsk = known === undefined || isOld || this.#learned.clocks.isDoubtful(address)
-    return isToAsk ? this.#greet(address, deadline) : known
-  }
-
-  /** Lanes share one Hello to a node. If it fails, a caller that still has time sends the next. */
-  async #greet(address: string, deadline: Deadline): Promise<IntroducedNode> {
-    const { greetings, introduced } = this.#learned
-    const stopwatch = new Stopwatch(deadline.clock)
-    pauseWith(deadline, stopwatch)
-    const earlier = introduced.get(address)
-    for (let other = greetings.get(address); other; other = greetings.get(address)) {
-      other.stopwatch.addFollower(stopwatch)
-      if (!(await before(other.ended, deadline))) throw timeoutError(address, deadline, stopwatch)
-      const node = introduced.get(address)
-      if (node !== undefined && node !== earlier) return node
-    }
-    const own = new Stopwatch(deadline.clock)
-    const hello = this.hello(address, timedBy(deadline, own))
-    const end = () => {
-      greetings.delete(address)
-      return true as const
-    }
-    greetings.set(address, { ended: hello.then(end, end), stopwatch: own })
-    return hello
+    if (!isToAsk) return known
+    return this.#learned.greetings.run(address, deadline, (own) => this.hello(address, own))
   }
 
   /**

@@ -13,7 +13,8 @@ const mostBlocks = 44
 const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
   hello: 8,
   presence: 8,
-  'take-key-package': 6,
+  // Enough for the key packages of six devices.
+  'take-key-package': 2,
 }
 
 /** What keeps a session warm: with these, what the node pushed meanwhile is made up for. */
@@ -56,6 +57,8 @@ export class ReplyBlocks {
 }
 
 function packetsOfAnswer(body: RequestBody): number {
+  // A client that has manifests rarely lacks one, and then the node asks for more blocks.
+  if (body.kind === 'hello' && body.knownEpoch !== undefined) return 1
   if (body.kind === 'fetch' || body.kind === 'take-piece') return replyPackets(body.bytesMax)
   return answerPackets[body.kind] ?? 1
 }

@@ -4,6 +4,7 @@ import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
 import type { Clock } from '../../core/ports.js'
+import { SharedWork } from '../../core/requests/shared-work.js'
 import type { Deadline } from '../../core/waiting.js'
 import type { Addressee, Mail, RememberedName } from './mail.js'
 import { undeliveredReasons } from './undelivered-reasons.js'
@@ -63,6 +64,7 @@ export interface Addressees {
 
 export function createAddressees(context: Context): Addressees {
   const names = new RememberedNames(context.clock)
+  const lookups = new SharedWork<Addressee>()
 
   async function findNewest(name: string, deadline: Deadline): Promise<Addressee> {
     const found = await context.about(name, deadline, (about) => lookup(about, name, deadline))
@@ -84,7 +86,7 @@ export function createAddressees(context: Context): Addressees {
       const known = names.get(name)
       // A name that nobody held may have been registered since.
       if (known?.addressee !== undefined && known.ageMs < keptMs) return known.addressee
-      return findNewest(name, deadline)
+      return lookups.run(name, deadline, (own) => findNewest(name, own))
     },
     findNewest,
     remembered: (name) => names.get(name),

@@ -18,7 +18,8 @@ interface NodeAnswer {
 }
 
 /**
- * Asks the node that took a letter and the recipient's home nodes, all at once.
+ * Asks the home node that took an envelope. Unless that node has it or has handed it out, the recipient's other home nodes are
+ * asked too. If a relay took the envelope, all of them are asked at once.
  * @throws ClientError when none of them answers, and `unknown-name` where nobody took it
  */
 export async function stateOf(
@@ -32,12 +33,20 @@ export async function stateOf(
   const { homeNodes } = await addressees.find(recipient, deadline)
   const others = takenBy && !homeNodes.some((node) => equalBytes(node, takenBy)) ? [takenBy] : []
   const failures: ClientError[] = []
-  const answers = await context.apart(recipient, deadline, (about) =>
-    Promise.all([
-      ...homeNodes.map((node) => ask(about, node, { isHome: true })),
-      ...others.map((node) => ask(about, node, { isHome: false })),
-    ]),
+  const taker = homeNodes.find(
+    (node) => takenBy && equalBytes(node, takenBy) && !context.federation.isSilent(node),
   )
+  const askAll = async (about: Context): Promise<(NodeAnswer | undefined)[]> => {
+    const first = taker && (await ask(about, taker, { isHome: true }))
+    if (first?.state === 'stored' || first?.state === 'fetched') return [first]
+    const rest = homeNodes.filter((node) => node !== taker)
+    return Promise.all([
+      first,
+      ...rest.map((node) => ask(about, node, { isHome: true })),
+      ...others.map((node) => ask(about, node, { isHome: false })),
+    ])
+  }
+  const answers = await context.apart(recipient, deadline, askAll)
   const states = answers.filter((one) => one !== undefined)
   if (states.length === 0) throw worstOf(failures)
   return joined(states)

@@ -24,7 +24,7 @@ import {
 } from '../../core/waiting.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
-import { LeftWords } from './left-words.js'
+import { type AskWords, LeftWords } from './left-words.js'
 import type { HomeState, KeyPackageSupply, MailboxOptions, Received } from './mail.js'
 import { PublishedKeyPackages } from './published-key-packages.js'
 import {
@@ -44,6 +44,8 @@ export interface HomeMailboxParts {
   readonly device: Signer
   readonly keyPackages: KeyPackageSupply
   readonly words: MailboxOptions['words']
+  /** Whether the name had never listed another device when the mailbox was opened. */
+  readonly isOnlyDevice: boolean
   readonly incoming: IncomingEnvelopes
   readonly timings: MailboxTimings
   readonly onChange: () => void
@@ -76,6 +78,8 @@ export class HomeMailbox {
   readonly #published: PublishedKeyPackages
   readonly #words: LeftWords
   readonly #acknowledgements = new Set<string>()
+  /** The ids (hex) of pushed envelopes that the next fetch should bring, each with what to do if it does not. */
+  readonly #expected = new Map<string, () => void>()
   readonly #waiters = new FetchWaiters()
   readonly #ended: Promise<void>
   #state: HomeState
@@ -107,6 +111,8 @@ export class HomeMailbox {
   #isRead = false
   #reportedReadMs = Number.NEGATIVE_INFINITY
   #readAtMs: number | undefined
+  /** The login has just found the mailbox empty, and nothing has suggested otherwise since. */
+  #isEmpty = false
 
   constructor(node: Uint8Array, parts: HomeMailboxParts) {
     this.node = node
@@ -130,6 +136,13 @@ export class HomeMailbox {
   hint(): void {
     const { hintPauseMs } = this.#parts.timings
     this.#fetchNoLaterThan(Math.max(this.#nowMs, this.#fetchedAtMs + hintPauseMs))
+  }
+
+  /** Fetches an envelope that was pushed, in order to acknowledge it. Calls back if this home node does not give it. */
+  expect(messageId: Uint8Array, onMissing: () => void): void {
+    if (this.#expected.size >= acknowledgementsMax) onMissing()
+    else this.#expected.set(bytesToHex(messageId), onMissing)
+    this.hint()
   }
 
   /** What was pushed was not taken: it is fetched again, later each time. */
@@ -200,6 +213,7 @@ export class HomeMailbox {
   }
 
   #fetchNoLaterThan(atMs: number): void {
+    this.#isEmpty = false
     this.#due.fetchMs = Math.min(this.#due.fetchMs, atMs)
     this.#wake()
   }
@@ -250,12 +264,17 @@ export class HomeMailbox {
     if (federation.addressOf(this.node) === undefined) {
       await seekNode(federation, this.node, deadline)
     }
-    const { sessionSeconds } = await federation.withMember(
+    const { sessionSeconds, waiting } = await federation.withMember(
       { nodeKey: this.node },
       deadline,
-      (node, share) => loginAt(context, node, name, device, share),
+      (node, share) => {
+        // After a failure only a fetch shows that the session works.
+        this.#isEmpty = this.#failures === 0
+        return loginAt(context, node, name, device, share)
+      },
       { isPatient },
     )
+    this.#isEmpty &&= waiting === 0
     const sessionMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
     this.#due.renewMs = this.#nowMs + Math.max(sessionMsMin, sessionMs * renewedPart)
     this.#due.fetchMs = 0
@@ -300,6 +319,7 @@ export class HomeMailbox {
   /** Waits before the next login, longer each time, unless somebody asks for it. */
   async #recover(failure: ClientError): Promise<void> {
     const { context, timings } = this.#parts
+    this.#reportMissing([...this.#expected.keys()])
     const isForgotten = isRefusedFor(failure, 'no-session')
     // It has restarted; when it forgets us at once, again and again, that is a failure like others.
     if (isForgotten && this.#failures === 0) {
@@ -394,21 +414,23 @@ export class HomeMailbox {
 
   #leaveWords(): Promise<void> {
     const { federation } = this.#parts.context
-    return this.#words.leave(this.#nowMs, (words) =>
+    const ask: AskWords = (words) =>
       federation.withMember({ nodeKey: this.node }, this.#deadline(), async (node, share) => {
         if (!node.knowsWords) return undefined
         return (await federation.ask(node.address, { kind: 'contact-words', words }, share)).body
-      }),
-    )
+      })
+    return this.#words.leave(this.#nowMs, ask, { isOnlyDevice: this.#parts.isOnlyDevice })
   }
 
   /** Takes what is in the mailbox, page by page, and acknowledges it. */
   async #fetchRound(): Promise<void> {
     this.#fetchedAtMs = this.#nowMs
     this.#due.fetchMs = this.#nowMs + this.#parts.timings.fetchMs
+    const expected = [...this.#expected.keys()]
     try {
       await this.#waiters.serve(async () => {
         const { taken, rejected, isMore } = await this.#fetchPages()
+        this.#reportMissing(expected)
         if (!isMore) this.#waiting = 0
         while (this.#acknowledgements.size > 0) await this.#acknowledgeSome()
         // Whoever fetches and leaves again can be written to by strangers in the meantime.
@@ -431,6 +453,13 @@ export class HomeMailbox {
     }
   }
 
+  #reportMissing(ids: readonly string[]): void {
+    for (const id of ids) {
+      this.#expected.get(id)?.()
+      this.#expected.delete(id)
+    }
+  }
+
   async #reportRead(): Promise<void> {
     const { timings, onRead } = this.#parts
     if (!this.#isRead || this.#aheadMs === undefined) return
@@ -447,7 +476,8 @@ export class HomeMailbox {
 
   async #fetchPages(): Promise<{ taken: number; rejected: number; isMore: boolean }> {
     let after = 0
-    let isMore = true
+    let isMore = !this.#isEmpty
+    this.#isEmpty = false
     const counts = { taken: 0, rejected: 0 }
     for (let page = 0; isMore && page < pagesMax; page++) {
       const bytesMax = page === 0 ? firstPageBytes : laterPageBytes
@@ -457,6 +487,7 @@ export class HomeMailbox {
         page === 0 ? this.#soon() : this.#deadline(),
       )
       for (const message of messages) {
+        this.#expected.delete(bytesToHex(message.messageId))
         const taken = await this.#parts.incoming.take(receivedOf(message))
         if (taken !== 'known') counts[taken] += 1
         if (taken === 'taken') this.#isNew = true

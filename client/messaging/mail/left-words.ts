@@ -42,12 +42,18 @@ export class LeftWords {
     return isNew || nowMs >= this.#askedAtMs + this.#againMs
   }
 
-  /** @throws what `ask` throws, but for refusals that have nothing to do with our session */
-  async leave(nowMs: number, ask: AskWords): Promise<void> {
+  /**
+   * @param isOnlyDevice no other device can have left a word, so this one makes the first without asking
+   * @throws what `ask` throws, but for refusals that have nothing to do with our session
+   */
+  async leave(nowMs: number, ask: AskWords, { isOnlyDevice = false } = {}): Promise<void> {
     const words = this.#words
     if (words === undefined) return
     this.#askedAtMs = nowMs
     try {
+      if (isOnlyDevice && words.present().length === 0) {
+        await words.take(this.#node, [], { isFlooded: false })
+      }
       for (let round = 0; round < roundsMax; round++) {
         const answer = await ask(words.present())
         if (answer === undefined) break

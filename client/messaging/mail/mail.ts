@@ -145,6 +145,8 @@ export interface KeyPackageSupply {
   ): Promise<{ readonly packages: readonly Uint8Array[]; readonly lastResort?: Uint8Array }>
   /** Called when a home node has confirmed a last resort, so that the secrets of older ones can be deleted. */
   notePublished?(node: Uint8Array, lastResort: Uint8Array): Promise<void>
+  /** Whether this device has certainly never published at this home node, so that it need not ask how many are left. */
+  isNewAt?(node: Uint8Array): boolean
   /** Of those that are given out once. */
   readonly lifetimeSeconds: number
 }

@@ -23,19 +23,21 @@ import { type MailboxTimings, mailboxTimings } from './timings.js'
  * Opens the mailbox of one device of a name. Resolves when the name's home nodes are known; logging in at
  * them goes on by itself, and again whenever one of them has been away.
  * @param context of a client: `contextOf(client)`; closing the client ends the mailbox too
+ * @param options with the `addressees` of the same context, the sender need not look our own name up again
  * @param deadline of looking the name up
  * @throws ClientError `unknown-name`, `no-mailbox`, `not-owner` (the name does not list the device), and what
  *   asking nodes throws
  */
 export async function openMailbox(
   context: Context,
-  options: MailboxOptions,
+  options: MailboxOptions & { readonly addressees?: Addressees | undefined },
   deadline: Deadline,
   timings: MailboxTimings = mailboxTimings,
 ): Promise<Mailbox> {
   const online = await context.onlineAs(options.name, deadline)
   try {
-    const addressees = createAddressees(online.context)
+    const shared = online.context === context ? options.addressees : undefined
+    const addressees = shared ?? createAddressees(online.context)
     const own = await withRetries(
       () => addressees.findNewest(options.name, deadline),
       undecided,
@@ -88,7 +90,8 @@ class OpenMailbox implements Mailbox {
     const onChange = () => this.#changed()
     const incoming = createIncomingEnvelopes(take, context.tell)
     const ring = () => this.#ring
-    const ofDevice = { name, device, keyPackages, words }
+    const isOnlyDevice = own.sequence === 0 && own.devices.length === 1
+    const ofDevice = { name, device, keyPackages, words, isOnlyDevice }
     this.#parts = { ...ofDevice, context, incoming, timings, onChange, onRead, ring }
     this.#unsubscribe = [
       context.onPushed('arrived', ({ message }) => {
@@ -178,14 +181,19 @@ class OpenMailbox implements Mailbox {
   /**
    * A push does not say which home node it is of, nor is it known to be what one keeps under that id: where there
    * are several, it is acknowledged once it was fetched. Otherwise one of them, that learnt the id, could push
-   * anything under it, and what another keeps would be gone unread.
+   * anything under it, and what another keeps would be gone unread. Senders prefer the first home node that
+   * answers, so the others are fetched from only if that one lacks the envelope.
    */
   #afterPush(messageId: Uint8Array, taken: Taken): void {
-    for (const home of this.#homeMailboxes) {
-      if (taken === 'rejected') home.rejected()
-      else if (this.#homeMailboxes.length > 1) home.hint()
-      else home.acknowledge(messageId, taken === 'taken')
+    const homes = this.#homeMailboxes
+    const first = homes.find(({ state }) => state.state === 'live')
+    const hintOthers = () => {
+      for (const home of homes) if (home !== first) home.hint()
     }
+    if (taken === 'rejected') for (const home of homes) home.rejected()
+    else if (homes.length === 1) first?.acknowledge(messageId, taken === 'taken')
+    else if (first === undefined || taken === 'known') for (const home of homes) home.hint()
+    else first.expect(messageId, hintOthers)
   }
 
   /** Opens the mailboxes at new home nodes, and closes those at former ones. */

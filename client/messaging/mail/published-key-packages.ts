@@ -23,20 +23,26 @@ export class PublishedKeyPackages {
 
   /**
    * Asks how many are left, and fills up. The question is the last resort, published again: a node tells how
-   * many are left whenever it is given some.
+   * many are left whenever it is given some. A new device sends its first supply along with that question.
    * @throws what `publish` and the supply throw
    */
   async fill(publish: PublishKeyPackages): Promise<void> {
     const lastResort = await this.#lastResortNow()
+    const isNew = lastResort && this.#made === 0 && this.#supply.isNewAt?.(this.#node)
+    const first = isNew ? await this.#make(keyPackagesFull) : []
     // A supply without one is not asked about: nobody could tell whether it is used up.
-    const left = lastResort && (await publish(this.#body([], lastResort)))
+    const left = lastResort && (await publish(this.#body(first, lastResort)))
     if (lastResort) await this.#supply.notePublished?.(this.#node, lastResort)
     if (left !== undefined && left >= keyPackagesLeast) return
-    const count = Math.min(keyPackagesFull - (left ?? 0), this.#mayMake())
-    if (count <= 0) return
-    this.#made += count
-    const { packages } = await this.#supply.make(count)
+    const packages = await this.#make(keyPackagesFull - (left ?? 0))
     if (packages.length > 0) await publish(this.#body(packages, undefined))
+  }
+
+  async #make(wanted: number): Promise<readonly Uint8Array[]> {
+    const count = Math.min(wanted, this.#mayMake())
+    if (count <= 0) return []
+    this.#made += count
+    return (await this.#supply.make(count)).packages
   }
 
   /** The supply knows when it is time for another, and is asked once a day. */

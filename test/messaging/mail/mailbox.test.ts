@@ -67,7 +67,7 @@ t.test('what is pushed is taken at once, and acknowledged together', async (t) =
   await office.clock.run(2_050)
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
   t.equal(office.requests(2, 'acknowledge'), 3, 'a few at once, and then as many as fit')
-  t.equal(office.requests(2, 'fetch'), 1, 'nothing had to be fetched')
+  t.equal(office.requests(2, 'fetch'), 0, 'nothing had to be fetched')
 })
 
 t.test('a hint is followed, a storm of them once in a while', async (t) => {
@@ -120,6 +120,31 @@ t.test('the same envelope from both homes, and pushed again, is taken once', asy
   t.strictSame(numbersOf(box), [1])
   for (const home of [1, 2]) t.equal(office.at(home).waiting(device.publicKey).length, 0)
 })
+
+t.test(
+  'a pushed envelope is fetched from further homes only if the first does not give it',
+  async (t) => {
+    const office = await postOffice(t)
+    const homes = [2, 1, 0]
+    const device = office.name('bob', homes)
+    const box = await office.open(await office.enter(), 'bob', device)
+    await office.clock.settle()
+    const fetches = () => homes.map((home) => office.requests(home, 'fetch'))
+    const waiting = () => homes.map((home) => office.at(home).waiting(device.publicKey).length)
+    office.at(2).store(send('bob', 1))
+    await office.clock.run(2_000)
+    t.strictSame(fetches(), [1, 0, 0])
+    office.at(0).store(send('bob', 2))
+    await office.clock.run(2_000)
+    t.strictSame(fetches(), [2, 1, 1])
+    t.strictSame(waiting(), [0, 0, 0])
+    office.twist(2, () => undefined)
+    office.at(1).store(send('bob', 3))
+    await office.clock.run(10_000)
+    t.strictSame(numbersOf(box), [1, 2, 3])
+    t.strictSame(waiting(), [0, 0, 0], 'also when the first is silent')
+  },
+)
 
 t.test('what is not taken is not acknowledged, and comes again', async (t) => {
   const office = await postOffice(t)

@@ -260,6 +260,29 @@ t.test('what became of a letter: the furthest that its nodes tell', async (t) =>
   await t.rejects(state(7, 3), { code: 'timeout' })
 })
 
+t.test(
+  'other homes are asked for a state only if the one that took the envelope has lost it',
+  async (t) => {
+    const office = await postOffice(t)
+    office.name('bob', [2, 1])
+    const { mail, within } = await office.enter()
+    await office.clock.outcome(mail.post(letter('bob', 1), within()))
+    const state = () =>
+      office.clock.outcome(
+        mail.stateOf(letter('bob', 1), receiptKey(1), office.nodeKey(2), within()),
+      )
+    t.equal(await state(), 'stored')
+    t.strictSame([office.requests(2, 'status'), office.requests(1, 'status')], [1, 0])
+    office.twist(1, (said) => (said.kind === 'status' ? { ...said, state: 'fetched' } : said))
+    for (const lost of ['expired', 'unknown'] as const) {
+      office.twist(2, (said) => (said.kind === 'status' ? { ...said, state: lost } : said))
+      t.equal(await state(), 'fetched', lost)
+    }
+    office.twist(2, () => undefined)
+    t.equal(await state(), 'fetched', 'silent')
+  },
+)
+
 t.test('key packages come from the first home node that has some', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])

@@ -1,0 +1,33 @@
+import { Stopwatch } from '../stopwatch.js'
+import { before, type Deadline, pauseWith, timedBy } from '../waiting.js'
+
+interface Running<Result> {
+  /** Resolves when the work has ended, without a result if it has failed. */
+  readonly outcome: Promise<{ readonly result?: Result }>
+  readonly stopwatch: Stopwatch
+}
+
+/** Lets callers that need the same answer at the same time share the requests of the first. */
+export class SharedWork<Result extends object> {
+  readonly #running = new Map<string, Running<Result>>()
+
+  /** A failure is not shared, since it may be due to the first caller's lane or deadline: the next caller does the work itself. */
+  async run(
+    key: string,
+    deadline: Deadline,
+    work: (deadline: Deadline) => Promise<Result>,
+  ): Promise<Result> {
+    for (let other = this.#running.get(key); other; other = this.#running.get(key)) {
+      pauseWith(deadline, other.stopwatch)
+      const outcome = await before(other.outcome, deadline)
+      // With no time left, the work sends nothing and throws its usual error.
+      if (outcome === undefined) return work(deadline)
+      if (outcome.result !== undefined) return outcome.result
+    }
+    const stopwatch = new Stopwatch(deadline.clock)
+    const done = work(timedBy(deadline, stopwatch)).finally(() => this.#running.delete(key))
+    const outcome = done.then((result) => ({ result })).catch(() => ({}))
+    this.#running.set(key, { outcome, stopwatch })
+    return done
+  }
+}
