@@ -30,7 +30,9 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
   }
   /** The last resort that each home node (hex) has confirmed in this run. */
   const published = new Map<string, Uint8Array>()
+  const isNewDevice = transactions.list('packages').length === 0
   return {
+    isNewAt: (node) => isNewDevice && !published.has(bytesToHex(node)),
     async notePublished(node, lastResort) {
       published.set(bytesToHex(node), lastResort)
       if (newlyReplaced(parts, transactions, published).length === 0) return
