@@ -213,7 +213,8 @@ function waysOf(
     timeMs: () => context.federation.timeMs,
     earliestTimeMs: () => context.federation.earliestTimeMs,
     async openMailbox(options) {
-      const open = () => openMailbox(context, options, deadlineIn(clock, timeoutMs, signal))
+      const open = () =>
+        openMailbox(context, { ...options, addressees }, deadlineIn(clock, timeoutMs, signal))
       return isWriting ? lateMailbox(open) : open()
     },
   }
