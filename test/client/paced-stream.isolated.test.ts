@@ -1,4 +1,6 @@
 /** Real clients and four real nodes in simulated time, behind the paced stream and the public network's delay. */
+import { ok, strictEqual } from 'node:assert'
+import { join } from 'node:path'
 import t from 'tap'
 import type { Ways } from '../../client/library/homes/mixnet.js'
 import type { Rookery } from '../../client/library/rookery.js'
@@ -11,6 +13,8 @@ import type { PacedConnection, Usage } from './paced-connection.js'
 // The product keeps the clocks and the random source that it finds when it is imported.
 const time = simulateTime()
 replaceChance(1)
+const { runToExitCode } = await import('../../client/cli/reporting.js')
+const { createCheapHome } = await import('../support/cheap-home.js')
 const { openInPlace, readInvite } = await import('../../client/library/homes/open-in-place.js')
 const { forgetfulPlace } = await import('../../client/library/homes/storage-location.js')
 const { nativeCipher } = await import('../../client/store/sealing.js')
@@ -62,6 +66,81 @@ async function register(name: string): Promise<User> {
 function total({ requests }: Usage): number {
   return Object.values(requests).reduce((sum, count) => sum + count, 0)
 }
+
+/** Runs `rookery` in a home on disk, and returns what it used. */
+async function runCommand(...words: readonly string[]): Promise<Usage> {
+  const connection = openPacedConnection(town.network, 'balanced')
+  const running = runToExitCode(words, {
+    env: { ROOKERY_HOME: join(folder.path, 'home') },
+    version: 'test',
+    signal: new AbortController().signal,
+    ways: connection.ways,
+    terminal: {
+      folder: folder.path,
+      screen: undefined,
+      readAll: async () => '',
+      passphrase: async () => 'passphrase',
+      written: async () => {},
+      write: () => {},
+      feedback: { isTTY: false, write: () => {} },
+    },
+  })
+  strictEqual(await time.outcome(running), 0, words.join(' '))
+  return connection.takeUsage()
+}
+
+/** Whether a node needs a Hello depends on which nodes are drawn, so this checks only that none gets two. */
+function withoutHellos({ requests: { hello = 0, ...others } }: Usage): Usage['requests'] {
+  ok(hello <= town.nodes.length, `${hello} Hellos`)
+  return others
+}
+
+t.test('what each step costs without loss', async (t) => {
+  const bob = await register('bob')
+  const home = join(folder.path, 'home')
+  await time.outcome(createCheapHome(home, 'passphrase', { invite: town.invite }))
+
+  const registering = await runCommand('register', 'eve')
+  t.strictSame(withoutHellos(registering), {
+    presence: 1,
+    lookup: 2,
+    challenge: 4,
+    register: 1,
+    login: 3,
+    'publish-key-packages': 3,
+    'contact-words': 3,
+  })
+  t.ok(registering.packetsUp <= 55, `${registering.packetsUp} packets`)
+
+  await runCommand('send', 'bob', 'First')
+  await time.outcome(bob.rookery.send('eve', 'Reply'))
+  await runCommand('inbox')
+  await runCommand('send', 'bob', 'Second')
+  await time.pass(minuteMs)
+  const sending = await runCommand('send', 'bob', 'Third')
+  t.strictSame(
+    withoutHellos(sending),
+    { lookup: 1, send: 1, status: 1 },
+    'it asks after the second',
+  )
+  t.ok(sending.packetsUp <= 7, `${sending.packetsUp} packets`)
+
+  // Both have just logged in, so that no periodic request falls into the measurement.
+  const [cleo, dan] = [await register('cleo'), await register('dan')]
+  await time.outcome(cleo.rookery.send('dan', 'First'))
+  await time.pass(10_000)
+  for (const { connection } of [cleo, dan]) {
+    connection.touch()
+    connection.takeUsage()
+  }
+  await time.outcome(cleo.rookery.send('dan', 'Second'))
+  await time.pass(10_000)
+  const [sender, recipient] = [cleo.connection.takeUsage(), dan.connection.takeUsage()]
+  t.strictSame(sender.requests, { send: 1, status: 1 })
+  t.strictSame(recipient.requests, { fetch: 1, acknowledge: 1 })
+  t.equal(sender.packetsDown + recipient.packetsDown, 5, 'these answers and the push')
+  for (const { rookery } of [bob, cleo, dan]) await time.outcome(rookery.close())
+})
 
 t.test('an untouched client', async (t) => {
   const { rookery, connection, outages } = await register('ada')
