@@ -62,8 +62,12 @@ interface LateRequest {
 /** Requests that were given up, and may be answered all the same. */
 const lateMax = 64
 
-/** These requests carry or fetch the chunks of a file, and may start a burst. */
-const bulkKinds: readonly RequestBody['kind'][] = ['shelve', 'take-piece']
+/** The chunks of a file may start a burst, and so may the first key packages of a new device, for which its user waits. */
+function isBulk(body: RequestBody): boolean {
+  if (body.kind !== 'publish-key-packages')
+    return body.kind === 'shelve' || body.kind === 'take-piece'
+  return body.lastResort !== undefined && body.packages.length > 0
+}
 
 /** Owns the carrier and the requests that wait for an answer. */
 export class Exchange {
@@ -128,7 +132,7 @@ export class Exchange {
     })
     answer.catch(() => {})
     const withdrawal = new AbortController()
-    const options = { signal: withdrawal.signal, isBulk: bulkKinds.includes(body.kind) }
+    const options = { signal: withdrawal.signal, isBulk: isBulk(body) }
     const surbs = this.#replyBlocks.take(address, body)
     const stopwatch = new Stopwatch(this.#options.clock)
     pauseWith(deadline, stopwatch)
