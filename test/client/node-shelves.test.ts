@@ -8,6 +8,7 @@ import {
   VerifiedAnswers,
   type VerifiedAnswersParts,
 } from '../../client/core/nodes/verified-answers.js'
+import { SharedWork } from '../../client/core/requests/shared-work.js'
 import { forgetfulMemory } from '../../client/core/store-in-memory.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
@@ -57,7 +58,13 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
   }
   const nodes = await KnownNodes.load(memory, [], { clock, random: (length) => filled(2, length) })
   const clocks = new ClocksSeen(clock)
-  const learned = { nodes, introduced: new Map(), clocks, chain: undefined }
+  const learned = {
+    nodes,
+    introduced: new Map(),
+    greetings: new SharedWork(),
+    clocks,
+    chain: undefined,
+  }
   return { asked, answers: new VerifiedAnswers(parts, learned) }
 }
 
