@@ -169,7 +169,7 @@ t.test('an untouched client', async (t) => {
       await time.outcome(member.close())
     }
     const group = await time.outcome(rookery.groups.create('twenty', names))
-    // By then no lookup is cached any more.
+    // By then the invitations have left, and most lookups are no longer cached.
     await time.pass(7 * minuteMs)
     connection.takeUsage()
     const sending = rookery.groups.send(group.key, 'Hello', { timeoutMs: 5 * minuteMs })
