@@ -37,7 +37,7 @@ import { login, logout, type Pong, ping, type Session } from './requests/session
 import { shuffled } from './shuffled.js'
 import { forgetfulKeys, forgetfulMemory } from './store-in-memory.js'
 import { turns } from './turns.js'
-import { type Deadline, deadlineIn } from './waiting.js'
+import { backgroundDeadline, type Deadline, deadlineIn } from './waiting.js'
 
 export interface ConnectOptions {
   /** As text (`rookery:<federation id>@<address>,…`) or parsed. */
@@ -49,8 +49,8 @@ export interface ConnectOptions {
   readonly inviteOrder?: 'drawn' | 'given'
   readonly openCarrier: OpenCarrier
   /**
-   * Opens further ways into the mixnet, each under a new identity and for a short time: one for each name that is
-   * asked about or written to and is not ours. Without it the nodes see, by the one Nym client that asks,
+   * Opens further lanes, each with new sender tags and for a short time: one for each name that is
+   * asked about or written to and is not ours. Without it the nodes see, by the one sender tag,
    * which names belong together: wanted where somebody logs in.
    */
   readonly openSeparateCarrier?: OpenSeparateCarrier | undefined
@@ -172,7 +172,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       onNews: () => meeting.start(),
       onLeft: (node, deadline) => followNode(federation, node, deadline),
     })
-    const meeting = createMeeting(federation, until)
+    const meeting = createMeeting(federation, () => backgroundDeadline(clock, timeoutMs))
     const parts = {
       ...shared,
       federation,

@@ -13,8 +13,10 @@ import { SharedLookups } from '../names/shared-lookups.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import type { Answered, Exchange } from '../requests/exchange.js'
-import { expectOtherNodeHelps, worstOf } from '../requests/failures.js'
-import { type Deadline, pause, remainingMs, sooner } from '../waiting.js'
+import { expectOtherNodeHelps, isNodeTimeout, worstOf } from '../requests/failures.js'
+import { SharedWork } from '../requests/shared-work.js'
+import { Stopwatch } from '../stopwatch.js'
+import { type Deadline, pause, remainingMs, sooner, timedBy } from '../waiting.js'
 import { ClocksSeen } from './clocks-seen.js'
 import { KnownNodes } from './known-nodes.js'
 import {
@@ -58,7 +60,7 @@ export class Federation {
   readonly #options: FederationOptions
   readonly #learned: Learned
   readonly #lookups: SharedLookups
-  /** It asks by a Nym client of its own, and spreads its questions over the members. */
+  /** It asks on a lane of its own, and spreads its questions over the members. */
   readonly #isSeparate: boolean
 
   /** @throws ClientError `memory` when what is remembered is damaged or of another federation */
@@ -67,7 +69,8 @@ export class Federation {
     const nodes = await KnownNodes.load(memory, invite.addresses, options)
     const chain = await rememberedChain(memory, invite.federationId, signatures)
     const clocks = new ClocksSeen(options.clock)
-    const learned = { nodes, introduced: new Map(), clocks, chain }
+    const greetings = new SharedWork<IntroducedNode>()
+    const learned = { nodes, introduced: new Map(), greetings, clocks, chain }
     return new Federation(options, learned, { isSeparate: false })
   }
 
@@ -96,7 +99,7 @@ export class Federation {
     )
   }
 
-  /** The same federation, asked by another Nym client. What one of them learns, both know. */
+  /** The same federation, asked on another lane. What one of them learns, both know. */
   askedBy(exchange: Exchange): Federation {
     return new Federation({ ...this.#options, exchange }, this.#learned, { isSeparate: true })
   }
@@ -214,10 +217,13 @@ export class Federation {
       }
       const shareOf = (place: number) =>
         candidates.length === 1 ? deadline : this.share(deadline, candidates.length - place, round)
+      const stopwatch = new Stopwatch(deadline.clock)
       const introductions = askInTurn(candidates, {
         clock: this.#options.clock,
+        stopwatch,
         doubtMs: () => this.doubtMs,
-        ask: (address, place) => this.answers.introduce(address, shareOf(place)),
+        ask: (address, place) =>
+          this.answers.introduce(address, timedBy(shareOf(place), stopwatch)),
         onDoubt: (address) => this.#nodes.noteSilence(address),
       })
       let place = 0
@@ -236,7 +242,7 @@ export class Federation {
           failures.push(failure)
           // Only silence may be the network's fault, and end.
           if (failure.code !== 'timeout') skipped.add(address)
-          else this.#noteSilence(address)
+          else if (isNodeTimeout(failure)) this.#noteSilence(address)
           const isLast = candidates.every((one) => skipped.has(one))
           if (failure.code === 'misbehaviour') this.#distrust(failure, address)
           else if (!isLast)
@@ -273,7 +279,7 @@ export class Federation {
       this.#nodes.noteAnswer(address)
       return result
     } catch (error) {
-      if (error instanceof ClientError && error.code === 'timeout') this.#noteSilence(address)
+      if (isNodeTimeout(error)) this.#noteSilence(address)
       if (error instanceof ClientError && error.code === 'misbehaviour')
         this.#distrust(error, address)
       throw error

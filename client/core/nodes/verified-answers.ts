@@ -30,6 +30,7 @@ import {
   openCertificateFor,
 } from '../names/trust.js'
 import type { Clock, Memory } from '../ports.js'
+import type { SharedWork } from '../requests/shared-work.js'
 import type { Deadline } from '../waiting.js'
 import type { ClocksSeen } from './clocks-seen.js'
 import type { KnownNodes } from './known-nodes.js'
@@ -63,11 +64,13 @@ export interface Answer<Body extends RequestBody> {
   readonly body: AnswerTo<Body>
 }
 
-/** What all Nym clients of one user have learnt together. */
+/** What all lanes of one user have learnt together. */
 export interface Learned {
   readonly nodes: KnownNodes
   /** With the time when each did, by the clock that never jumps. */
   readonly introduced: Map<string, IntroducedNode & { readonly atMs: number }>
+  /** The Hellos that are under way, by address. Lanes share them. */
+  readonly greetings: SharedWork<IntroducedNode>
   readonly clocks: ClocksSeen
   chain: ManifestChain | undefined
 }
@@ -140,7 +143,8 @@ export class VerifiedAnswers {
     const isOld = known !== undefined && clock.elapsedMs() - known.atMs > introductionMsMax
     if (isOld) onNews()
     const isToAsk = known === undefined || isOld || this.#learned.clocks.isDoubtful(address)
-    return isToAsk ? this.hello(address, deadline) : known
+    if (!isToAsk) return known
+    return this.#learned.greetings.run(address, deadline, (own) => this.hello(address, own))
   }
 
   /**

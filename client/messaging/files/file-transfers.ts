@@ -1,5 +1,5 @@
 /**
- * All files that are under way for one name. What is to be sent is saved here first and leaves beside the texts, by a Nym client of
+ * All files that are under way for one name. What is to be sent is saved here first and leaves beside the texts, on a lane of
  * its own, which says nothing of who we are; after a restart it goes on where it was.
  */
 
@@ -9,7 +9,7 @@ import { contactFileId } from '../../../proto/requests/contact-file-id.js'
 import type { Context, FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
-import { deadlineIn, expectGoingOn, pause } from '../../core/waiting.js'
+import { backgroundDeadline, deadlineIn, expectGoingOn, pause } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { withNodeOf } from '../mail/home-nodes.js'
 import type { Message, MessengerEvent } from '../talk/events.js'
@@ -64,7 +64,7 @@ export interface FetchOptions {
   readonly patienceMs?: number | undefined
 }
 
-/** Each has a Nym client of its own, and those cost a phone much. */
+/** All transfers share one stream, so more of them at once would only slow each down. */
 const atOnce = 2
 const piecesAtOnce = { atOnce: 2, ahead: 8 }
 const openingMs = 60_000
@@ -458,7 +458,7 @@ export class FileTransfers {
     signal: AbortSignal | undefined,
   ): Promise<Uint8Array> {
     const { context, clock } = this.#parts
-    const deadline = deadlineIn(clock, choosingMs, signal)
+    const deadline = backgroundDeadline(clock, choosingMs, signal)
     let silent: Uint8Array | undefined
     for (const node of nodes) {
       if (context === undefined) return node
