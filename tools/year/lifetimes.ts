@@ -1,9 +1,11 @@
 /** Texts that disappear: whether each goes in its time on every device, and no sooner. */
 import type { Message, MessengerEvent } from '../../client/messaging/talk/events.js'
 import { unreadMsMax } from '../../client/messaging/talk/records/endings.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Surroundings } from './decisions.js'
 import type { Device } from './device.js'
 import { patienceMs } from './ledger.js'
+import { deviceSubject } from './rights.js'
 import { hourMs } from './simulated-time.js'
 import { forgedPrefix, headOf } from './traces.js'
 
@@ -160,6 +162,9 @@ export class Lifetimes {
       const isThere = this.#nowMs - (device.openedAtMs ?? this.#nowMs) > patienceMs
       if (!isThere || lateMs <= patienceMs) continue
       this.#shown.delete(id)
+      // docs/messages.md: "Old messages stay on the lost device, even disappearing ones."
+      const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
+      if (this.#life.ledger.rights.isRevoked(subject)) continue
       if ((await device.memory?.get('history', key)) === undefined) continue
       const sentence = `'${head}' is still on ${device.id}, ${hoursOf(lateMs)} hours after its time`
       this.#life.fault({ kind: 'outlives', sentence, about: `outlives ${device.id}` })
