@@ -3,6 +3,7 @@ import { text } from '../../proto/basics/input-kinds.js'
 import { ClientError } from '../core/errors.js'
 import { databaseName } from '../mixnet/browser-messages.js'
 import { removeDatabase } from '../mixnet/indexed-db-content.js'
+import { TrafficControl } from '../mixnet/traffic-modes.js'
 import type { ScryptCost } from '../store/cipher.js'
 import { takeInput, takeOptions } from './checked-calls.js'
 import { givenInvite } from './homes/given-invite.js'
@@ -10,7 +11,13 @@ import { inviteOf, openInPlace, readInvite } from './homes/open-in-place.js'
 import { forgetfulPlace } from './homes/storage-location.js'
 import { openingOptions, pageMixnet } from './option-kinds.js'
 import { openPageHome, pageHomeDatabase } from './page/home.js'
-import { clientIdOf, mixnetSetting, type PageMixnet, pageWays } from './page/ways.js'
+import {
+  clientIdOf,
+  mixnetSetting,
+  type PageMixnet,
+  pageTrafficMode,
+  pageWays,
+} from './page/ways.js'
 import type { CommonOptions, Rookery } from './rookery.js'
 
 export * from './common.js'
@@ -57,7 +64,8 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
   if (options.mixnet === undefined) {
     throw new ClientError('invalid-input', 'In a web page, openRookery needs the option mixnet.')
   }
-  const ways = pageWays(options.mixnet, home, { timeoutMs: options.timeoutMs })
+  const trafficControl = new TrafficControl(pageTrafficMode(options.mixnet))
+  const ways = pageWays(options.mixnet, home, { trafficControl, timeoutMs: options.timeoutMs })
   if (options.invite !== undefined) readInvite(options.invite, givenInvite)
   const place =
     home === undefined
@@ -68,7 +76,7 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
     const given = options.invite === undefined ? undefined : readInvite(options.invite)
     const invite = { ...readInvite(inviteText), code: given?.code }
     const settings = { invite: inviteText, mixnet: mixnetSetting(options.mixnet) }
-    return await openInPlace({ place, invite, ways, options, settings })
+    return await openInPlace({ place, invite, ways, trafficControl, options, settings })
   } catch (error) {
     await place.close()
     throw error

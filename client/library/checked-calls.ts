@@ -154,20 +154,66 @@ const callsOfMessage: CallsOf<Pick<IncomingMessage, 'reply' | 'done'>> = {
   done: {},
 }
 
-/** The same one: its calls refuse what they cannot use, with ClientError `invalid-input`. */
-export function withChecks(rookery: Rookery): Rookery {
-  addChecks(rookery.groups, callsOfGroups, 'groups.')
-  addChecks(rookery.contacts, callsOfContacts, 'contacts.')
-  addChecks(rookery.profiles, callsOfProfiles, 'profiles.')
-  addChecks(rookery.devices, callsOfDevices, 'devices.')
-  addChecks(rookery.homeNodes, callsOfHomeNodes, 'homeNodes.')
-  addChecks(rookery.polls, callsOfPolls, 'polls.')
-  addChecks(rookery.passes, callsOfPasses, 'passes.')
-  return addChecks(rookery, calls)
+type NamesOf<Part> = readonly (keyof CallsOf<Part>)[]
+
+/**
+ * The calls by which a program acts for its user, and which use the network. They count as activity for the traffic mode `balanced`.
+ * Calls that read or mark stored data do not: a program makes those whenever a message arrives, and a stream that sped up then
+ * would show the arrival to the gateway.
+ */
+const userActions = {
+  rookery: [
+    ...(['register', 'lookup', 'login', 'fetch', 'recover', 'replaceDevices', 'report'] as const),
+    ...(['send', 'sendFile', 'fileOf', 'retryFile', 'react', 'edit', 'deleteForAll'] as const),
+    ...(['setLifetime', 'deleteConversation'] as const),
+  ] satisfies NamesOf<Rookery>,
+  groups: [
+    ...(['create', 'send', 'sendFile', 'invite', 'remove', 'changeRoles', 'rename'] as const),
+    ...(['leave', 'accept', 'recreate', 'changeLink', 'join', 'letIn'] as const),
+  ] satisfies NamesOf<Groups>,
+  contacts: ['check', 'accept', 'block', 'unblock'] satisfies NamesOf<Contacts>,
+  profiles: ['set'] satisfies NamesOf<Profiles>,
+  devices: [
+    'list',
+    'joined',
+    'add',
+    'remove',
+    'lost',
+    'bring',
+    'stopBringing',
+  ] satisfies NamesOf<Devices>,
+  homeNodes: ['list', 'add', 'remove', 'move'] satisfies NamesOf<HomeNodes>,
+  polls: ['checkAge', 'create', 'open', 'vote', 'count'] satisfies NamesOf<Polls>,
+  passes: ['create', 'draw'] satisfies NamesOf<Passes>,
 }
 
-export function checkedMessage(message: IncomingMessage): IncomingMessage {
-  return addChecks(message, callsOfMessage)
+const callsOfParts = {
+  groups: callsOfGroups,
+  contacts: callsOfContacts,
+  profiles: callsOfProfiles,
+  devices: callsOfDevices,
+  homeNodes: callsOfHomeNodes,
+  polls: callsOfPolls,
+  passes: callsOfPasses,
+}
+
+/**
+ * Returns the same Rookery. Its calls refuse what they cannot use, with ClientError `invalid-input`.
+ * @param noteActivity is called when a call that acts for the user has passed its checks
+ */
+export function withChecks(rookery: Rookery, noteActivity: () => void): Rookery {
+  for (const part of Object.keys(callsOfParts) as (keyof typeof callsOfParts)[]) {
+    const actions = userActions[part]
+    addChecks(rookery[part], callsOfParts[part], { actions, noteActivity }, `${part}.`)
+  }
+  return addChecks(rookery, calls, { actions: userActions.rookery, noteActivity })
+}
+
+export function checkedMessage(
+  message: IncomingMessage,
+  noteActivity: () => void,
+): IncomingMessage {
+  return addChecks(message, callsOfMessage, { actions: ['reply'], noteActivity })
 }
 
 /** @throws ClientError `invalid-input` */
@@ -197,6 +243,10 @@ const immediate = ['messages', 'fileOf', 'backup', 'onEvent']
 function addChecks<Part extends object>(
   part: Part,
   kinds: Readonly<Record<string, InputKinds>>,
+  {
+    actions,
+    noteActivity,
+  }: { readonly actions: readonly string[]; readonly noteActivity: () => void },
   path = '',
 ): Part {
   for (const [name, parameters] of Object.entries(kinds)) {
@@ -212,11 +262,16 @@ function addChecks<Part extends object>(
         )
       })
     }
+    const run: Call = (...given) => {
+      const values = taken(given)
+      if (actions.includes(name)) noteActivity()
+      return call(...values)
+    }
     const checked: Call = immediate.includes(name)
-      ? (...given) => call(...taken(given))
+      ? run
       : async (...given) => {
           try {
-            return await call(...taken(given))
+            return await run(...given)
           } catch (error) {
             noteProblem(`${path}${name}`, error)
             throw error

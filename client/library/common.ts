@@ -66,6 +66,7 @@ export {
   openPollVotes,
   readOpenPoll,
 } from '../messaging/talk/texts/open-poll.js'
+export type { TrafficMode } from '../mixnet/traffic-modes.js'
 export type { ScryptCost } from '../store/cipher.js'
 export { HomeError, type HomeErrorCode } from '../store/errors.js'
 export type { NewDevice } from '../store/restoring.js'

@@ -26,6 +26,7 @@ import { ownNames } from './messenger/own-names.js'
 import { passesOf } from './polls/passes-of.js'
 import { pollsOf } from './polls/polls-of.js'
 import type { IncomingMessage, Rookery } from './rookery.js'
+import { trafficOf } from './traffic.js'
 
 /** The Rookery closes client and place. */
 export async function createRookery(parts: ActiveNameParts): Promise<Rookery> {
@@ -43,7 +44,8 @@ export function activeNameOf(rookery: Rookery): ActiveName {
 
 /** @param names those that are ours by now */
 export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Rookery {
-  const { place, client, federationId, listeners } = parts
+  const { place, client, federationId, listeners, trafficControl } = parts
+  const noteActivity = () => trafficControl?.noteActivity()
   const activeName = new ActiveName(parts, names)
   const { timeoutMs } = activeName
   const sender = new TextSender(activeName, client)
@@ -98,7 +100,8 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
       activeName.expectOpen()
       const { messenger: one, incoming } = await activeName.messaging()
       for await (const inHand of incoming.each(signal)) {
-        if (notes || inHand.message.kind === 'text') yield incomingMessageOf(inHand, one, sender)
+        if (!notes && inHand.message.kind !== 'text') continue
+        yield checkedMessage(incomingMessageOf(inHand, one, sender), noteActivity)
       }
     },
     groups: groupsOf({
@@ -114,6 +117,7 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     homeNodes: homeNodesOf(activeName, place.keys),
     polls,
     passes: passesOf({ activeName, place, whileOpen }),
+    traffic: trafficControl && trafficOf(trafficControl),
     conversations: async () => (await reading()).conversations(),
     async archive(typed, { stays = false } = {}) {
       const one = await reading()
@@ -184,7 +188,7 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     [Symbol.asyncDispose]: () => activeName.close(),
   }
   activeNames.set(rookery, activeName)
-  return withChecks(rookery)
+  return withChecks(rookery, noteActivity)
 }
 
 function conversationKey(typed: string): string {
@@ -225,7 +229,7 @@ function incomingMessageOf(
   const { conversation: key, id, sender: writer } = message
   const conversation = messenger.conversation(key)
   const group = conversation?.kind === 'group' ? conversation : undefined
-  return checkedMessage({
+  return {
     ...message,
     ...(group && { group }),
     done,
@@ -233,5 +237,5 @@ function incomingMessageOf(
       const answer = { ...call, replyTo: id }
       return group ? sender.sendGroup(key, text, answer) : sender.send(writer, text, answer)
     },
-  })
+  }
 }

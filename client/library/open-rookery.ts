@@ -34,7 +34,7 @@ export interface RookeryOptions extends CommonOptions {
   readonly passphrase?: string | PassphraseSource | undefined
   /**
    * The way into the mixnet: what the home was made with when absent, or else the public Nym network. For a cluster on this
-   * machine: `{ kind: 'local', apiUrl }`.
+   * machine: `{ kind: 'local', apiUrl }`. Its `trafficMode` chooses how much cover traffic is sent.
    */
   readonly mixnet?: CarrierConfiguration | undefined
   /**
@@ -66,9 +66,10 @@ export async function openRookery(given: RookeryOptions): Promise<Rookery> {
     const invite = { ...readInvite(text), code: given?.code }
     const mixnet = options.mixnet ?? mixnetOf(home)
     if (passphrase !== undefined && home) await unlessAborted(home.keys.unlock(), options.signal)
-    const ways = offline ? undefined : waysInto(mixnet, home, options.timeoutMs)
+    const { trafficControl, ...ways } = waysInto(mixnet, home, options.timeoutMs)
+    const connection = offline ? { ways: undefined } : { ways, trafficControl }
     const settings = options.invite && { invite: text, mixnet: JSON.stringify(mixnet) }
-    const parts = { place, invite, ways, options, settings: settings || {} }
+    const parts = { place, invite, ...connection, options, settings: settings || {} }
     return await openInPlace({ ...parts, countChecks: nativeChecks })
   } catch (error) {
     await place.close()

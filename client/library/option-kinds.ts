@@ -21,6 +21,7 @@ import {
 import { assurances } from '../core/names/lookup.js'
 import { groupEntries } from '../messaging/content/group-door.js'
 import { memberRights } from '../messaging/mls/roles.js'
+import { trafficModes } from '../mixnet/traffic-modes.js'
 import { memoryOf, type ScryptCost } from '../store/cipher.js'
 
 const timed = { timeoutMs: milliseconds, signal }
@@ -112,6 +113,7 @@ export const pageMixnet = options(
     preferredGateway: text,
     forceTls: yesOrNo,
     coverTraffic: yesOrNo,
+    trafficMode: oneOf(trafficModes),
   },
   [
     ...['connectTimeoutMs', 'waitMsMax', 'messageBytesMax', 'closeGraceMs', 'averageHopDelayMs'],

@@ -25,6 +25,7 @@ import type { HistoryOptions, Messenger } from '../messaging/talk/messenger.js'
 import type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
 import type { TextPage, TextsOptions } from '../messaging/talk/storage/bare-texts.js'
 import type { DeliveryState } from '../messaging/talk/storage/message-store.js'
+import type { TrafficMode } from '../mixnet/traffic-modes.js'
 import type { Answer } from './home-nodes/nodes.js'
 import type { BackupFile } from './homes/restoring.js'
 import type { Passes } from './polls/passes.js'
@@ -447,6 +448,28 @@ export interface HomeNodes {
 }
 
 /**
+ * Steers the cover traffic, and counts the data used. All names of a home share one connection, and so one mode.
+ * docs/who-can-see-what.md says what each mode hides and costs.
+ */
+export interface Traffic {
+  /** The current mode. It starts as `trafficMode` of the option `mixnet`. */
+  readonly mode: TrafficMode
+  /** Bytes sent to gateways and nym-api since the opening, without TCP and TLS headers. The count is updated every few seconds. */
+  readonly sentBytes: number
+  /** Bytes received from them, counted in the same way. */
+  readonly receivedBytes: number
+  /** Changes the mode at once. The home does not store this choice. @throws ClientError `invalid-input` */
+  setMode(mode: TrafficMode): void
+  /** Reports whether the program is out of its user's sight. `balanced` sends no dummies then, and so does not hide when you send. */
+  setHidden(isHidden: boolean): void
+  /**
+   * Reports input of the user, such as a key press. `balanced` stays fast for a minute after it. Calls that act for the user, such
+   * as `send` and `lookup`, report activity themselves.
+   */
+  noteActivity(): void
+}
+
+/**
  * An open Rookery. Each call may throw a ClientError; its `code` is stable, and client/core/errors.ts lists all.
  * `no-name`, from every call about messages: nobody speaks here yet.
  */
@@ -541,6 +564,8 @@ export interface Rookery {
   readonly polls: Polls
   /** One for each member and day, for services that learn no names. */
   readonly passes: Passes
+  /** The traffic mode and the data used. Undefined if the Rookery is offline, or uses a nym-client, which has its own settings. */
+  readonly traffic: Traffic | undefined
   /** With one other name, and in groups. */
   conversations(): Promise<readonly Conversation[]>
   /**

@@ -6,23 +6,33 @@ import { fileIdentityStore } from '../../mixnet/file-identity-store.js'
 import {
   type CarrierConfiguration,
   checkCarrierConfiguration,
+  configuredTrafficMode,
   openCarrier,
   openSeparateCarrier,
 } from '../../mixnet/open-carrier.js'
+import { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { Home } from '../../store/home.js'
 
 export type Ways = Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'>
+
+export interface ControlledWays extends Required<Ways> {
+  /** Steers the carrier. Undefined for a nym-client, which has no traffic modes. */
+  readonly trafficControl: TrafficControl | undefined
+}
 
 /** @param home keeps who we are in the mixnet; undefined: that is forgotten */
 export function waysInto(
   mixnet: CarrierConfiguration,
   home: Pick<Home, 'identityFile'> | undefined,
   timeoutMs = timeoutMsDefault,
-): Required<Ways> {
+): ControlledWays {
   const opened = forCommand(mixnet, timeoutMs)
   const identity = home && fileIdentityStore(home.identityFile)
+  const mode = configuredTrafficMode(mixnet)
+  const trafficControl = mode && new TrafficControl(mode)
   return {
-    openCarrier: (events: CarrierEvents) => openCarrier(opened, events, identity),
+    trafficControl,
+    openCarrier: (events: CarrierEvents) => openCarrier(opened, events, identity, trafficControl),
     openSeparateCarrier: openSeparateCarrier(opened),
   }
 }

@@ -17,6 +17,8 @@ export interface OpeningParts {
   readonly invite: Invite
   /** Undefined: nobody is asked. */
   readonly ways: Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> | undefined
+  /** Steers the carrier of `ways`, and becomes `traffic` of the Rookery. */
+  readonly trafficControl?: ActiveNameParts['trafficControl']
   readonly options: CommonOptions
   /** Kept in the place once the invite has proved right. */
   readonly settings: Readonly<Record<string, string>>
@@ -31,6 +33,7 @@ export async function openInPlace({
   place,
   invite,
   ways,
+  trafficControl,
   options,
   settings,
   goesOn,
@@ -60,6 +63,7 @@ export async function openInPlace({
     return await createRookery({
       place,
       client,
+      trafficControl,
       federationId,
       options,
       listeners,

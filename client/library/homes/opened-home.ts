@@ -4,6 +4,7 @@ import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { isOutOfReach } from '../../core/requests/failures.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
+import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import { type Home, openHome } from '../../store/home.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import { createListeners } from '../listeners.js'
@@ -61,6 +62,8 @@ export interface OpenedHome extends ActiveNames {
   readonly home: Home
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
+  /** Undefined if nobody can be reached, or the carrier has no traffic modes. */
+  readonly trafficControl: TrafficControl | undefined
   /** How long that took; 0 when nobody was asked. */
   readonly connectMs: number
   /** Lets what is on its way leave, and closes everything that was opened for this. */
@@ -94,6 +97,7 @@ export async function openHomeForCommand(opening: HomeOpening): Promise<OpenedHo
 
 interface Connection {
   readonly client: Client
+  readonly trafficControl: TrafficControl | undefined
   readonly connectMs: number
 }
 
@@ -106,7 +110,7 @@ async function connectHome(
   const { invite, mixnet, invitation } = await choose(home)
   if (usesKeys) await home.keys.unlock()
   const { timeoutMs, assurance, onEvent } = options
-  const { openCarrier, openSeparateCarrier } = waysInto(mixnet, home, timeoutMs)
+  const { openCarrier, openSeparateCarrier, trafficControl } = waysInto(mixnet, home, timeoutMs)
   const startedMs = performance.now()
   onConnecting()
   try {
@@ -130,7 +134,7 @@ async function connectHome(
       await client.close()
       throw error
     }
-    return { client, connectMs }
+    return { client, trafficControl, connectMs }
   } catch (error) {
     noteProblem('connect', error)
     if (onOffline === undefined || !isOutOfReach(error)) throw error
@@ -141,7 +145,7 @@ async function connectHome(
 
 function openedHome(
   home: Home,
-  { client, connectMs }: Partial<Connection> = {},
+  { client, trafficControl, connectMs }: Partial<Connection> = {},
   { options, command }: HomeOpening,
   closeHome: () => Promise<void>,
 ): OpenedHome {
@@ -158,6 +162,7 @@ function openedHome(
     return activeNamesIn({
       place: home,
       client,
+      trafficControl,
       federationId,
       options,
       countChecks: nativeChecks,
@@ -168,6 +173,7 @@ function openedHome(
   return {
     home,
     client,
+    trafficControl,
     connectMs: connectMs ?? 0,
     async activeName(name) {
       activeNames ??= loadActiveNames()

@@ -8,6 +8,7 @@ import { deviceKeysOf } from '../../core/names/own-keys.js'
 import type { CountChecks } from '../../core/polls/count-result.js'
 import type { Messenger } from '../../messaging/talk/messenger.js'
 import { paceOf } from '../../messaging/talk/state/timings.js'
+import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { Place } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
@@ -52,6 +53,8 @@ export interface ActiveNameParts {
   readonly place: Place
   /** Undefined: nobody can be reached. */
   readonly client: Client | undefined
+  /** Steers the client's carrier. Undefined if that has no traffic modes. */
+  readonly trafficControl?: TrafficControl | undefined
   /** 32 bytes. */
   readonly federationId: Uint8Array
   readonly options: CommonOptions

@@ -9,12 +9,15 @@ import {
   openSeparateBrowserCarrier,
 } from '../../mixnet/separate-browser-carrier.js'
 import { ackPatienceLocalMs, nymApiUrls } from '../../mixnet/settings.js'
+import { type TrafficControl, type TrafficMode, trafficModeOf } from '../../mixnet/traffic-modes.js'
 
 /** The way of a page into the mixnet. */
 export interface PageMixnet
   extends Pick<BrowserCarrierOptions, 'preferredGateway' | 'forceTls' | 'coverTraffic'> {
   /** nym: the public network; local: a cluster of one's own, without dummy packets or delays. */
   readonly kind: 'nym' | 'local'
+  /** How much cover traffic is sent: by default `balanced` on the public network, and `save-data` on a local one. */
+  readonly trafficMode?: TrafficMode
   /** Of nym-api; needed for a local one. */
   readonly apiUrl?: string | readonly string[]
   /**
@@ -24,6 +27,8 @@ export interface PageMixnet
 }
 
 export interface PageWaysOptions {
+  /** Steers the carrier, in place of the mode that `mixnet` names. */
+  readonly trafficControl: TrafficControl
   /** How long whoever opens them waits. */
   readonly timeoutMs?: number | undefined
   /** As in `OpeningParts`. */
@@ -39,13 +44,14 @@ export interface PageWaysOptions {
 export function pageWays(
   mixnet: PageMixnet,
   home: string | undefined,
-  { timeoutMs = timeoutMsDefault, goesOn = false, onState }: PageWaysOptions = {},
+  { trafficControl, timeoutMs = timeoutMsDefault, goesOn = false, onState }: PageWaysOptions,
 ): Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> {
   // It gives up before whoever waits for it: it knows the reason.
   const connectTimeoutMs = Math.ceil(0.9 * timeoutMs)
   const carrier = {
     ...carrierOptions(mixnet),
     connectTimeoutMs,
+    trafficControl,
     // Whoever opens the home next sends what was not acknowledged.
     ...(goesOn && { closeGraceMs: 0 }),
   }
@@ -57,6 +63,11 @@ export function pageWays(
     },
     openSeparateCarrier: openSeparateBrowserCarrier(carrier),
   }
+}
+
+/** Returns the traffic mode that the options ask for. */
+export function pageTrafficMode(mixnet: PageMixnet): TrafficMode {
+  return trafficModeOf(mixnet, mixnet.kind === 'nym' ? 'balanced' : 'save-data')
 }
 
 /** As a home on disk keeps it, for whoever restores a backup there. */
@@ -75,6 +86,6 @@ function carrierOptions({ kind, apiUrl, ...options }: PageMixnet): BrowserCarrie
   if (apiUrl === undefined) {
     throw new ClientError('invalid-input', 'Mixnet: a local one needs its apiUrl.')
   }
-  const tuning = { averageHopDelayMs: 0, ackPatienceMs: ackPatienceLocalMs, coverTraffic: false }
+  const tuning = { averageHopDelayMs: 0, ackPatienceMs: ackPatienceLocalMs }
   return { apiUrl, ...tuning, ...options }
 }

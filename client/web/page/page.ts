@@ -34,6 +34,7 @@ import { SealedNotes } from './account/sealed-notes.js'
 import { settings } from './account/settings.js'
 import { removeSuperfluous } from './account/superfluous-homes.js'
 import { TextSearch } from './account/text-search.js'
+import { PageTraffic } from './account/traffic.js'
 import { UnsavedEdits } from './account/unsaved-edits.js'
 import { UnsentFiles } from './account/unsent-files.js'
 import { UnsentTexts } from './account/unsent-texts.js'
@@ -59,6 +60,7 @@ export interface Session {
   readonly oldMessages: OldMessages
   readonly keeping: SafeKeeping
   readonly waking: LateWaking
+  readonly traffic: PageTraffic
   readonly home: string
   readonly secret: string
   /** Whether the page asks for a passphrase when it opens. */
@@ -313,8 +315,9 @@ export class Page {
 
   async #start({ home, secret }: OpenedHome, invite: Invite): Promise<void> {
     const { isDirect } = settings.value
-    const options = { home, secret, invite, isDirect, mixnet: this.#mixnet() }
-    const account = await Account.open(options)
+    const mixnet = this.#mixnet()
+    const traffic = new PageTraffic(mixnet)
+    const account = await Account.open({ home, secret, invite, isDirect, mixnet, traffic })
     if ((await currentHome(this.#federation().id)) !== home) {
       // Another tab has put a lock on it meanwhile.
       await account.close()
@@ -323,8 +326,11 @@ export class Page {
     // Those for which there is no room stay where they are.
     await takeFormerDrafts().catch(() => {})
     account.name.subscribe((name) => {
-      if (name !== undefined) keepNote(lastNameKey, `${this.#federation().id} ${name}`)
+      if (name === undefined) return
+      keepNote(lastNameKey, `${this.#federation().id} ${name}`)
+      traffic.startCover()
     })
+    traffic.followUser()
     const notes = new SealedNotes(account.vault)
     const chats = new Chats(account, notes)
     const drafts = new Drafts(notes)
@@ -352,6 +358,7 @@ export class Page {
       ),
       keeping: new SafeKeeping(account, home),
       waking: new LateWaking(account, home),
+      traffic,
       home,
       secret,
       isLocked: signal((await isLocked(home)) === true),
@@ -384,6 +391,7 @@ export class Page {
     const { chats, profiles, account, unsent, unsentFiles, files, edits, keeping } = session
     session.stopAttending()
     session.waking.close()
+    session.traffic.close()
     session.oldMessages.close()
     session.search.close()
     keeping.close()

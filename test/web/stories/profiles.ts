@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { smallPicture } from '../../../client/library/index.js'
 import { matches } from '../../support/matches.js'
@@ -67,6 +68,28 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
     await ida.button('Remove the picture')
     await page.locator('.own-profile svg.avatar').waitFor()
     t.equal(await page.getByLabel('Display name').inputValue(), 'Ida Bell')
+  })
+
+  await t.test('a traffic mode takes effect at once, and is kept', async (t) => {
+    const radio = (name: RegExp) => page.getByRole('radio', { name })
+    const usage = page.getByText(/^Data used today/)
+    const usedKB = async (): Promise<number> => {
+      const [, size, unit] = /([\d.]+) (kB|MB)$/.exec((await usage.textContent()) ?? '') ?? []
+      return Number(size) * (unit === 'MB' ? 1_024 : 1)
+    }
+    t.equal(await radio(/^Save data/).isChecked(), true, 'the default on a local mixnet')
+    // Without dummies, an idle page needs half an hour for this.
+    const targetKB = (await usedKB()) + 600
+    await radio(/^Maximum/).check()
+    const deadline = AbortSignal.timeout(120_000)
+    while ((await usedKB()) < targetKB) await pause(100, undefined, { signal: deadline })
+    await radio(/^Balanced/).check()
+    await ida.button('Close')
+    await page.reload()
+    await ida.button('Settings')
+    t.equal(await radio(/^Balanced/).isChecked(), true)
+    t.ok((await usedKB()) >= targetKB, 'the data used is kept, too')
+    t.ok((bill.traffic?.sentBytes ?? 0) > 0, 'the library counts its bytes as well')
   })
 
   t.strictSame(ida.faults, [], 'the page had no error')

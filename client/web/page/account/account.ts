@@ -21,6 +21,7 @@ import { formerDevicesOf } from '../../../store/former-devices.js'
 import type { Vault } from '../../../store/vault.js'
 import { secretScryptCost } from './home-secret.js'
 import { type Reach, ReachWatch } from './reach.js'
+import type { PageTraffic } from './traffic.js'
 
 export interface AccountOptions {
   readonly home: string
@@ -28,6 +29,7 @@ export interface AccountOptions {
   readonly invite: Invite
   readonly mixnet: PageMixnet
   readonly isDirect: boolean
+  readonly traffic: PageTraffic
 }
 
 const delays = { firstMs: 1_000, longestMs: 60_000 }
@@ -91,6 +93,8 @@ export class Account {
       scryptCost: secretScryptCost,
     })
     const former = await formerName(place, options.invite.federationId)
+    // The first packets of a returning user must be paced, too.
+    if ((await ownNames(place)).length > 0) options.traffic.startCover()
     const account = new Account(options, place, await place.keys.vault(), former)
     const { name, devices } = await account.#current
     const requests = await devices.requests()
@@ -231,7 +235,7 @@ export class Account {
 
   /** Until the connection is given up, or the account is closed. @throws ClientError */
   async #beOnline(onOnline: () => void): Promise<void> {
-    const { home, mixnet } = this.#options
+    const { home, mixnet, traffic } = this.#options
     let onFailed = (_reason: string | undefined) => {}
     const failed = new Promise<string | undefined>((resolve) => {
       onFailed = resolve
@@ -240,7 +244,13 @@ export class Account {
       if (state === 'failed' || state === 'closed') onFailed(reason)
       else this.#watch.heedCarrier(state, reason)
     }
-    const ways = pageWays(mixnet, home, { timeoutMs: connectMs, goesOn: true, onState })
+    // Only the carrier gets the control. A Rookery would count its calls as activity, and the page makes some in the background.
+    const ways = pageWays(mixnet, home, {
+      trafficControl: traffic.control,
+      timeoutMs: connectMs,
+      goesOn: true,
+      onState,
+    })
     const online = await this.#open(ways)
     const isListed = await this.#change(online)
     onOnline()

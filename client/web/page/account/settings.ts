@@ -1,6 +1,7 @@
 /** What the user has chosen in this browser. */
 import { type Signal, signal } from '@preact/signals'
 import { isNoRoom } from '../../../library/page/disk-room.js'
+import type { TrafficMode } from '../../../mixnet/traffic-modes.js'
 import { loadFact, saveFact } from './page-facts.js'
 
 export interface Settings {
@@ -9,6 +10,8 @@ export interface Settings {
   /** names: with who wrote, and what. */
   readonly notifications: 'off' | 'plain' | 'names'
   readonly isDirect: boolean
+  /** Undefined until the user has chosen one. */
+  readonly trafficMode?: TrafficMode
 }
 
 const fact = 'settings'

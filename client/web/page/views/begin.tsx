@@ -93,6 +93,7 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
           {begin.register}
         </button>
       </form>
+      <p class="data-cost">{begin.dataCost[session.traffic.mode.value]}</p>
       <ReachLine account={account} />
       <details
         class="others"

@@ -13,6 +13,7 @@ import { OwnProfile } from './own-profile.js'
 import { PassphraseLock } from './passphrase-lock.js'
 import { Problem } from './problem.js'
 import { ProblemReport } from './problem-report.js'
+import { TrafficSetting } from './traffic-setting.js'
 import { useTask } from './use-task.js'
 import { WakeSwitch } from './wake-switch.js'
 
@@ -47,6 +48,7 @@ export function SettingsScreen({ page, session, onClose, onWords }: SettingsProp
       </label>
       <Problem text={choosing.problem} />
       <Notifications session={session} />
+      <TrafficSetting traffic={session.traffic} />
       <section>
         <h3>{said.devices}</h3>
         <DeviceList session={session} />

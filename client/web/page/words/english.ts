@@ -76,6 +76,11 @@ export const english = {
     taken: (name: string) => `${name} is taken.`,
     unknown: 'Could not check whether this name is available.',
     register: 'Claim this name',
+    dataCost: {
+      balanced: 'Chatting uses up to 1.2 MB a minute. You can lower this in the settings.',
+      'save-data': 'Chatting uses about 1 MB an hour.',
+      maximum: 'Chatting uses about 850 MB an hour. You can lower this in the settings.',
+    },
     invitation: {
       cut: 'This invitation link is incomplete. Ask for the whole link.',
       foreign: 'This invitation is for another community.',

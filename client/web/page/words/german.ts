@@ -73,6 +73,12 @@ export const german: Words = {
     taken: (name) => `${name} ist vergeben.`,
     unknown: 'Es ließ sich nicht prüfen, ob dieser Name verfügbar ist.',
     register: 'Namen registrieren',
+    dataCost: {
+      balanced:
+        'Chatten braucht bis zu 1,2 MB pro Minute. In den Einstellungen kannst du das senken.',
+      'save-data': 'Chatten braucht etwa 1 MB pro Stunde.',
+      maximum: 'Chatten braucht etwa 850 MB pro Stunde. In den Einstellungen kannst du das senken.',
+    },
     invitation: {
       cut: 'Dieser Einladungslink ist unvollständig. Bitte um den ganzen Link.',
       foreign: 'Diese Einladung gehört zu einer anderen Community.',

@@ -1,0 +1,95 @@
+/** Steers the page's cover traffic by the setting and by what the user does, and counts the data used today. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals'
+import { type PageMixnet, pageTrafficMode } from '../../../library/page/ways.js'
+import { isTrafficMode, TrafficControl, type TrafficMode } from '../../../mixnet/traffic-modes.js'
+import { isSameDay, lookAtClock, today } from '../today.js'
+import { keepNote } from './disk.js'
+import { settings } from './settings.js'
+
+interface Usage {
+  /** A moment of the day that is counted. */
+  readonly dayMs: number
+  readonly bytes: number
+}
+
+const usageKey = 'rookery data used'
+
+/**
+ * `scroll` is missing on purpose. It also fires when an incoming message moves the chat, and a stream that sped up then would show
+ * the arrival to the gateway. Every way in which a user scrolls fires one of these.
+ */
+const inputEvents = ['pointerdown', 'pointermove', 'touchmove', 'wheel', 'keydown', 'input']
+
+export class PageTraffic {
+  /** Sends no dummies until `startCover`. */
+  readonly control = new TrafficControl('save-data')
+  /** The mode that the user has chosen, or else the default. */
+  readonly mode: ReadonlySignal<TrafficMode>
+  /** The bytes sent and received since local midnight, also before a reload. */
+  readonly bytesToday: ReadonlySignal<number>
+  readonly #usage = signal(storedUsage())
+  readonly #closing = new AbortController()
+  #countedBytes = 0
+  #stopCover: (() => void) | undefined
+
+  constructor(mixnet: PageMixnet) {
+    const fallback = asksToSaveData() ? 'save-data' : pageTrafficMode(mixnet)
+    this.mode = computed(() => {
+      const { trafficMode } = settings.value
+      return isTrafficMode(trafficMode) ? trafficMode : fallback
+    })
+    this.bytesToday = computed(() => bytesOn(this.#usage.value, today.value))
+    this.control.subscribe((change) => {
+      if (change === 'bytes') this.#count()
+    })
+  }
+
+  /** Applies the mode from now on. The page calls this once it has a name: before that, there is nothing to hide. */
+  startCover(): void {
+    this.#stopCover ??= this.mode.subscribe((mode) => this.control.setMode(mode))
+  }
+
+  /** Reports input and visibility to the carrier, until `close`. */
+  followUser(): void {
+    const options = { capture: true, passive: true, signal: this.#closing.signal }
+    const noteActivity = (): void => this.control.noteActivity()
+    const noteVisibility = (): void => {
+      const isHidden = document.visibilityState !== 'visible'
+      this.control.setHidden(isHidden)
+      if (!isHidden) noteActivity()
+    }
+    for (const type of inputEvents) document.addEventListener(type, noteActivity, options)
+    document.addEventListener('visibilitychange', noteVisibility, options)
+    noteVisibility()
+  }
+
+  close(): void {
+    this.#closing.abort()
+    this.#stopCover?.()
+  }
+
+  #count(): void {
+    const { sentBytes, receivedBytes } = this.control.bytes
+    const addedBytes = sentBytes + receivedBytes - this.#countedBytes
+    this.#countedBytes += addedBytes
+    const dayMs = Date.now()
+    lookAtClock(dayMs)
+    this.#usage.value = { dayMs, bytes: bytesOn(this.#usage.peek(), dayMs) + addedBytes }
+    keepNote(usageKey, `${new Date(dayMs).setHours(12, 0, 0, 0)} ${this.#usage.peek().bytes}`)
+  }
+}
+
+function bytesOn({ dayMs, bytes }: Usage, nowMs: number): number {
+  return isSameDay(dayMs, nowMs) ? bytes : 0
+}
+
+/** The note is not sealed, so it has the noon of its day, and not the time of the last use. */
+function storedUsage(): Usage {
+  const [, dayMs = 0, bytes = 0] = /^(\d+) (\d+)$/.exec(localStorage.getItem(usageKey) ?? '') ?? []
+  return { dayMs: Number(dayMs), bytes: Number(bytes) }
+}
+
+function asksToSaveData(): boolean {
+  const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } }
+  return connection?.saveData === true || matchMedia('(prefers-reduced-data: reduce)').matches
+}

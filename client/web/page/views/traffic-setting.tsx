@@ -1,0 +1,35 @@
+/** The choice of the traffic mode, and the data used today. */
+import { trafficModes } from '../../../mixnet/traffic-modes.js'
+import { changeSettings } from '../account/settings.js'
+import type { PageTraffic } from '../account/traffic.js'
+import { trafficWords } from '../words/traffic-words.js'
+import { sizeText } from './file-sizes.js'
+import { Problem } from './problem.js'
+import { useTask } from './use-task.js'
+
+export function TrafficSetting({ traffic }: { readonly traffic: PageTraffic }) {
+  const { title, text, modes, usedToday } = trafficWords.value
+  const saving = useTask()
+  return (
+    <fieldset class="traffic">
+      <legend>{title}</legend>
+      <p>{text}</p>
+      {trafficModes.map((mode) => (
+        <label key={mode} class="check">
+          <input
+            type="radio"
+            name="traffic"
+            checked={traffic.mode.value === mode}
+            onChange={() => saving.run(() => changeSettings({ trafficMode: mode }))}
+          />
+          <span>
+            <strong>{modes[mode].name}</strong> <span>{modes[mode].hides}</span>{' '}
+            <small class="data-cost">{modes[mode].cost}</small>
+          </span>
+        </label>
+      ))}
+      <Problem text={saving.problem} />
+      <p>{usedToday(sizeText(traffic.bytesToday.value))}</p>
+    </fieldset>
+  )
+}
