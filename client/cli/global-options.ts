@@ -2,6 +2,7 @@
 import type { Argv } from 'yargs'
 import { last } from '../command-line/repeated-option.js'
 import { expandedPath } from '../files/folders.js'
+import { isTrafficMode, type TrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
 import { UsageError } from './exit-codes.js'
 import { type MixnetKind, mixnetKinds } from './mixnet.js'
 
@@ -34,6 +35,7 @@ export interface GlobalArguments {
   readonly nymClient: string | undefined
   readonly gateway: string | undefined
   readonly tls: boolean | undefined
+  readonly traffic: TrafficMode | undefined
   readonly passphraseFile: string | undefined
   readonly json: boolean
   readonly timeout: number
@@ -86,6 +88,14 @@ export function globalOptionFacts(env: Environment) {
       default: checkedFlag('ROOKERY_TLS', env.ROOKERY_TLS),
       describe: 'connect to the gateway only over TLS (wss)',
       coerce: last<boolean | undefined>,
+    },
+    traffic: {
+      ...text(
+        'ROOKERY_TRAFFIC',
+        'how much cover traffic to send (default: as chosen at init, otherwise balanced)',
+      ),
+      choices: trafficModes,
+      coerce: (value: string | readonly string[] | undefined) => checkedTrafficMode(last(value)),
     },
     'nym-client': text('ROOKERY_NYM_CLIENT', 'websocket URL of a running nym-client'),
     'passphrase-file': {
@@ -142,6 +152,11 @@ function checkedKind(value: string | undefined): MixnetKind | undefined {
   const kind = mixnetKinds.find((one) => one === value)
   if (kind !== undefined || value === undefined) return kind
   throw new UsageError(`--mixnet must be one of ${mixnetKinds.join(', ')}, not ${value}.`)
+}
+
+function checkedTrafficMode(value: string | undefined): TrafficMode | undefined {
+  if (value === undefined || isTrafficMode(value)) return value
+  throw new UsageError(`--traffic must be one of ${trafficModes.join(', ')}, not ${value}.`)
 }
 
 /** Whole milliseconds, as timers have them. */

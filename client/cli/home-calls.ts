@@ -78,7 +78,11 @@ export async function withCalls<T>(
     return await hereOrThere(
       running,
       () => withOwn(running, asked, work),
-      (remote) => work(callsThere(running, remote, asked)),
+      async (remote) => {
+        const calls = callsThere(running, remote, asked)
+        if (wanted.uses !== 'home') await warnOfOtherTrafficMode(running, remote, asked)
+        return work(calls)
+      },
     )
   } finally {
     running.feedback.done()
@@ -204,6 +208,20 @@ function callsThere(
         listener(event)
       }),
   }
+}
+
+/** The process that has the home open sends for the command, in its own mode. An older version does not tell its mode. */
+async function warnOfOtherTrafficMode(
+  { options: { traffic }, feedback }: Running,
+  remote: RemoteCalls,
+  wanted: CallsWanted,
+): Promise<void> {
+  if (traffic === undefined || !remote.isOnline) return
+  const answer = await remote.request('traffic.show', {}).catch(() => ({}))
+  const { mode = 'its own traffic mode' } = answer as AnswerOf<'traffic.show'>
+  if (mode === traffic) return
+  const warn = warningsOf(feedback, wanted)
+  warn(`--traffic ${traffic} has no effect: ${remote.holder} has this home open, and uses ${mode}.`)
 }
 
 function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfActiveName> {

@@ -1,5 +1,6 @@
 /** Which mixnet a command uses: what it is told, or else what the home was made with. */
 import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/open-carrier.js'
+import type { TrafficMode } from '../mixnet/traffic-modes.js'
 import { UsageError } from './exit-codes.js'
 
 export { storedMixnet } from '../library/homes/mixnet.js'
@@ -13,6 +14,7 @@ export interface MixnetOptions {
   readonly nymClient?: string | undefined
   readonly gateway?: string | undefined
   readonly tls?: boolean | undefined
+  readonly traffic?: TrafficMode | undefined
 }
 
 /**
@@ -21,7 +23,7 @@ export interface MixnetOptions {
  * @throws UsageError for mixes that make no sense; CarrierError `configuration` for what is malformed
  */
 export function mixnetOf(
-  { mixnet, mixnetApi, nymClient, gateway, tls }: MixnetOptions,
+  { mixnet, mixnetApi, nymClient, gateway, tls, traffic }: MixnetOptions,
   stored: CarrierConfiguration | undefined,
 ): CarrierConfiguration {
   const impliedKind = nymClient === undefined ? (stored?.kind ?? 'nym') : 'nym-client'
@@ -39,12 +41,18 @@ export function mixnetOf(
       '--gateway and --tls only work with --mixnet nym or local; a nym-client has its own.',
     )
   }
+  if (traffic !== undefined && kind === 'nym-client') {
+    throw new UsageError(
+      '--traffic only works with --mixnet nym or local; a nym-client has no traffic modes.',
+    )
+  }
   const configuration = {
     ...(stored?.kind === kind ? stored : {}),
     kind,
     ...(mixnetApi === undefined ? {} : { apiUrl: mixnetApi }),
     ...(gateway === undefined ? {} : { preferredGateway: gateway }),
     ...(tls === undefined ? {} : { forceTls: tls }),
+    ...(traffic === undefined ? {} : { trafficMode: traffic }),
     ...(nymClient === undefined ? {} : { url: nymClient }),
   }
   if (kind === 'local' && !('apiUrl' in configuration)) {

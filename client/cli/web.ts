@@ -101,6 +101,9 @@ function mixnetFor({ options, feedback }: Running, stored: string | undefined): 
     )
     return { kind: 'nym' }
   }
+  if (options.traffic !== undefined) {
+    feedback.show('The page ignores --traffic. Each user chooses a traffic mode in its settings.')
+  }
   const { kind, apiUrl } = found
   return { kind, ...(apiUrl !== undefined && { apiUrl }) }
 }

@@ -70,6 +70,7 @@ async function openOn(wcwidth: Widths, colourDepth: number, items: readonly Chat
   terminal.unicode.register(provider('test', wcwidth))
   terminal.unicode.activeVersion = 'test'
   let written = ''
+  let reports = 0
   const output = Object.assign(
     new Writable({
       decodeStrings: false,
@@ -96,6 +97,10 @@ async function openOn(wcwidth: Widths, colourDepth: number, items: readonly Chat
     port,
     colourDepth,
     sentenceOf: String,
+    async noteActivity() {
+      reports += 1
+      throw new Error('Method not found')
+    },
     signal: new AbortController().signal,
     input: input as unknown as NodeJS.ReadStream,
     output: output as unknown as NodeJS.WriteStream,
@@ -105,8 +110,22 @@ async function openOn(wcwidth: Widths, colourDepth: number, items: readonly Chat
     const { active } = terminal.buffer
     return Array.from({ length: 30 }, (_, i) => active.getLine(i)?.translateToString(true) ?? '')
   }
-  return { terminal, input, rows, ended, settled, written: () => written }
+  return { terminal, input, rows, ended, settled, written: () => written, reports: () => reports }
 }
+
+t.test('keys are reported as activity once a second, also if the report fails', async (t) => {
+  let nowMs = 0
+  t.capture(performance, 'now', () => nowMs)
+  const { input, ended, settled, reports } = await openOn(() => 1, 1, [])
+  t.equal(reports(), 0)
+  input.write('hello')
+  await settled()
+  t.equal(reports(), 1)
+  nowMs = 1_000
+  input.write('\r')
+  await ended
+  t.equal(reports(), 2)
+})
 
 t.test('each row stays in its place, and the cursor where one types', async (t) => {
   const items = symbolsInLines.map((text, i) => said(i, text))

@@ -23,6 +23,14 @@ const cases: [told: MixnetOptions, stored: Stored, used: CarrierConfiguration][]
     { ...local, coverTraffic: true },
     { ...local, apiUrl: otherApi, coverTraffic: true },
   ],
+  [{ traffic: 'maximum' }, undefined, { kind: 'nym', trafficMode: 'maximum' }],
+  [{}, { ...local, trafficMode: 'balanced' }, { ...local, trafficMode: 'balanced' }],
+  [
+    { traffic: 'save-data' },
+    { ...local, trafficMode: 'balanced' },
+    { ...local, trafficMode: 'save-data' },
+  ],
+  [{ nymClient: url }, { ...local, trafficMode: 'balanced' }, beside],
   [{ mixnet: 'local' }, local, local],
   [{ mixnet: 'nym' }, local, { kind: 'nym' }],
   [{ mixnet: 'nym-client' }, local, { kind: 'nym-client' }],
@@ -41,6 +49,7 @@ const wrong: [told: MixnetOptions, stored: Stored, message: RegExp][] = [
   [{ mixnet: 'nym', nymClient: url }, undefined, /only works with --mixnet nym-client/],
   [{ gateway: 'best' }, beside, /a nym-client has its own/],
   [{ tls: false }, beside, /a nym-client has its own/],
+  [{ traffic: 'balanced' }, beside, /a nym-client has no traffic modes/],
   [{ gateway: 'nonsense' }, local, /preferredGateway must be/],
   [{ mixnetApi: 'nonsense' }, local, /apiUrl must be/],
 ]

@@ -71,6 +71,7 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
     client,
     address: 'alice@g',
     serverKeys: () => undefined,
+    noteActivity: () => undefined,
     registered: () => undefined,
     onText(listener) {
       listeners.add(listener)
@@ -93,7 +94,9 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
   })
   matches(t, port.view(), { title: 'bob', status: /alice at a nymCHAT server/, items: [] })
 
+  const reports = t.capture(online, 'noteActivity')
   t.equal(await port.submit('hello'), 'stay')
+  t.equal(reports().length, 1, 'sending is activity, and reading the texts again is not')
   t.equal(await port.submit('//slash'), 'stay')
   const body = sealBody({ kind: 'chat', text: 'hi' }, bob.signer, alice, secrets())
   hear(await bob.send('alice', body))

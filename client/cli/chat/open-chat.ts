@@ -8,7 +8,13 @@ import { type ScreenProps, showChat } from './screen.js'
 
 export interface OpenChatOptions
   extends Screen,
-    Pick<ScreenProps, 'port' | 'firstText' | 'sentenceOf' | 'signal'> {}
+    Pick<ScreenProps, 'port' | 'firstText' | 'sentenceOf' | 'signal'> {
+  /** Reports that the user is pressing keys. A failure is ignored: an older process that holds the home lacks the request. */
+  readonly noteActivity: () => Promise<unknown>
+}
+
+/** Keys are reported at most this often, since each report may be a request to another process. */
+const activityMs = 1_000
 
 /** @returns what was still in the editor */
 export async function openChat(options: OpenChatOptions): Promise<string> {
@@ -19,6 +25,12 @@ export async function openChat(options: OpenChatOptions): Promise<string> {
       output.on('resize', listener)
       return () => output.off('resize', listener)
     },
+  }
+  let activeAtMs = Number.NEGATIVE_INFINITY
+  const onKeypress = (): void => {
+    if (performance.now() - activeAtMs < activityMs) return
+    activeAtMs = performance.now()
+    options.noteActivity().catch(() => {})
   }
   output.write(enterScreen)
   input.setRawMode(true)
@@ -39,9 +51,11 @@ export async function openChat(options: OpenChatOptions): Promise<string> {
         painter: createPainter((text) => output.write(text), colourDepth),
         ...(firstText !== undefined && { firstText }),
       })
+      input.on('keypress', onKeypress)
       input.resume()
     })
   } finally {
+    input.off('keypress', onKeypress)
     input.setRawMode(false)
     input.pause()
     output.write(leaveScreen)

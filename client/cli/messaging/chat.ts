@@ -58,6 +58,7 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
         port: view.port,
         firstText: (await ask('draft', { conversation })).text,
         sentenceOf: (error) => failureOf(error)?.message,
+        noteActivity: () => ask('traffic.noteActivity', {}),
         signal,
         ...screen,
       })

@@ -37,6 +37,7 @@ export async function chat(running: NymchatRunning, asked: string): Promise<Exit
       await openChat({
         port: view.port,
         sentenceOf: (error) => failureOf(error)?.message,
+        noteActivity: () => calls.ask('nymchat.noteActivity', {}),
         signal: calls.signal,
         ...screen,
       })

@@ -40,14 +40,14 @@ const place = wholeNumber(1, Number.MAX_SAFE_INTEGER)
 
 export const nymchatRequests = {
   'nymchat.register': request({}, async (_, asked) => {
-    const online = asked.online()
+    const online = actingOnline(asked)
     const changed = await registerOrOwn(online)
     online.registered()
     const { name, publicKey } = asked.account
     return { name, ownerKey: bytesToHex(publicKey), changed }
   }),
   'nymchat.login': request({}, async (_, asked) => {
-    const { client, serverKeys } = asked.online()
+    const { client, serverKeys } = actingOnline(asked)
     await client.login()
     return { serverKeys: hexOf(serverKeys()) }
   }),
@@ -58,24 +58,28 @@ export const nymchatRequests = {
   'nymchat.confirm': request({}, async (_, asked) => ({
     isConfirmed: await asked.online().client.confirmed(),
   })),
+  'nymchat.noteActivity': request({}, async (_, asked) => {
+    actingOnline(asked)
+    return {}
+  }),
   'nymchat.server': request({}, async (_, { account: { name, serverKeys } }) => ({
     name,
     serverKeys: hexOf(serverKeys),
   })),
   'nymchat.lookup': request(named, async ({ name }, asked) => {
-    const key = await asked.online().client.lookUp(nameAtServer(name))
+    const key = await actingOnline(asked).client.lookUp(nameAtServer(name))
     return { ownerKey: key && bytesToHex(key) }
   }),
   'nymchat.send': request(
     { to: text, text, isDirect: optional(yesOrNo) },
     async ({ to, text, isDirect }, asked) => {
-      const online = asked.online()
+      const online = actingOnline(asked)
       const name = await recipientMeant(online, nameAtServer(to))
       return textData(await sendText(online, name, text, isDirect))
     },
   ),
   'nymchat.recipient': request(named, async ({ name }, asked) => ({
-    name: await recipientMeant(asked.online(), nameAtServer(name)),
+    name: await recipientMeant(actingOnline(asked), nameAtServer(name)),
   })),
   'nymchat.texts': request(
     {
@@ -100,7 +104,7 @@ export const nymchatRequests = {
     return {}
   }),
   'nymchat.greet': request(named, async ({ name: asked }, { online }) => {
-    const { client, memory, address } = online()
+    const { client, memory, address } = actingOnline({ online })
     const name = await recipientMeant({ client, memory }, nameAtServer(asked))
     await client.greet(name)
     return { name, address }
@@ -109,7 +113,7 @@ export const nymchatRequests = {
     contacts: memory.contactList().map(contactData),
   })),
   'nymchat.contacts.check': request(named, async ({ name: asked }, { online }) => {
-    const { client, memory } = online()
+    const { client, memory } = actingOnline({ online })
     const name = nameMeant(nameAtServer(asked), namesKnown(memory))
     const contact = memory.contactList().find((one) => one.name === name)
     if (contact?.key === undefined) {
@@ -128,7 +132,7 @@ export const nymchatRequests = {
     }
   }),
   'nymchat.contacts.accept': request(named, async ({ name: asked }, { online }) => {
-    const { client, memory } = online()
+    const { client, memory } = actingOnline({ online })
     const name = await recipientMeant({ client, memory }, nameAtServer(asked))
     const { key, former } = await client.accept(name)
     return {
@@ -154,6 +158,13 @@ export function textData(one: NymchatText) {
   const { place, peer, direction, text, atMs, isDirect, isVerified, outcome, isShown } = one
   const at = showTime(atMs)
   return { place, peer, direction, text, at, isDirect, isVerified, outcome, isNew: !isShown }
+}
+
+/** Returns the online account for a request that acts for the user, which counts as activity. */
+function actingOnline(asked: Pick<NymchatAsked, 'online'>): OnlineAccount {
+  const online = asked.online()
+  online.noteActivity()
+  return online
 }
 
 function contactData({ name, key, hasHistory, address }: NymchatContact) {

@@ -5,6 +5,7 @@ import { type Asked, request } from './request.js'
 
 export const chatRequests = {
   retry: request({ key: text }, async ({ key }, { rookery }) => {
+    rookery.traffic?.noteActivity()
     await (await rookery.messenger()).retry(key)
     return {}
   }),

@@ -48,6 +48,7 @@ import {
 import { pollRequests } from './poll-requests.js'
 import { changeProfile, ownProfileData, pictureData, profileDataOf } from './profiles.js'
 import { request } from './request.js'
+import { trafficRequests } from './traffic-requests.js'
 
 const waitWords = ['written', 'stored', 'delivered'] as const
 const group = text
@@ -76,6 +77,7 @@ export const requests = {
   ...groupLinkRequests,
   ...groupRoleRequests,
   ...pollRequests,
+  ...trafficRequests,
   whoami: request({}, async (_, { rookery, home }) => ({
     home: home.folder,
     name: rookery.name,
@@ -257,6 +259,7 @@ export const requests = {
     return {}
   }),
   attend: request({}, async (_, { rookery }) => {
+    rookery.traffic?.noteActivity()
     await (await rookery.messenger()).attend()
     return {}
   }),

@@ -37,6 +37,7 @@ export const nameRequests = {
     const client = clientOf(rookery)
     const { name } = rookery
     if (name === undefined) throw new ClientError('no-name', 'You need a name to invite a friend.')
+    rookery.traffic?.noteActivity()
     return client.inviteFriends(name, options)
   }),
   rotate: request(change, ({ name, ...options }, { rookery }) =>
@@ -58,6 +59,7 @@ export const nameRequests = {
   nodes: request({ ask: optional(yesOrNo), timeoutMs }, async (said, { rookery }) => {
     const { ask = false, ...options } = said
     const client = clientOf(rookery)
+    rookery.traffic?.noteActivity()
     const found = await client.nodes(options)
     const within = Math.min(options.timeoutMs ?? timeoutMsDefault, nodeShareMsDefault)
     const answerOf = (node: string) =>
@@ -81,6 +83,7 @@ async function changeName(
   options: CallOptions & { readonly invitation?: string },
 ) {
   const client = clientOf(rookery)
+  rookery.traffic?.noteActivity()
   const { certificate, changed, regained } = await client[action](name, options)
   const back: { regained?: boolean } = regained ? { regained } : {}
   return { ...certificateData(certificate, client.manifests), changed, ...back }

@@ -24,6 +24,8 @@ export interface OnlineAccount {
   readonly address: string
   /** Of which one is the server's, as far as it was found out by now. */
   serverKeys(): readonly Uint8Array[] | undefined
+  /** Reports an action of the user, for the traffic mode `balanced`. */
+  noteActivity(): void
   /** Notes that the server knows the account. */
   registered(): void
   /** Called with every text that comes, once it is kept. @returns how to stop */
@@ -61,7 +63,7 @@ export async function withOnlineAccount<T>(
   work: (account: OnlineAccount) => Promise<T>,
 ): Promise<T> {
   let hear = (_frame: Frame) => {}
-  const { openCarrier } = waysInto(mixnet, found.home, server.timeoutMs)
+  const { openCarrier, trafficControl } = waysInto(mixnet, found.home, server.timeoutMs)
   const carrier = await openCarrier({ onFrame: (frame) => hear(frame) })
   try {
     const account = await openAccount(server, found, carrier, warn)
@@ -69,7 +71,7 @@ export async function withOnlineAccount<T>(
     const stop = () => account.client.close()
     signal.addEventListener('abort', stop)
     try {
-      return await work(account)
+      return await work({ ...account, noteActivity: () => trafficControl?.noteActivity() })
     } finally {
       signal.removeEventListener('abort', stop)
       await account.client.settled()
@@ -133,6 +135,7 @@ export async function openAccount(
     client,
     address: asker.address,
     serverKeys: () => account.serverKeys,
+    noteActivity: () => {},
     registered: () => save({ isRegistered: true }),
     onText(listener) {
       listeners.add(listener)

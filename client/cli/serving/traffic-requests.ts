@@ -1,0 +1,36 @@
+/** Requests about the traffic mode and the data used. */
+import { ClientError } from '../../core/errors.js'
+import type { Traffic } from '../../library/rookery.js'
+import { type TrafficMode, trafficModes } from '../../mixnet/traffic-modes.js'
+import { oneOf } from './parameters.js'
+import { request } from './request.js'
+
+export interface TrafficData {
+  readonly mode?: TrafficMode
+  readonly sentBytes?: number
+  readonly receivedBytes?: number
+}
+
+export const trafficRequests = {
+  'traffic.show': request({}, async (_, { rookery }) => trafficData(rookery.traffic)),
+  'traffic.set': request({ mode: oneOf(trafficModes) }, async ({ mode }, { rookery }) => {
+    const { traffic, client } = rookery
+    if (traffic === undefined) {
+      throw client === undefined
+        ? new ClientError('unreachable', 'This home is not connected to its federation.')
+        : new ClientError('invalid-input', 'A nym-client has no traffic modes.')
+    }
+    traffic.setMode(mode)
+    return trafficData(traffic)
+  }),
+  'traffic.noteActivity': request({}, async (_, { rookery }) => {
+    rookery.traffic?.noteActivity()
+    return {}
+  }),
+}
+
+function trafficData(traffic: Traffic | undefined): TrafficData {
+  if (traffic === undefined) return {}
+  const { mode, sentBytes, receivedBytes } = traffic
+  return { mode, sentBytes, receivedBytes }
+}
