@@ -23,7 +23,7 @@ export function hpkeOpener(privateKey: Uint8Array): Opener {
   const load = async () => {
     // Loaded on demand: most commands hold a key, but decrypt nothing.
     const suite = (await import('./hpke-suite.js')).sealingSuite()
-    return { suite, recipientKey: await suite.kem.importKey('raw', privateBytes, false) }
+    return { suite, recipientKey: await suite.kem.deserializePrivateKey(privateBytes) }
   }
   return async (encapsulated, sealed, info) => {
     loading ??= load()
