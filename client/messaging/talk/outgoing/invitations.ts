@@ -57,10 +57,9 @@ export async function takeBack(
     const isUnread = letter.group === group.key && letter.recipient === name
     if (isUnread) await settleUnread(transaction, letter)
   }
-  const advice = may(group, parts.name, 'manage')
-    ? `You can invite '${name}' again.`
-    : `An admin can remove '${name}' and invite them again.`
-  const sentence = `'${name}' could not be added: the invitation expired. ${advice}`
+  const sentence = may(group, parts.name, 'manage')
+    ? `'${name}' could not be added: the invitation expired. You can invite '${name}' again.`
+    : `'${name}' could not be added: the invitation expired. An admin can remove '${name}' and invite them again.`
   transaction.tell({
     kind: 'warning',
     code: 'not-changed',

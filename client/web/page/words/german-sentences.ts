@@ -72,6 +72,8 @@ export const germanSentences: Sentences = {
   "There is no request from '{}' to join this group.": 'Von $1 liegt keine Beitrittsanfrage vor.',
   "'{}' could not be added: the invitation expired. You can invite '{}' again.":
     '$1 wurde nicht hinzugefügt: Die Einladung ist abgelaufen. Du kannst $1 erneut einladen.',
+  "'{}' could not be added: the invitation expired. An admin can remove '{}' and invite them again.":
+    '$1 wurde nicht hinzugefügt: Die Einladung ist abgelaufen. Ein Admin kann $1 entfernen und erneut einladen.',
   "'{}' already has {} devices, which is the limit. Remove one first.":
     '$1 hat schon $2 Geräte, mehr geht nicht. Entferne zuerst eines.',
   "This is the only device of '{}'. Add another one first.":
