@@ -75,12 +75,14 @@ export class TrafficControl {
   }
 
   setMode(mode: TrafficMode): void {
+    if (mode === this.#mode) return
     this.#mode = mode
     this.#emit('pace')
   }
 
   /** Tells whether the user cannot see the program. `balanced` sends no dummies then. */
   setHidden(isHidden: boolean): void {
+    if (isHidden === this.#isHidden) return
     this.#isHidden = isHidden
     this.#emit('pace')
   }
