@@ -6,6 +6,7 @@ import { keptPort } from './free-ports.js'
 
 export interface ClusterWebOptions {
   readonly invite: string
+  readonly mixnetKind: 'nym' | 'local'
   /** Of nym-api, each as good as the others. */
   readonly apiUrls: readonly string[]
   /** Told why it is not served. */
@@ -15,9 +16,9 @@ export interface ClusterWebOptions {
 /** @returns undefined: it is not served, and a cluster does without */
 export async function serveClusterWeb(
   { webPort: file }: ClusterPaths,
-  { invite, apiUrls, tell }: ClusterWebOptions,
+  { invite, mixnetKind, apiUrls, tell }: ClusterWebOptions,
 ): Promise<SiteServer | undefined> {
-  const files = readSite({ invite, mixnet: { kind: 'local', apiUrl: apiUrls } })
+  const files = readSite({ invite, mixnet: { kind: mixnetKind, apiUrl: apiUrls } })
   try {
     return await serveSite(files, { port: await keptPort(file) })
   } catch (error) {

@@ -41,8 +41,10 @@ export interface ClusterOptions {
   readonly wishes: ClusterWishes
   readonly founding: FoundingWishes
   readonly meanDelayMs: number
-  /** Part of the packets that each link of the mixnet loses, 0 to 1; 0 when absent. A route has three links. */
-  readonly loss?: number
+  /** Part of the packets that each link of the mixnet loses, 0 to 1. A route has three links. */
+  readonly loss?: number | undefined
+  /** Gives the mixnet the public network's delay and loss. Nodes and the page then use their public defaults. */
+  readonly likePublic?: boolean
   /** Of the mixnet's losses; random when absent. */
   readonly seed?: string | undefined
   /** A folder for all that the nodes hear, NODE.jsonl each; undefined: nothing is kept, as it should be. */
@@ -79,6 +81,8 @@ export interface ClusterOverview {
   readonly federationId: string | undefined
   readonly invite: string | undefined
   readonly mixnet: {
+    /** What clients give as `--mixnet`, always together with `apiUrls`. */
+    readonly kind: 'nym' | 'local'
     readonly apiUrl: string
     /** Every node is a nym-api of the mixnet. */
     readonly apiUrls: readonly string[]
@@ -192,7 +196,7 @@ export class Cluster {
     { name, role, multiaddr }: PlannedNode,
     { isLast }: { readonly isLast: boolean },
   ): SupervisedNode {
-    const { meanDelayMs, founding } = this.#options
+    const { meanDelayMs, likePublic, founding } = this.#options
     const { passphraseFile } = founding
     return new SupervisedNode({
       name,
@@ -201,9 +205,9 @@ export class Cluster {
       variant: this.#variantOf(name, { isLast }),
       args: () => [
         ...['start', '--json', '--data', this.paths.node(name)],
-        ...['--mixnet', 'local', '--mixnet-api', this.#apiUrlsFor(name).join()],
+        ...['--mixnet', this.mixnetKind, '--mixnet-api', this.#apiUrlsFor(name).join()],
         ...['--serve-nym-api', String(this.ports.nymApi.get(name))],
-        ...['--mixnet-hop-delay-ms', String(meanDelayMs)],
+        ...(likePublic ? [] : ['--mixnet-hop-delay-ms', String(meanDelayMs)]),
         ...['--listen', multiaddr, '--fault-injection'],
         ...(this.ports.dashboard === undefined || name !== dashboardNode
           ? []
@@ -220,6 +224,11 @@ export class Cluster {
     if (cheating !== undefined && isLast) return { program: 'dishonest-node', args: cheating }
     if (recordsIn === undefined) return undefined
     return { program: 'watched-node', args: [join(recordsIn, `${name}.jsonl`)] }
+  }
+
+  /** The kind `nym` reaches this mixnet only with `apiUrls`. Without them it means the public network. */
+  get mixnetKind(): 'nym' | 'local' {
+    return this.#options.likePublic ? 'nym' : 'local'
   }
 
   /** Every node is a nym-api of the mixnet: these are their base URLs. */
@@ -291,11 +300,11 @@ export class Cluster {
 
   /** Serves the chat page until the end, with the invite of now. @returns its address; undefined: `tell` knows why not */
   async serveWeb(tell: (sentence: string) => void): Promise<string | undefined> {
-    const { paths, invite, apiUrls } = this
+    const { paths, invite, apiUrls, mixnetKind } = this
     if (invite === undefined) return undefined
     // Not everybody who runs a cluster needs it.
     const { serveClusterWeb } = await import('./cluster-web.js')
-    this.#web = await serveClusterWeb(paths, { invite, apiUrls, tell })
+    this.#web = await serveClusterWeb(paths, { invite, mixnetKind, apiUrls, tell })
     return this.#web?.url
   }
 
@@ -369,7 +378,7 @@ export class Cluster {
       data: this.paths.directory,
       federationId: invite && bytesToHex(parseInvite(invite).federationId),
       invite,
-      mixnet: { apiUrl, apiUrls, countersUrl, pid: child.pid },
+      mixnet: { kind: this.mixnetKind, apiUrl, apiUrls, countersUrl, pid: child.pid },
       ...(web !== undefined && { web }),
       ...(dashboard !== undefined && { dashboard }),
       partition: this.#groups ?? null,
@@ -477,7 +486,7 @@ async function dashboardPortOf(paths: ClusterPaths): Promise<number> {
 
 async function startMixnet(
   paths: ClusterPaths,
-  { meanDelayMs, loss = 0, seed, signal }: ClusterOptions,
+  { meanDelayMs, loss, likePublic, seed, signal }: ClusterOptions,
   apiUrls: readonly string[],
 ): Promise<RunningMixnet> {
   mkdirSync(paths.mixnet, { recursive: true, mode: 0o700 })
@@ -488,7 +497,8 @@ async function startMixnet(
       ...['--gateways', '2', '--mixes', '2'],
       ...apiUrls.flatMap((url) => ['--nym-api', url]),
       ...(meanDelayMs === 0 ? ['--mean-delay-ms', '0'] : []),
-      ...['--loss', String(loss)],
+      ...(loss === undefined ? [] : ['--loss', String(loss)]),
+      ...(likePublic ? ['--like-public'] : []),
       ...(seed === undefined ? [] : ['--seed', seed]),
     ],
     logFile: paths.log('mixnet'),

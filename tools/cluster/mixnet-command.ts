@@ -12,6 +12,7 @@ import {
   startLocalnet,
 } from '../localnet/index.js'
 import { ClusterError, usageError } from './cluster-error.js'
+import { likePublicOption } from './shared-options.js'
 import { stopSignal } from './stop-signal.js'
 
 const options = {
@@ -39,9 +40,9 @@ const options = {
   },
   loss: {
     type: 'number',
-    default: 0,
-    describe: 'Fraction of packets that each link loses, 0 to 1',
+    describe: 'Fraction of packets that each link loses, 0 to 1 [0, or 0.005 with --like-public]',
   },
+  ...likePublicOption,
   'bandwidth-seconds': {
     type: 'number',
     describe: 'How long claimed bandwidth lasts [until midnight UTC]',
@@ -87,7 +88,7 @@ export const mixnetCommand: CommandModule<object, MixnetArguments> = {
         '$0 mixnet --epoch-seconds 60 --rotation-epochs 2',
         'Change the keys of mixes every two minutes',
       )
-      .group(['gateways', 'mixes', 'mean-delay-ms', 'loss', 'seed'], 'Mixnet:')
+      .group(['gateways', 'mixes', 'mean-delay-ms', 'loss', 'like-public', 'seed'], 'Mixnet:')
       .group(['bandwidth-seconds', 'epoch-seconds', 'rotation-epochs'], 'How fast time passes:')
       .group(['tls-certificate', 'tls-key', 'tls-hostname'], 'TLS:'),
   handler: runMixnet,
@@ -102,6 +103,7 @@ const flagOf: Readonly<Record<keyof LocalnetOptions, string>> = {
   mixesPerLayer: '--mixes',
   meanDelayMs: '--mean-delay-ms',
   loss: '--loss',
+  likePublic: '--like-public',
   seed: '--seed',
   bandwidthSeconds: '--bandwidth-seconds',
   epochSeconds: '--epoch-seconds',
@@ -145,7 +147,8 @@ function toOptions(args: ArgumentsCamelCase<MixnetArguments>): LocalnetOptions {
     host: args.host,
     apiPort: args.apiPort,
     gatewayPort: args.gatewayPort,
-    loss: args.loss,
+    likePublic: args.likePublic,
+    ...(args.loss === undefined ? {} : { loss: args.loss }),
     ...(args.nymApi === undefined ? {} : { nymApi: args.nymApi }),
     ...(args.data === undefined ? {} : { dataDirectory: expandedPath(args.data) }),
     ...(args.gateways === undefined ? {} : { gateways: args.gateways }),

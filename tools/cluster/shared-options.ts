@@ -19,6 +19,14 @@ export const jsonOption = {
   json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const
 
+export const likePublicOption = {
+  'like-public': {
+    type: 'boolean',
+    default: false,
+    describe: 'Simulate the public Nym network: a round trip of 470 ms, and 1.5 % loss each way',
+  },
+} as const
+
 /** Of a federation that is to be made. */
 export const foundingOptions = {
   'admission-bits': {

@@ -9,7 +9,7 @@ import { outliveReaders } from '../../node/cli/readers.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { clusterProgram } from './child-program.js'
 import { Cluster } from './cluster.js'
-import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
+import { ClusterError, type ExitCode, exitCodes, usageError } from './cluster-error.js'
 import { type ClusterPaths, shownPath } from './cluster-plan.js'
 import { isRecord } from './control-protocol.js'
 import { handedOn } from './handed-on.js'
@@ -21,11 +21,14 @@ import {
   foundingOptions,
   foundingWishes,
   jsonOption,
+  likePublicOption,
   pathsOf,
 } from './shared-options.js'
 import { data, talk, told } from './telling.js'
 import { untilOver } from './until-over.js'
 import { lineDisplay, tableDisplay, type UpDisplay } from './up-display.js'
+
+const nymHopDelayMs = 15
 
 const options = {
   ...dataOption,
@@ -41,16 +44,16 @@ const options = {
   },
   'mean-delay-ms': {
     type: 'number',
-    default: 15,
+    default: nymHopDelayMs,
     requiresArg: true,
     describe: 'Mean delay at each mix; 15 is what Nym uses',
   },
   loss: {
     type: 'number',
-    default: 0,
     requiresArg: true,
-    describe: 'Fraction of packets that each link of the mixnet loses, 0 to 1',
+    describe: 'Fraction of packets that each link loses, 0 to 0.5 [0, or 0.005 with --like-public]',
   },
+  ...likePublicOption,
   ...foundingOptions,
   ...jsonOption,
   detach: {
@@ -81,7 +84,7 @@ export const upCommand: CommandModule<object, UpArguments> = {
       .example('$0 up --nodes 7 --mirrors 1 --data big --detach', 'Run in the background')
       .epilogue(exitCodesText)
       .strict()
-      .group(['data', 'nodes', 'mirrors', 'mean-delay-ms', 'loss'], 'Cluster:')
+      .group(['data', 'nodes', 'mirrors', 'mean-delay-ms', 'loss', 'like-public'], 'Cluster:')
       .group(['admission-bits', 'quarantine-days', 'passphrase-file'], 'For a new federation:'),
   handler: (args) => told(() => (args.detach ? detach(args) : up(args))),
 }
@@ -89,12 +92,16 @@ export const upCommand: CommandModule<object, UpArguments> = {
 function checked(args: ArgumentsCamelCase<UpArguments>) {
   expectNumber(args.meanDelayMs, '--mean-delay-ms', { min: 0, max: 10_000, whole: false })
   expectNumber(args.loss, '--loss', { min: 0, max: lossMax, whole: false })
+  if (args.likePublic && args.meanDelayMs !== nymHopDelayMs) {
+    throw usageError("--mean-delay-ms does not work with --like-public, which uses Nym's default.")
+  }
   return {
     paths: pathsOf(args),
     founding: foundingWishes(args),
     wishes: { members: args.nodes, mirrors: args.mirrors },
     meanDelayMs: args.meanDelayMs,
     loss: args.loss,
+    likePublic: args.likePublic,
   }
 }
 
@@ -143,7 +150,7 @@ function tellReady(
   json: boolean,
   display: UpDisplay,
 ): void {
-  const { nodes, running, invite, mixnet, paths, dashboard, apiUrls } = cluster
+  const { nodes, running, invite, mixnet, paths, dashboard, apiUrls, mixnetKind } = cluster
   if (running.length === 0) {
     throw new ClusterError(
       `No node started. See the logs in ${shownPath(dirname(paths.log('node-1')))}.`,
@@ -154,7 +161,7 @@ function tellReady(
     const count = (role: string) => nodes.filter((node) => node.role === role).length
     const ready = { ready: true, pid: process.pid, data: paths.directory, invite }
     const counts = { nodes: count('member'), mirrors: count('mirror'), running: running.length }
-    const told = { apiUrl, apiUrls, countersUrl }
+    const told = { kind: mixnetKind, apiUrl, apiUrls, countersUrl }
     data(JSON.stringify({ ...ready, ...counts, mixnet: told, web, dashboard }))
     return
   }
@@ -163,7 +170,7 @@ function tellReady(
     [
       ...(web === undefined ? [] : [`Chat in your browser: ${web}`]),
       ...(dashboard === undefined ? [] : [`Dashboard of node-1: ${dashboard}`]),
-      `${running.length} of ${counted(nodes.length, 'node')} ${running.length === 1 ? 'runs' : 'run'} until Ctrl-C. Invite for clients of --mixnet local --mixnet-api ${apiUrls.join()}:`,
+      `${running.length} of ${counted(nodes.length, 'node')} ${running.length === 1 ? 'runs' : 'run'} until Ctrl-C. Invite for clients of --mixnet ${mixnetKind} --mixnet-api ${apiUrls.join()}:`,
       `  ${invite}`,
       `In another terminal: rookery-cluster status|kill|start|partition|heal|load --data ${shown}`,
     ].join('\n'),
@@ -217,6 +224,9 @@ function tellDetached(line: string, paths: ClusterPaths): void {
   data(String(ready.invite))
   const nodes = counted(Number(ready.running), 'node runs', 'nodes run')
   talk(`${nodes} in the background, in ${shown}, as process ${ready.pid}.`)
+  if (isRecord(ready.mixnet) && ready.mixnet.kind === 'nym') {
+    talk(`Options for clients: --mixnet nym --mixnet-api ${String(ready.mixnet.apiUrls)}`)
+  }
   const chat = `Chat in your browser: ${ready.web}`
   talk(ready.web === undefined ? `No chat page: see ${shownPath(paths.log('cluster'))}.` : chat)
   if (ready.dashboard !== undefined) talk(`Dashboard of node-1: ${ready.dashboard}`)
@@ -233,12 +243,13 @@ function codeOf(code: number | null): ExitCode {
 
 /** The same options, as they would be typed. */
 function argumentsOf(args: ArgumentsCamelCase<UpArguments>): string[] {
-  const given: readonly (readonly [string, string | number | undefined])[] = [
+  const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
     ['data', args.data],
     ['nodes', args.nodes],
     ['mirrors', args.mirrors],
     ['mean-delay-ms', args.meanDelayMs],
     ['loss', args.loss],
+    ['like-public', args.likePublic],
     ['admission-bits', args.admissionBits],
     ['quarantine-days', args.quarantineDays],
     ['passphrase-file', args.passphraseFile],

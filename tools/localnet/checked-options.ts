@@ -8,6 +8,7 @@ import {
   type LocalnetOptions,
   type TlsOptions,
 } from './options.js'
+import { instantProfile, publicProfile } from './profiles.js'
 
 /** An option that cannot be. */
 export class OptionError extends Error {
@@ -30,6 +31,8 @@ export interface CheckedOptions {
   readonly mixesPerLayer: number | undefined
   readonly meanDelayMs: number | undefined
   readonly loss: number
+  readonly linkMs: number
+  readonly accessMs: number
   readonly seed: string
   /** Undefined: until midnight UTC. */
   readonly bandwidthMs: number | undefined
@@ -44,8 +47,9 @@ const nodesOfAKindMax = 64
 
 /** @throws OptionError */
 export function checkOptions(options: LocalnetOptions): CheckedOptions {
-  const { loss = 0, meanDelayMs, host = '127.0.0.1', bandwidthSeconds } = options
-  const limits = { ...defaultLimits, ...options.limits }
+  const profile = options.likePublic ? publicProfile : instantProfile
+  const { loss = profile.loss, meanDelayMs, host = '127.0.0.1', bandwidthSeconds } = options
+  const limits = { ...defaultLimits, ...profile.limits, ...options.limits }
   if (!(loss >= 0 && loss < 1)) throw new OptionError('loss', 'must be a number from 0 to below 1')
   if (meanDelayMs !== undefined && !(meanDelayMs >= 0 && meanDelayMs <= limits.delayMsMax)) {
     throw new OptionError('meanDelayMs', `must be a number from 0 to ${limits.delayMsMax}`)
@@ -66,6 +70,8 @@ export function checkOptions(options: LocalnetOptions): CheckedOptions {
     mixesPerLayer: optionalCount('mixesPerLayer', options.mixesPerLayer),
     meanDelayMs,
     loss,
+    linkMs: profile.linkMs,
+    accessMs: profile.accessMs,
     seed: options.seed ?? randomBytes(8).toString('hex'),
     epochs: checkEpochs(options),
     tls: options.tls === undefined ? undefined : checkTls(options.tls),

@@ -15,6 +15,7 @@ import { ListenError, listen } from './network/listen.js'
 import { Router } from './network/router.js'
 import { seededRandom } from './network/seeded-random.js'
 import type { LocalnetOptions } from './options.js'
+import { openingRoundTrips } from './profiles.js'
 import {
   type GatewayNode,
   listNode,
@@ -95,6 +96,7 @@ async function startParts(
   const router = new Router({
     random: seededRandom(options.seed),
     loss: options.loss,
+    linkMs: options.linkMs,
     meanDelayMs: options.meanDelayMs,
     limits: options.limits,
   })
@@ -134,6 +136,7 @@ async function startParts(
     elsewhere: options.nymApi,
     announced: options.host === anyAddress ? announcedHost(options.host) : undefined,
     counters,
+    delayMs: openingRoundTrips * options.accessMs,
     isAway: () => nymApi.isAway,
     provoke: (request, response) => answerFaultRequest(request, response, controls),
     limits: options.limits,

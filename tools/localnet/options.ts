@@ -22,6 +22,8 @@ export interface LocalnetOptions {
   readonly meanDelayMs?: number
   /** Probability that a link between two nodes loses a packet, 0 to below 1; 0. A route has three links. */
   readonly loss?: number
+  /** Gives the links the delay of the public Nym network, and its loss unless `loss` is given. See `profiles.ts`. */
+  readonly likePublic?: boolean
   /** Of losses and delays; random when not given. */
   readonly seed?: string
   /** How long claimed bandwidth lasts, in seconds; without it until midnight UTC. */

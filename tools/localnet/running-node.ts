@@ -5,6 +5,7 @@ import type { ReachedBy } from './api/reached-by.js'
 import type { CheckedOptions } from './checked-options.js'
 import { Gateway } from './gateway/gateway.js'
 import type { GatewayStore } from './gateway/gateway-store.js'
+import type { GatewayTraffic } from './gateway/traffic-meter.js'
 import {
   type Clock,
   createCounters,
@@ -27,6 +28,7 @@ export interface NodeReport extends NodeCounts {
   readonly identity: string
   /** Gateways only. */
   readonly running?: boolean
+  readonly traffic?: GatewayTraffic
   readonly clients?: {
     readonly registered: number
     readonly connected: number
@@ -99,7 +101,7 @@ async function createGateway(
   const ownClock = () => clock() + own.aheadMs
   const onFault = () => counters.dropped('queue-fault')
   const store = await storage.openGatewayStore(state.id, ownClock, onFault)
-  const { limits, host, bandwidthMs, tls } = options
+  const { limits, host, bandwidthMs, accessMs, tls } = options
   const door = new Gateway({
     identity: state.signing,
     store,
@@ -110,6 +112,7 @@ async function createGateway(
     host,
     tls: tls?.context,
     bandwidthMs,
+    accessMs,
   })
   return { door, store, clock: own }
 }
@@ -122,6 +125,7 @@ export function reportNode({ state, counters, gateway }: RunningNode): NodeRepor
   return {
     ...common,
     running: gateway.door.isRunning(),
+    traffic: gateway.door.traffic.total(),
     clients: {
       registered: gateway.store.clientCount(),
       connected: gateway.door.connectedClients(),

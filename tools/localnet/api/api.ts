@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   crossOriginHeaders,
   type NetworkView,
@@ -21,6 +22,8 @@ export interface ApiParts {
   readonly elsewhere: readonly string[] | undefined
   /** The address that nodes tell that nym-api, if they listen on all. Whoever asks here gets the one that he asked at. */
   readonly announced: string | undefined
+  /** How long a document of nym-api takes. */
+  readonly delayMs: number
   /** The document behind /counters. */
   counters(): unknown
   /**
@@ -51,7 +54,7 @@ async function serve(
   request: IncomingMessage,
   response: ServerResponse,
   path: string,
-  { view, elsewhere, announced, counters }: ApiParts,
+  { view, elsewhere, announced, delayMs, counters }: ApiParts,
 ): Promise<void> {
   const document = documents.get(path)
   const isPost = request.method === 'POST' && document?.method === 'POST'
@@ -74,6 +77,7 @@ async function serve(
     sendJson(response, 404, { message: 'There is no such document.' }, crossOriginHeaders)
   } else {
     const body = isPost ? await readFields(request).catch(() => undefined) : undefined
+    if (delayMs > 0) await sleep(delayMs)
     if (elsewhere !== undefined) {
       const question = { path: `${document.path}?${query}`, method: document.method, body }
       const { status, answer } = (await askNymApi(elsewhere, question, relayed)) ?? noAnswer

@@ -43,13 +43,20 @@ export class Connection {
   #unwritten = { messages: 0, bytes: 0, sinceMs: 0 }
   #asked: { readonly payload: Buffer; answer(isThere: boolean): void } | undefined
 
-  /** @param socket the TCP connection below the websocket */
-  constructor(webSocket: WebSocket, socket: Socket, limits: ConnectionLimits) {
+  /**
+   * @param socket the TCP connection below the websocket
+   * @param accessMs the round trip to the client. Incoming messages bear all of it, which adds up to the same for every
+   *   exchange and for every packet from client to client.
+   */
+  constructor(webSocket: WebSocket, socket: Socket, limits: ConnectionLimits, accessMs: number) {
     this.#webSocket = webSocket
     this.#socket = socket
     this.#limits = limits
+    // Timers of the same length fire in the order in which they were set.
+    const delayed = (call: () => void): unknown =>
+      accessMs > 0 ? setTimeout(call, accessMs) : call()
     webSocket.on('message', (data: Buffer, isBinary: boolean) => {
-      this.#arrive({ type: isBinary ? 'binary' : 'text', data })
+      delayed(() => this.#arrive({ type: isBinary ? 'binary' : 'text', data }))
     })
     webSocket.on('ping', (data: Buffer) => {
       this.#owedPong = data
@@ -61,9 +68,11 @@ export class Connection {
       else this.#arrive({ type: 'pong', data })
     })
     webSocket.on('close', () => {
-      this.#isOver = true
       this.#asked?.answer(false)
-      this.#take?.({ type: 'end' })
+      delayed(() => {
+        this.#isOver = true
+        this.#take?.({ type: 'end' })
+      })
     })
   }
 

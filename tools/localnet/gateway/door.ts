@@ -17,6 +17,8 @@ export interface DoorOptions {
   readonly tls: SecureContext | undefined
   readonly limits: DoorLimits
   readonly counters: NodeCounters
+  /** How long a client waits for its websocket. */
+  readonly openingMs: number
   /** @param onAdmitted to be called when the client proved who it is */
   onConnection(webSocket: WebSocket, socket: Socket, onAdmitted: () => void): void
 }
@@ -39,7 +41,7 @@ export interface Door {
 
 /** @throws ListenError; then nothing is left open */
 export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<Door> {
-  const { host, tls, limits, counters, onConnection } = options
+  const { host, tls, limits, counters, openingMs, onConnection } = options
   const server = createServer({ maxHeaderSize: 8_192 }, (_request, response) => {
     response.writeHead(426, { connection: 'close', upgrade: 'websocket' })
     response.end('This is the websocket of a gateway.\n')
@@ -53,6 +55,10 @@ export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<
     maxPayload: limits.frameBytesMax,
     autoPong: false,
     clientTracking: false,
+    ...(openingMs > 0 && {
+      verifyClient: (_: unknown, accept: (isAccepted: boolean) => void) =>
+        void setTimeout(accept, openingMs, true),
+    }),
   })
   server.on('upgrade', (request, socket: Socket, head) => {
     socket.on('error', () => socket.destroy())

@@ -1,6 +1,7 @@
 import type { SecureContext } from 'node:tls'
 import type { Clock, NodeCounters } from '../network/counters.js'
 import type { Router, Transit } from '../network/router.js'
+import { openingRoundTrips } from '../profiles.js'
 import { splitFinalMessage } from '../protocol/final-message.js'
 import { NodeAddressError } from '../protocol/node-address.js'
 import { pushedMessageKind, sealFrame } from '../protocol/sealed-frame.js'
@@ -14,6 +15,7 @@ import { type Door, type DoorLimits, type DoorPorts, openDoor } from './door.js'
 import type { SessionLimits, SessionParts } from './gateway-parts.js'
 import type { GatewayStore } from './gateway-store.js'
 import { serveSession } from './session.js'
+import { TrafficMeter } from './traffic-meter.js'
 
 export interface GatewayLimits extends SessionLimits, DoorLimits {}
 
@@ -29,26 +31,31 @@ export interface GatewayOptions {
   readonly tls: SecureContext | undefined
   /** How long claimed bandwidth holds; until midnight UTC when undefined. */
   readonly bandwidthMs: number | undefined
+  /** The round trip to a client. */
+  readonly accessMs: number
 }
 
 const housekeepingMs = 2_000
 
 /** The door to the mixnet for clients: a websocket server, and where packets for them end. */
 export class Gateway {
+  readonly traffic = new TrafficMeter()
   readonly #parts: SessionParts
+  readonly #accessMs: number
   readonly #limits: GatewayLimits
   readonly #host: string
   readonly #tls: SecureContext | undefined
   #door: Door | undefined
   #housekeeping: NodeJS.Timeout | undefined
 
-  constructor({ host, tls, bandwidthMs, ...parts }: GatewayOptions) {
+  constructor({ host, tls, bandwidthMs, accessMs, ...parts }: GatewayOptions) {
     const { store, clock, limits } = parts
     const bandwidth = new BandwidthMeter(store, clock, bandwidthMs)
     this.#parts = { ...parts, clients: new ActiveClients(), bandwidth }
     this.#limits = limits
     this.#host = host
     this.#tls = tls
+    this.#accessMs = accessMs
   }
 
   isRunning(): boolean {
@@ -131,9 +138,12 @@ export class Gateway {
         tls: this.#tls,
         limits: this.#limits,
         counters,
-        onConnection(webSocket, socket, onAdmitted) {
+        openingMs: openingRoundTrips * this.#accessMs,
+        onConnection: (webSocket, socket, onAdmitted) => {
+          this.traffic.add(socket)
           webSocket.on('error', () => counters.dropped('bad-frame'))
-          void serveSession(new Connection(webSocket, socket, limits), parts, onAdmitted)
+          const connection = new Connection(webSocket, socket, limits, this.#accessMs)
+          void serveSession(connection, parts, onAdmitted)
         },
       },
       ports,

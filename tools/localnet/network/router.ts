@@ -37,6 +37,8 @@ export interface RouterOptions {
   readonly random: Random
   /** At the beginning. */
   readonly loss: number
+  /** The mean delay of a link. Each packet takes up to 30 % more or less. */
+  readonly linkMs?: number
   /** Given, each delay is drawn anew with this mean, whatever the sender asked for. */
   readonly meanDelayMs: number | undefined
   readonly limits: RouterLimits
@@ -80,16 +82,16 @@ export class Router {
     return true
   }
 
-  /** From a client to its first hop: no delay, no loss, but refused while the network is full. */
+  /** From a client to its first hop: no loss, but refused while the network is full. */
   inject(from: NodeCounters, port: number, transit: Transit): void {
     if (this.#isFull(transit)) from.dropped('overload')
     else this.acknowledge(from, port, transit)
   }
 
-  /** An ack from the gateway that opened its carrier: no delay, no loss. */
+  /** An ack from the gateway that opened its carrier: no loss. */
   acknowledge(from: NodeCounters, port: number, transit: Transit): void {
     const station = this.#admit(from, port, transit)
-    if (station !== undefined) this.#enqueue({ station, transit })
+    if (station !== undefined) this.#carry({ station, transit }, 0)
   }
 
   /** From node to node, over a link that may delay and lose. */
@@ -99,19 +101,7 @@ export class Router {
       return
     }
     const station = this.#admit(from, port, transit)
-    if (station === undefined) return
-    const item = { station, transit }
-    // Timers count whole milliseconds; rounding keeps the mean.
-    const wholeMs = Math.round(this.#delayMs(delayNs))
-    if (wholeMs === 0) {
-      this.#enqueue(item)
-      return
-    }
-    const timer = setTimeout(() => {
-      this.#timers.delete(timer)
-      this.#enqueue(item)
-    }, wholeMs)
-    this.#timers.add(timer)
+    if (station !== undefined) this.#carry({ station, transit }, this.#delayMs(delayNs))
   }
 
   inTransit(): { readonly packets: number; readonly bytes: number } {
@@ -153,6 +143,22 @@ export class Router {
     transit.origin?.entered(transit.packet.length)
     from.sent()
     return station
+  }
+
+  /** Delivers a packet after the delay of its mix and that of the link. */
+  #carry(item: Waiting, mixDelayMs: number): void {
+    const { linkMs = 0, random } = this.#options
+    // Timers count whole milliseconds; rounding keeps the mean.
+    const wholeMs = Math.round(mixDelayMs + (linkMs > 0 ? linkMs * (0.7 + 0.6 * random()) : 0))
+    if (wholeMs === 0) {
+      this.#enqueue(item)
+      return
+    }
+    const timer = setTimeout(() => {
+      this.#timers.delete(timer)
+      this.#enqueue(item)
+    }, wholeMs)
+    this.#timers.add(timer)
   }
 
   #enqueue(item: Waiting): void {

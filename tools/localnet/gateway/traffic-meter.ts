@@ -1,0 +1,33 @@
+import type { Socket } from 'node:net'
+
+/** What a gateway has exchanged with all its clients since its start. The bytes lack the headers of TCP and TLS. */
+export interface GatewayTraffic {
+  readonly connections: number
+  readonly receivedBytes: number
+  readonly sentBytes: number
+}
+
+export class TrafficMeter {
+  readonly #open = new Set<Socket>()
+  #closed: GatewayTraffic = { connections: 0, receivedBytes: 0, sentBytes: 0 }
+
+  add(socket: Socket): void {
+    this.#open.add(socket)
+    socket.once('close', () => {
+      this.#open.delete(socket)
+      this.#closed = withSocket(this.#closed, socket)
+    })
+  }
+
+  total(): GatewayTraffic {
+    return [...this.#open].reduce(withSocket, this.#closed)
+  }
+}
+
+function withSocket(traffic: GatewayTraffic, socket: Socket): GatewayTraffic {
+  return {
+    connections: traffic.connections + 1,
+    receivedBytes: traffic.receivedBytes + socket.bytesRead,
+    sentBytes: traffic.sentBytes + socket.bytesWritten,
+  }
+}
