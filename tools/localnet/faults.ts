@@ -28,6 +28,8 @@ export interface LocalnetFaults {
   keepEpochs(): void
   /** The part of the packets that each link loses from now on, 0 to below 1. */
   losePackets(part: number): void
+  /** Loses certain ones of the next packets for this gateway's clients, counted from 0 and without acks. For tests. */
+  loseDeliveries(gateway: number, positions: readonly number[]): void
   /** A mix goes away, as if its machine were down, or comes back. @throws RangeError for one that is not there */
   powerMix(mix: number, isOn: boolean): void
   /** nym-api is out of reach, and comes back at the same port. */
@@ -96,6 +98,10 @@ export function createFaults(parts: FaultParts): LocalnetFaults {
     losePackets(part) {
       if (!(part >= 0 && part < 1)) throw new RangeError('part must be a number from 0 to below 1')
       router.loss = part
+    },
+    loseDeliveries(index, positions) {
+      const { deliveries } = gatewayAt(index).gateway
+      deliveries.toLose = positions.map((position) => deliveries.count + position)
     },
     powerMix(index, isOn) {
       const power = mixes[index]?.power

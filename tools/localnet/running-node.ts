@@ -16,6 +16,7 @@ import type { Epochs } from './network/epochs.js'
 import { MixKeys } from './network/mix-keys.js'
 import { createNode } from './network/node.js'
 import type { Router, Transit } from './network/router.js'
+import { packetBytes } from './sphinx/constants.js'
 import type { FinalHop } from './sphinx/hop.js'
 import type { NodeState } from './store/network-state.js'
 import type { NetworkStorage } from './store/storage.js'
@@ -56,6 +57,8 @@ export interface RunningGateway {
   readonly store: GatewayStore
   /** How far its clock is off. */
   readonly clock: { aheadMs: number }
+  /** Counts the packets for its clients, apart from acks, and lists those that a fault loses. */
+  readonly deliveries: { count: number; toLose: readonly number[] }
 }
 
 export type GatewayNode = RunningNode & { readonly gateway: RunningGateway }
@@ -85,9 +88,13 @@ export async function startNode(
     return { state, counters, keys, listing, isRunning, power, gateway: undefined }
   }
   const gateway = await createGateway(state, counters, surroundings)
-  const { door } = gateway
+  const { door, deliveries } = gateway
   const isRunning = () => door.isRunning()
-  const deliver = (final: FinalHop, transit: Transit) => door.deliver(final, transit)
+  const deliver = (final: FinalHop, transit: Transit) => {
+    const isAck = transit.packet.length === packetBytes.ack
+    if (!isAck && deliveries.toLose.includes(deliveries.count++)) counters.dropped('lost')
+    else door.deliver(final, transit)
+  }
   router.attach(state.mixPort, createNode({ ...parts, isRunning, deliver }))
   return { state, counters, keys, listing, isRunning, gateway }
 }
@@ -114,7 +121,7 @@ async function createGateway(
     bandwidthMs,
     accessMs,
   })
-  return { door, store, clock: own }
+  return { door, store, clock: own, deliveries: { count: 0, toLose: [] } }
 }
 
 export function reportNode({ state, counters, gateway }: RunningNode): NodeReport {
