@@ -36,7 +36,9 @@ export const earlyFramesMax = 4_096
 export const earlyBytesMax = 64 * 1024 * 1024
 
 /**
- * SURBs that an answerer keeps per sender before it asks for more. docs/performance.md has the measurement.
+ * SURBs that an answerer keeps per sender before it asks for more. Clients send as few as two, so with a larger
+ * reserve each first answer would wait a further round trip. They bring spare blocks for long answers instead
+ * (client/core/requests/reply-blocks.ts). docs/performance.md has the measurement.
  */
 export const replySurbsKeptMinDefault = 1
 

@@ -15,6 +15,9 @@ const login: RequestBody = {
   signature: new Uint8Array(64),
 }
 const fetch = (bytesMax: number): RequestBody => ({ kind: 'fetch', after: 0, bytesMax })
+const take = (bytesMax: number): RequestBody => {
+  return { kind: 'take-piece', fileId: new Uint8Array(32), number: 0, bytesMax }
+}
 
 t.test('whoever is asked once gets one for the answer, and one to spare', async (t) => {
   const blocks = new ReplyBlocks()
@@ -26,11 +29,24 @@ t.test('whoever is asked once gets one for the answer, and one to spare', async 
 })
 
 t.test('a piece of a file comes back by as many as its bytes need', async (t) => {
-  const take = (bytesMax: number): RequestBody => {
-    return { kind: 'take-piece', fileId: new Uint8Array(32), number: 0, bytesMax }
-  }
-  t.equal(new ReplyBlocks().take('a', take(24_000)), 16)
-  t.equal(new ReplyBlocks().take('a', take(65_000)), 42, 'the largest as well')
+  t.equal(new ReplyBlocks().take('a', take(24_000)), 18)
+  t.equal(new ReplyBlocks().take('a', take(65_000)), 44, 'the largest as well')
+})
+
+t.test('pieces that are requested at once each bring their own blocks', async (t) => {
+  const blocks = new ReplyBlocks()
+  const piece = take(16 * replyPacketBytes)
+  t.strictSame([blocks.take('a', piece), blocks.take('a', piece)], [19, 16])
+  blocks.answered('a', 16 * replyPacketBytes)
+  blocks.release('a', piece)
+  t.equal(
+    blocks.take('a', piece),
+    17,
+    'one more makes up for a packet that the node may have repeated',
+  )
+  blocks.answered('a', 50)
+  blocks.release('a', piece)
+  t.equal(blocks.take('a', piece), 1, 'a piece that is not there yet leaves its blocks unused')
 })
 
 t.test('in a session, what was used is made up for, and no more', async (t) => {
@@ -69,6 +85,6 @@ t.test('a long answer brings its own, as many as fit one request', async (t) => 
   warm.answered('a', 100)
   t.equal(warm.take('a', fetch(12_800)), 1, 'a short page comes by those that are kept')
   warm.answered('a', 12_800)
-  t.equal(warm.take('a', fetch(65_000)), 39)
+  t.equal(warm.take('a', fetch(65_000)), 42)
   t.equal(new ReplyBlocks().take('a', fetch(1_000_000)), 44)
 })

@@ -121,6 +121,7 @@ export class Exchange {
       }
       throw error
     } finally {
+      this.#replyBlocks.release(address, body)
       this.#waiting.delete(key)
     }
   }

@@ -9,6 +9,17 @@ import type { RequestBody } from '../../../proto/requests/requests.js'
 /** Three fill a packet: thirteen packets with one request are enough. */
 const mostBlocks = 44
 
+/**
+ * A node repeats each lost packet with a further block, and it may use its last one for that. It then cannot ask for more, and
+ * the answer waits until we repeat the request. So long answers get more spare blocks than short ones.
+ */
+const spareBlocks = { short: 1, long: 3 }
+/**
+ * We cannot see those repeats, so the estimate assumes this share of them in answers of several packets. It is twice what the
+ * public network causes by losing packets and acks.
+ */
+const repeatedShare = 1 / 16
+
 /** Packets of an answer that is longer than one. */
 const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
   hello: 8,
@@ -30,6 +41,8 @@ const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
 /** By address: what a node has left of ours, by estimate. A node that has fewer asks our carrier for more. */
 export class ReplyBlocks {
   readonly #left = new Map<string, number>()
+  /** The part of them that requested pieces will use. The next request cannot count on those. */
+  readonly #reserved = new Map<string, number>()
 
   /** Counts what it gives. */
   take(address: string, body: RequestBody): number {
@@ -37,16 +50,26 @@ export class ReplyBlocks {
     const left = body.kind === 'login' ? 0 : (this.#left.get(address) ?? 0)
     const answer = packetsOfAnswer(body)
     const kept = isOfSession[body.kind] ? Math.max(answer, replyBlocksKept) : answer
-    // One more, by which what gets lost of the answer is repeated.
-    const blocks = Math.min(mostBlocks, Math.max(1, kept + 1 - left))
+    const needed = Math.max(kept + spareBlocks.short, isLong(body) ? answer + spareBlocks.long : 0)
+    const reserved = this.#reserved.get(address) ?? 0
+    const blocks = Math.min(mostBlocks, Math.max(1, Math.round(needed + reserved - left)))
     this.#left.set(address, left + blocks)
+    if (body.kind === 'take-piece') this.#reserved.set(address, reserved + answer)
     return blocks
+  }
+
+  /** Call this once for each `take`, when the request has been answered or given up. */
+  release(address: string, body: RequestBody): void {
+    if (body.kind !== 'take-piece') return
+    this.#reserved.set(address, (this.#reserved.get(address) ?? 0) - packetsOfAnswer(body))
   }
 
   /** A node has answered. */
   answered(address: string, bytes: number): void {
     const left = this.#left.get(address)
-    if (left !== undefined) this.#left.set(address, Math.max(0, left - replyPackets(bytes)))
+    const packets = replyPackets(bytes)
+    const used = packets > 1 ? packets * (1 + repeatedShare) : packets
+    if (left !== undefined) this.#left.set(address, Math.max(0, left - used))
   }
 
   /** Some node has sent something by itself; nobody knows which. */
@@ -55,7 +78,10 @@ export class ReplyBlocks {
   }
 }
 
+function isLong(body: RequestBody): body is Extract<RequestBody, { kind: 'fetch' | 'take-piece' }> {
+  return body.kind === 'fetch' || body.kind === 'take-piece'
+}
+
 function packetsOfAnswer(body: RequestBody): number {
-  if (body.kind === 'fetch' || body.kind === 'take-piece') return replyPackets(body.bytesMax)
-  return answerPackets[body.kind] ?? 1
+  return isLong(body) ? replyPackets(body.bytesMax) : (answerPackets[body.kind] ?? 1)
 }

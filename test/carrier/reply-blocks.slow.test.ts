@@ -1,0 +1,123 @@
+/** Answers by reply blocks, with Nym's SDK at both ends and a node's settings, while chosen packets are lost. */
+import { randomBytes } from 'node:crypto'
+import t, { type Test } from 'tap'
+import { systemClock } from '../../client/core/ports.js'
+import { Exchange } from '../../client/core/requests/exchange.js'
+import { RoundTrips } from '../../client/core/requests/round-trips.js'
+import { deadlineIn } from '../../client/core/waiting.js'
+import { sealedPieceBytes } from '../../client/messaging/files/sealed-pieces.js'
+import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import { openCarrier } from '../../client/mixnet/open-carrier.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import {
+  decodeRequest,
+  encodeRequest,
+  encodeResponse,
+  type RequestBody,
+} from '../../proto/requests/requests.js'
+import { startLocalnet } from '../../tools/localnet/index.js'
+import { until } from '../support/until.js'
+import { Inbox } from './inbox.js'
+
+const [nodeGateway, askerGateway] = [0, 1]
+const piece = new Uint8Array(randomBytes(sealedPieceBytes))
+const piecePackets = 16
+/** No request is repeated in this time. */
+const neverMs = 600_000
+
+const takePiece = (number: number): RequestBody => ({
+  kind: 'take-piece',
+  fileId: new Uint8Array(32),
+  number,
+  bytesMax: sealedPieceBytes,
+})
+
+/** Starts a mixnet, and a node's carrier that answers a request for a piece with one, and any other with one packet. */
+async function startAnswerer(t: Test, ackPatienceMs: number) {
+  const net = await startLocalnet({ mixesPerLayer: 1 })
+  t.teardown(() => net.close())
+  const open = async (gateway: number, events: CarrierEvents) => {
+    const preferredGateway = net.gateways[gateway]?.identity ?? ''
+    const { apiUrl } = net
+    const carrier = await openCarrier(
+      { kind: 'local', apiUrl, preferredGateway, ackPatienceMs },
+      events,
+    )
+    t.teardown(() => carrier.close())
+    return carrier
+  }
+  const node = await open(nodeGateway, {
+    onFrame({ bytes, senderTag }) {
+      const { id, body } = decodeRequest(bytes)
+      const answer = { kind: 'take-piece', ...(body.kind === 'take-piece' && { piece }) } as const
+      if (senderTag) void node.reply(senderTag, encodeResponse({ requestId: id, body: answer }))
+    },
+  })
+  const gateway = (index: number) => net.counters().nodes.filter((one) => one.clients)[index]
+  return {
+    net,
+    address: node.address,
+    openAsker: (events: CarrierEvents) => open(askerGateway, events),
+    lost: () => gateway(askerGateway)?.dropped.lost ?? 0,
+    arrivedAtNode: () => gateway(nodeGateway)?.receivedTotal ?? 0,
+  }
+}
+
+t.test('two pieces at once survive three lost packets without a repeat', async (t) => {
+  const { net, address, openAsker, lost } = await startAnswerer(t, 5_000)
+  const { signal } = new AbortController()
+  const exchange = await Exchange.open(
+    {
+      openCarrier: openAsker,
+      random: (length) => new Uint8Array(randomBytes(length)),
+      clock: systemClock,
+      roundTrips: new RoundTrips({ firstMs: neverMs, factor: 1, longestMs: neverMs }),
+      onUnasked() {},
+      onForeign() {},
+      onRepeat: () => t.fail('a request is repeated'),
+    },
+    signal,
+  )
+  const ask = (number: number) =>
+    exchange.ask(address, takePiece(number), deadlineIn(systemClock, 45_000))
+  net.faults.loseDeliveries(askerGateway, [piecePackets - 1])
+  const first = ask(0)
+  await until(() => lost() === 1)
+  // If the second request brought no blocks of its own, the node's request for more would be one of these two packets.
+  net.faults.loseDeliveries(askerGateway, [0, 1])
+  const answers = await Promise.all([first, ask(1)])
+  const pieces = answers.map(
+    ({ body }) => body.kind === 'take-piece' && body.piece && bytesToHex(body.piece),
+  )
+  t.strictSame(pieces, [bytesToHex(piece), bytesToHex(piece)])
+  t.equal(lost(), 3)
+})
+
+t.test(
+  'the repeated request of a released client frees an answer that has no blocks left',
+  async (t) => {
+    const { net, address, openAsker, lost } = await startAnswerer(t, neverMs)
+    const inbox = new Inbox()
+    const asker = await openAsker(inbox)
+    const request = encodeRequest({ id: new Uint8Array(16), body: takePiece(0) })
+    // Such a client sends one block for the second of two pieces. The node uses it to ask for more, and that is lost.
+    net.faults.loseDeliveries(askerGateway, [0])
+    await asker.send(address, request, 1)
+    await until(() => lost() === 1)
+    await asker.send(address, request, 1)
+    await t.resolves(inbox.frame(({ bytes }) => bytes.length > piece.length, 'the piece'))
+  },
+)
+
+t.test('a short request with two blocks causes no request for more', async (t) => {
+  const { address, openAsker, arrivedAtNode } = await startAnswerer(t, neverMs)
+  const inbox = new Inbox()
+  const asker = await openAsker(inbox)
+  const lookup = { kind: 'lookup', name: 'alice', more: [] } as const
+  for (const [i, blocks] of [2, 1, 1].entries()) {
+    await asker.send(address, encodeRequest({ id: new Uint8Array(16), body: lookup }), blocks)
+    await inbox.until(() => inbox.frames.length > i, 'an answer')
+  }
+  await until(() => arrivedAtNode() >= 6)
+  t.equal(arrivedAtNode(), 6, 'the node gets three requests and the acks of three answers')
+})
