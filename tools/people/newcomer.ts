@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 
-const program = fileURLToPath(new URL('../../client/cli/main.js', import.meta.url))
+const currentProgram = fileURLToPath(new URL('../../client/cli/main.js', import.meta.url))
 
 export interface NewcomerOptions {
   readonly name: string
@@ -13,6 +13,10 @@ export interface NewcomerOptions {
   readonly folder: string
   readonly invite: string
   readonly apiUrl: string | readonly string[]
+  /** `local` unless given. */
+  readonly mixnetKind?: 'nym' | 'local'
+  /** The file of `rookery`, if she runs another version. */
+  readonly program?: string
   readonly signal?: AbortSignal
 }
 
@@ -36,7 +40,15 @@ export interface Newcomer {
 
 /** Makes her home: `rookery init`. */
 export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> {
-  const { name, folder, invite, apiUrl, signal } = options
+  const {
+    name,
+    folder,
+    invite,
+    apiUrl,
+    signal,
+    mixnetKind = 'local',
+    program = currentProgram,
+  } = options
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   const passphraseFile = join(folder, 'passphrase')
   writeFileSync(passphraseFile, `the passphrase of ${name}\n`, { mode: 0o600 })
@@ -69,7 +81,16 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
     },
   }
   await newcomer.expect(
-    ...([0, 'init', '--invite', invite, '--mixnet', 'local', '--mixnet-api', `${apiUrl}`] as const),
+    ...([
+      0,
+      'init',
+      '--invite',
+      invite,
+      '--mixnet',
+      mixnetKind,
+      '--mixnet-api',
+      `${apiUrl}`,
+    ] as const),
   )
   return newcomer
 }

@@ -1,0 +1,49 @@
+/** Installs released versions from test/fixtures, so that tests and benchmarks can run them beside the current build. */
+import { execFile } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { join } from 'node:path'
+import process from 'node:process'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+
+export type ReleasedCommit = '2cf1d87' | 'f24a687'
+
+/** Imports a module of a version. @param path relative to `dist` */
+export function importFrom<Module>(
+  { folder }: { readonly folder: string },
+  path: string,
+): Promise<Module> {
+  return import(pathToFileURL(join(folder, 'dist', path)).href)
+}
+
+/** Installs a version with its own dependencies, and caches it for later runs. Returns the folder that contains its `dist`. */
+export async function installRelease(commit: ReleasedCommit): Promise<string> {
+  const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rookery')
+  const installation = join(cache, `test-version-${commit}`)
+  const folder = join(installation, 'node_modules/rookery')
+  if (existsSync(folder)) return folder
+  mkdirSync(cache, { recursive: true })
+  // The folder gets its final name only when the installation is complete.
+  const unfinished = mkdtempSync(`${installation}-`)
+  writeFileSync(join(unfinished, 'package.json'), '{ "private": true }')
+  const archive = new URL(`../../../test/fixtures/rookery-${commit}.tgz`, import.meta.url)
+  const args = ['install', '--no-fund', '--no-audit', '--ignore-scripts', '--prefer-offline']
+  const script = process.env.npm_execpath
+  const [command, first] = script ? [process.execPath, [script]] : ['npm', []]
+  await promisify(execFile)(command, [...first, ...args, fileURLToPath(archive)], {
+    cwd: unfinished,
+  })
+  moveIntoPlace(unfinished, installation)
+  return folder
+}
+
+/** Another process may have installed the same version in the meantime. */
+function moveIntoPlace(unfinished: string, installation: string): void {
+  try {
+    renameSync(unfinished, installation)
+  } catch (error) {
+    if (!existsSync(installation)) throw error
+    rmSync(unfinished, { recursive: true })
+  }
+}
