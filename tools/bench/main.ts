@@ -19,6 +19,7 @@ import { benchNode } from './node.js'
 import { benchNymchat } from './nymchat.js'
 import { benchOrbitDb } from './orbitdb.js'
 import { benchOutage } from './outage.js'
+import { benchPublic, publicParts } from './public/index.js'
 import { benchRules } from './rules.js'
 import { benchService } from './service.js'
 import { benchSphinx } from './sphinx.js'
@@ -37,6 +38,7 @@ const sections = {
   mail: benchMail,
   files: benchFiles,
   outage: benchOutage,
+  public: benchPublic,
   web: benchWeb,
   dashboard: benchDashboard,
   cluster: benchCluster,
@@ -60,6 +62,12 @@ const options = await yargs(hideBin(process.argv))
     type: 'boolean',
     default: false,
     describe: 'In growth, also store five million names: 15 minutes more, and 8 GB of disk',
+  })
+  .option('part', {
+    type: 'string',
+    array: true,
+    choices: publicParts,
+    describe: 'In public, measure only these parts',
   })
   .strictOptions()
   .version(false)

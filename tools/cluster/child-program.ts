@@ -23,6 +23,8 @@ const withParent = new URL('../../../tools/with-parent.mjs', import.meta.url).hr
 
 export interface ChildOptions {
   readonly program: keyof typeof programs
+  /** Runs this file in place of the program's own, such as that of another version. */
+  readonly entry?: string
   readonly args: readonly string[]
   /** Everything that the child says, appended. */
   readonly logFile: string
@@ -60,11 +62,13 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
   const { program, logFile, readyMsMax = 60_000, stopMsMax = 15_000, signal } = options
   signal?.throwIfAborted()
   const { args, stdio, give } = handedOn(options.args)
+  const own = programs[program]
+  const command = options.entry === undefined ? own : [...own.slice(0, -1), options.entry]
   const log = openSync(logFile, 'a')
   // A process group of its own: Ctrl-C reaches the launcher alone, which ends its children in order.
   const child = spawn(
     process.execPath,
-    [`--import=${withParent}`, ...programs[program], ...args],
+    [`--import=${withParent}`, ...command, ...args],
     // Nothing is written to its stdin: it is open for as long as this process lives.
     { stdio: ['pipe', 'pipe', 'pipe', ...stdio], detached: true },
   )

@@ -1,0 +1,45 @@
+/** One `rookery send` to a contact, from the start of its process to its end. */
+import { join } from 'node:path'
+import { openNewcomer } from '../../people/newcomer.js'
+import { quantile, type Row } from '../measure.js'
+import { compare, rowsOf, type Setting } from './comparison.js'
+import { gateways, type Network, type Version } from './network.js'
+import { startUser } from './user.js'
+
+const runs = 3
+
+export async function benchCommand(setting: Setting): Promise<Row[]> {
+  const contact = await startUser(setting.network, setting.current, gateways.shared, 'save-data')
+  await contact.close()
+  const row = rowsOf(
+    await compare(setting, (network, version) => measure(network, version, contact.name)),
+  )
+  return [
+    row('One `rookery send` to a contact', 'requests', 'requests', 8),
+    row('  the same, p50', 'seconds', 's', 4),
+  ]
+}
+
+async function measure(network: Network, version: Version, contact: string) {
+  const { invite, apiUrl } = network
+  const name = network.newName()
+  const user = await openNewcomer({
+    name,
+    invite,
+    apiUrl,
+    folder: join(network.folder, name),
+    mixnetKind: 'nym',
+    program: join(version.folder, 'dist/client/cli/main.js'),
+  })
+  await user.expect(0, 'register', name)
+  await user.expect(0, 'send', contact, 'We have met.')
+  const seconds: number[] = []
+  const requests: number[] = []
+  for (let run = 0; run < runs; run++) {
+    const before = await network.requests()
+    seconds.push((await user.expect(0, 'send', contact, 'Hello')).ms / 1_000)
+    requests.push((await network.requests()) - before)
+  }
+  // The nodes also count repeats, and the pings of other users. The lowest count has the fewest of those.
+  return { requests: Math.min(...requests), seconds: quantile(seconds, 0.5) }
+}

@@ -1,0 +1,38 @@
+/** The memory of a user who has just written to 30 people. */
+import { openRookery } from '../../../client/library/index.js'
+import { type Row, throughput, timed } from '../measure.js'
+import { compare, rowsOf, type Setting } from './comparison.js'
+import { connectionsMin, gateways, type Network } from './network.js'
+import { startUser } from './user.js'
+
+const contacts = 30
+const registeredAtOnce = 10
+const sendingMsMax = 60_000
+
+export async function benchContacts(setting: Setting): Promise<Row[]> {
+  const names = Array.from({ length: contacts }, setting.network.newName)
+  await throughput(contacts, registeredAtOnce, (i) => register(setting.network, names[i] ?? ''))
+  const figures = await compare(setting, async (network, version) => {
+    const user = await startUser(network, version, gateways.user)
+    const { ms, value: stored } = await timed(user.call('sendToEach', names, sendingMsMax))
+    const { memoryBytes, connections, downloads } = await user.usage()
+    await user.close()
+    return { megabytes: memoryBytes / 1e6, seconds: ms / 1_000, stored, connections, downloads }
+  })
+  const row = rowsOf(figures)
+  return [
+    row(`Memory with ${contacts} contacts`, 'megabytes', 'MB', 220),
+    row('  a first message to each at once', 'seconds', 's'),
+    row(`  stored within ${sendingMsMax / 1_000} s`, 'stored', 'messages'),
+    row('  gateway connections', 'connections', 'connections', connectionsMin),
+    row('  downloads of the directory', 'downloads', 'downloads', 1),
+  ]
+}
+
+async function register({ invite, apiUrl, gateway }: Network, name: string): Promise<void> {
+  const preferredGateway = gateway(gateways.shared)
+  const mixnet = { kind: 'nym', apiUrl, preferredGateway, trafficMode: 'save-data' } as const
+  const rookery = await openRookery({ memory: true, invite, mixnet, timeoutMs: 180_000 })
+  await rookery.register(name)
+  await rookery.close()
+}

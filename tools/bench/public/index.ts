@@ -1,0 +1,57 @@
+/** What users get on the public network: clients with their public defaults behind its delay and loss, beside f24a687. */
+import process from 'node:process'
+import { fileURLToPath } from 'node:url'
+import { installRelease } from '../../release/installed-release.js'
+import type { Row } from '../measure.js'
+import { temporaryFolder } from '../temporary-folder.js'
+import { benchCapacity } from './capacity.js'
+import { benchCommand } from './command.js'
+import { compare } from './comparison.js'
+import { benchContacts } from './contacts.js'
+import { conversationRows, measureConversation } from './conversation.js'
+import { startNetwork } from './network.js'
+import { benchTraffic } from './traffic.js'
+
+export const publicParts = ['traffic', 'conversation', 'command', 'contacts', 'capacity'] as const
+type Part = (typeof publicParts)[number]
+
+export async function benchPublic({
+  part: chosen = publicParts,
+}: {
+  readonly part?: readonly Part[] | undefined
+}): Promise<Row[]> {
+  const current = {
+    name: 'current',
+    folder: fileURLToPath(new URL('../../../..', import.meta.url)),
+  }
+  const release = { name: 'f24a687', folder: await installRelease('f24a687') }
+  const folder = temporaryFolder()
+  const network = await startNetwork(folder.path)
+  const setting = { network, current, release }
+  const startedMs = performance.now()
+  const begins = (part: Part): boolean => {
+    // The capacity is derived from what a message costs.
+    const isRun = chosen.includes(part) || (part === 'conversation' && chosen.includes('capacity'))
+    if (isRun)
+      process.stderr.write(
+        `  ${part}, after ${Math.round((performance.now() - startedMs) / 1_000)} s …\n`,
+      )
+    return isRun
+  }
+  try {
+    const traffic = begins('traffic') ? await benchTraffic(setting) : undefined
+    const conversation = begins('conversation')
+      ? await compare(setting, measureConversation)
+      : undefined
+    return [
+      ...(conversation ? conversationRows(conversation) : []),
+      ...(begins('command') ? await benchCommand(setting) : []),
+      ...(begins('contacts') ? await benchContacts(setting) : []),
+      ...((await traffic?.rows) ?? []),
+      ...(conversation && begins('capacity') ? await benchCapacity(setting, conversation) : []),
+    ]
+  } finally {
+    await network.close()
+    folder.remove()
+  }
+}

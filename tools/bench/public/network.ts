@@ -1,0 +1,94 @@
+/** A mixnet with the public network's delay and loss, and four current nodes on it. */
+import { join } from 'node:path'
+import { defaultPolicy } from '../../../node/membership/default-policy.js'
+import { foundFederation } from '../../../node/membership/found-federation.js'
+import { formatInvite, parseInvite } from '../../../proto/invites/invite.js'
+import { type ChildProgram, startProgram } from '../../cluster/child-program.js'
+import { freePorts } from '../../cluster/free-ports.js'
+import { askStatus, isWell } from '../../cluster/node-facts.js'
+import type { GatewayTraffic } from '../../localnet/gateway/traffic-meter.js'
+import type { LocalnetCounters } from '../../localnet/index.js'
+import { until } from '../cluster-processes.js'
+import { startMixnetProcess } from '../mixnet-process.js'
+
+export interface Version {
+  readonly name: string
+  /** Contains its `dist`. */
+  readonly folder: string
+}
+
+/** Nodes and everybody who is not measured share the first gateway. Each measured user has one alone. */
+export const gateways = { shared: 0, user: 1, balanced: 2, 'save-data': 3, maximum: 4 } as const
+
+/** A new Nym client opens one connection to register with its gateway, and then the one that it keeps. */
+export const connectionsMin = 2
+
+const members = 4
+
+export type Network = Awaited<ReturnType<typeof startNetwork>>
+
+export async function startNetwork(folder: string) {
+  const mixnet = await startMixnetProcess(
+    '--like-public',
+    '--gateways',
+    `${Object.keys(gateways).length}`,
+  )
+  const { apiUrl } = mixnet
+  const gateway = (index: number): string => mixnet.gateways[index]?.identity ?? ''
+  const startNode = (
+    data: string,
+    args: readonly string[],
+    version?: Version,
+  ): Promise<ChildProgram> =>
+    startProgram({
+      program: 'rookery-node',
+      ...(version && { entry: join(version.folder, 'dist/node/main.js') }),
+      args: [
+        ...['start', '--json', '--data', data, '--mixnet', 'nym', '--mixnet-api', apiUrl],
+        ...['--gateway', gateway(gateways.shared), ...args],
+      ],
+      logFile: `${data}.log`,
+      readyMsMax: 120_000,
+    })
+  const addresses = (await freePorts(members)).map((port) => [`/ip4/127.0.0.1/tcp/${port}`])
+  const directories = addresses.map((_, i) => join(folder, `node-${i + 1}`))
+  foundFederation({ directories, addresses, policy: { ...defaultPolicy, admissionBits: 0 } })
+  const nodes = await Promise.all(
+    directories.map((data, i) => startNode(data, ['--listen', `${addresses[i]}`])),
+  )
+  const statuses = () => Promise.all(directories.map(askStatus))
+  await until(
+    async () => (await statuses()).every((status) => isWell({ state: 'running', status })),
+    { everyMs: 250 },
+  )
+  const { federationId } = parseInvite(String(nodes[0]?.ready.invite))
+  let names = 0
+  return {
+    folder,
+    apiUrl,
+    invite: formatInvite({
+      federationId,
+      addresses: nodes.map(({ ready }) => String(ready.address)),
+    }),
+    gateway,
+    startNode,
+    newName: (): string => `user-${++names}`,
+    async traffic(index: number): Promise<GatewayTraffic> {
+      const counters = (await (
+        await fetch(new URL('/counters', apiUrl))
+      ).json()) as LocalnetCounters
+      const traffic = counters.nodes.find(({ identity }) => identity === gateway(index))?.traffic
+      if (traffic === undefined) throw new RangeError(`There is no gateway ${index}.`)
+      return traffic
+    },
+    /** Returns how many requests the nodes have received together. */
+    async requests(): Promise<number> {
+      const counts = (await statuses()).map((status) => status?.requests as { requests: number })
+      return counts.reduce((sum, { requests }) => sum + requests, 0)
+    },
+    async close(): Promise<void> {
+      await Promise.all(nodes.map((node) => node.stop()))
+      await mixnet.stop()
+    },
+  }
+}

@@ -1,0 +1,89 @@
+/** The data that each traffic mode exchanges with the gateway, up and down, and its processor time. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { TrafficControl } from '../../../client/mixnet/traffic-modes.js'
+import type { Row } from '../measure.js'
+import { rowsOf, type Setting } from './comparison.js'
+import { gateways } from './network.js'
+import { startUser, type User } from './user.js'
+
+/** A user writes five messages a minute. */
+const inUse = { messages: 3, everyMs: 12_000 }
+/** One round of the slowest regular request, the fetch. */
+const untouchedMs = 120_000
+/** Maximum and f24a687 never slow down, so a short sample is enough. */
+const fullRateMs = 10_000
+
+/**
+ * Resolves when the modes that keep the processor busy are measured. The others then stay untouched for three minutes, which
+ * disturbs no other measurement, and `rows` resolves after that.
+ */
+export async function benchTraffic({
+  network,
+  current,
+  release,
+}: Setting): Promise<{ readonly rows: Promise<Row[]> }> {
+  const contact = await startUser(network, current, gateways.shared, 'save-data')
+  await contact.close()
+  const users = await Promise.all([
+    startUser(network, current, gateways.balanced, 'balanced'),
+    startUser(network, current, gateways['save-data'], 'save-data'),
+    startUser(network, current, gateways.maximum, 'maximum'),
+    startUser(network, release, gateways.user),
+  ])
+  await Promise.all(users.map((user) => user.call('send', contact.name)))
+  const idleAfterMs = new TrafficControl('balanced').pace?.idle?.afterMs ?? 0
+  const measure = async (user: User, waitMs: number, sampleMs: number) => {
+    const used = await ratesDuring(user, () => write(user, contact.name))
+    await sleep(waitMs)
+    const untouched = await ratesDuring(user, () => sleep(sampleMs))
+    await user.close()
+    return {
+      inUse: used.megabytesPerMinute,
+      untouched: untouched.megabytesPerMinute * 60,
+      processor: untouched.processorPercent,
+    }
+  }
+  const slow = Promise.all([
+    measure(users[0], idleAfterMs, untouchedMs),
+    measure(users[1], idleAfterMs, untouchedMs),
+  ])
+  const [maximum, released] = await Promise.all([
+    measure(users[2], 0, fullRateMs),
+    measure(users[3], 0, fullRateMs),
+  ])
+  const rowsOfMode = (
+    mode: string,
+    figures: typeof maximum,
+    ...atMost: (number | undefined)[]
+  ): Row[] => {
+    const row = rowsOf({ current: figures, release: released })
+    return [
+      row(`${mode}: data in use`, 'inUse', 'MB a minute', atMost[0]),
+      row('  untouched', 'untouched', 'MB an hour', atMost[1]),
+      row('  processor time, untouched', 'processor', '% of a core', atMost[2]),
+    ]
+  }
+  return {
+    rows: slow.then(([balanced, saveData]) => [
+      ...rowsOfMode('Balanced', balanced, 1.2, 10, 2),
+      ...rowsOfMode('Save data', saveData),
+      ...rowsOfMode('Maximum', maximum),
+    ]),
+  }
+}
+
+async function write(user: User, to: string): Promise<void> {
+  for (let i = 0; i < inUse.messages; i++)
+    await Promise.all([user.call('send', to), sleep(inUse.everyMs)])
+}
+
+async function ratesDuring(user: User, work: () => Promise<void>) {
+  const before = await user.usage()
+  await work()
+  const after = await user.usage()
+  const ms = after.atMs - before.atMs
+  return {
+    megabytesPerMinute: ((after.bytes - before.bytes) / 1e6) * (60_000 / ms),
+    processorPercent: (100 * (after.processorMs - before.processorMs)) / ms,
+  }
+}
