@@ -1,5 +1,5 @@
 /** What the links of a network do to packets, apart from the delays that senders ask of the mixes. */
-import type { LocalnetLimits } from './options.js'
+import type { SessionLimits } from './gateway/gateway-parts.js'
 
 export interface Profile {
   /** The mean delay of a link between two nodes. */
@@ -8,7 +8,7 @@ export interface Profile {
   readonly accessMs: number
   /** The default of the option `loss`. */
   readonly loss: number
-  readonly limits: Partial<LocalnetLimits>
+  readonly limits: Partial<SessionLimits>
 }
 
 export const instantProfile: Profile = { linkMs: 0, accessMs: 0, loss: 0, limits: {} }
