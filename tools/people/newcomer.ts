@@ -15,6 +15,8 @@ export interface NewcomerOptions {
   readonly apiUrl: string | readonly string[]
   /** `local` unless given. */
   readonly mixnetKind?: 'nym' | 'local'
+  /** The key of her gateway. */
+  readonly gateway?: string
   /** The file of `rookery`, if she runs another version. */
   readonly program?: string
   readonly signal?: AbortSignal
@@ -91,6 +93,7 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
       '--mixnet-api',
       `${apiUrl}`,
     ] as const),
+    ...(options.gateway === undefined ? [] : ['--gateway', options.gateway]),
   )
   return newcomer
 }

@@ -29,6 +29,7 @@ async function measure(network: Network, version: Version, contact: string) {
     apiUrl,
     folder: join(network.folder, name),
     mixnetKind: 'nym',
+    gateway: network.gateway(gateways.shared),
     program: join(version.folder, 'dist/client/cli/main.js'),
   })
   await user.expect(0, 'register', name)
