@@ -5,6 +5,7 @@ import type { ReachedBy } from './api/reached-by.js'
 import type { CheckedOptions } from './checked-options.js'
 import { Gateway } from './gateway/gateway.js'
 import type { GatewayStore } from './gateway/gateway-store.js'
+import type { GatewayTraffic } from './gateway/traffic-meter.js'
 import {
   type Clock,
   createCounters,
@@ -15,6 +16,7 @@ import type { Epochs } from './network/epochs.js'
 import { MixKeys } from './network/mix-keys.js'
 import { createNode } from './network/node.js'
 import type { Router, Transit } from './network/router.js'
+import { packetBytes } from './sphinx/constants.js'
 import type { FinalHop } from './sphinx/hop.js'
 import type { NodeState } from './store/network-state.js'
 import type { NetworkStorage } from './store/storage.js'
@@ -27,6 +29,7 @@ export interface NodeReport extends NodeCounts {
   readonly identity: string
   /** Gateways only. */
   readonly running?: boolean
+  readonly traffic?: GatewayTraffic
   readonly clients?: {
     readonly registered: number
     readonly connected: number
@@ -54,6 +57,8 @@ export interface RunningGateway {
   readonly store: GatewayStore
   /** How far its clock is off. */
   readonly clock: { aheadMs: number }
+  /** Counts the packets for its clients, apart from acks, and lists those that a fault loses. */
+  readonly deliveries: { count: number; toLose: readonly number[] }
 }
 
 export type GatewayNode = RunningNode & { readonly gateway: RunningGateway }
@@ -83,9 +88,13 @@ export async function startNode(
     return { state, counters, keys, listing, isRunning, power, gateway: undefined }
   }
   const gateway = await createGateway(state, counters, surroundings)
-  const { door } = gateway
+  const { door, deliveries } = gateway
   const isRunning = () => door.isRunning()
-  const deliver = (final: FinalHop, transit: Transit) => door.deliver(final, transit)
+  const deliver = (final: FinalHop, transit: Transit) => {
+    const isAck = transit.packet.length === packetBytes.ack
+    if (!isAck && deliveries.toLose.includes(deliveries.count++)) counters.dropped('lost')
+    else door.deliver(final, transit)
+  }
   router.attach(state.mixPort, createNode({ ...parts, isRunning, deliver }))
   return { state, counters, keys, listing, isRunning, gateway }
 }
@@ -99,7 +108,7 @@ async function createGateway(
   const ownClock = () => clock() + own.aheadMs
   const onFault = () => counters.dropped('queue-fault')
   const store = await storage.openGatewayStore(state.id, ownClock, onFault)
-  const { limits, host, bandwidthMs, tls } = options
+  const { limits, host, bandwidthMs, accessMs, tls } = options
   const door = new Gateway({
     identity: state.signing,
     store,
@@ -110,8 +119,9 @@ async function createGateway(
     host,
     tls: tls?.context,
     bandwidthMs,
+    accessMs,
   })
-  return { door, store, clock: own }
+  return { door, store, clock: own, deliveries: { count: 0, toLose: [] } }
 }
 
 export function reportNode({ state, counters, gateway }: RunningNode): NodeReport {
@@ -122,6 +132,7 @@ export function reportNode({ state, counters, gateway }: RunningNode): NodeRepor
   return {
     ...common,
     running: gateway.door.isRunning(),
+    traffic: gateway.door.traffic.total(),
     clients: {
       registered: gateway.store.clientCount(),
       connected: gateway.door.connectedClients(),

@@ -152,6 +152,7 @@ export class Exchange {
       }
       throw error
     } finally {
+      this.#replyBlocks.release(address, body)
       this.#waiting.delete(key)
       withdrawal.abort()
     }
