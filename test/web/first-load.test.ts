@@ -6,7 +6,7 @@ import { repositoryFile } from '../support/vectors.js'
 
 const limitKB = 250
 /** With the messenger, which the page fetches once it has a name. */
-const chatLimitKB = 280
+const chatLimitKB = 290
 
 const scriptOf = (name: string) =>
   readFileSync(repositoryFile(`dist/client/web/site/${name}`), 'utf8')

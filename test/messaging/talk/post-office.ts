@@ -187,12 +187,14 @@ export class PostOffice {
       post: (letter) => asked(() => this.#post(letter)),
       postInOrder: (letter, order, sequencer) =>
         asked(() => {
-          if (this.silent.has(letter.recipient)) throw new ClientError('timeout', 'No answer came.')
+          if (this.silent.has(letter.recipient))
+            throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
           return this.#postInOrder(letter, order, sequencer)
         }),
       stateOf: ({ recipient, messageId }) =>
         asked(() => {
-          if (this.silent.has(recipient)) throw new ClientError('timeout', 'No answer came.')
+          if (this.silent.has(recipient))
+            throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
           const key = letterKey({ recipient, messageId })
           const stored = this.#known(key)
           if (stored === undefined) return this.#relays.has(key) ? 'queued' : 'unknown'
@@ -350,7 +352,7 @@ export class PostOffice {
     if (this.#random() >= loss) return
     await this.clock.sleep(20_000)
     if (!isAlive()) return new Promise(() => {})
-    throw new ClientError('timeout', 'No answer came in time.')
+    throw new ClientError('timeout', 'No answer came in time.', { node: 'silent' })
   }
 
   #post(letter: Letter) {
