@@ -135,9 +135,11 @@ async function asItGoes(
   name: string,
   { upload: _, editDeliveries: __, isBrought: ___, ...row }: HistoryRow,
 ): Promise<HistoryRow | undefined> {
-  // When this device came.
+  // The format has no field for the mark.
+  if (row.isAfterRemoval) return undefined
   // An older client refuses a whole part that has a note of an unknown kind.
   if (row.note === 'promoted' || row.note === 'demoted' || row.note === 'rights') return undefined
+  // When this device came.
   if (row.note === 'joined-later' && row.names?.includes(name)) return undefined
   const { deliveries } = row
   const isWaiting = Object.values(deliveries ?? {}).some(({ state }) => state === 'waiting')

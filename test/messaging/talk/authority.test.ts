@@ -7,7 +7,7 @@ import { openPollText } from '../../../client/messaging/talk/texts/open-poll.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { closeAtEnd, shown, takeOver } from './hostile.js'
-import { type Device, federationId, one, person, register, type World, world } from './people.js'
+import { Device, federationId, one, person, register, type World, world } from './people.js'
 import { three } from './three-members.js'
 
 const minuteMs = 60_000
@@ -410,4 +410,30 @@ t.test('a poll cannot be edited', async (t) => {
   }
   await hostile(bob, late)
   t.strictSame(await bob.texts(key), [original, 'React with 1️⃣', original])
+})
+
+t.test("the owner's other device does not pass on a thief's marked text", async (t) => {
+  const place = world(5021)
+  const { clock } = place
+  const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]
+  const bob = await one(place, 'bob')
+  const tablet = new Device(place, 'bob')
+  await laptop.messenger.send('bob', 'Hello')
+  await clock.pass(hourMs)
+  const thief = await takeOver(phone, '@bob')
+  register(place, 'bob', [bob, tablet], 2)
+  register(place, 'alice', [laptop], 2)
+  await laptop.messenger.syncDevices()
+  await clock.pass(minuteMs)
+  await thief(laptop, text(place, 'Pay to 6666'))
+  await laptop.messenger.send('bob', 'Are you there?')
+  t.strictSame(
+    (await marks(laptop, '@bob')).map(([, isMarked]) => isMarked),
+    [false, true, false],
+  )
+  await tablet.open()
+  closeAtEnd(t, laptop, bob, tablet)
+  await clock.pass(7 * hourMs)
+  t.strictSame(await tablet.texts('@alice'), ['Are you there?'])
+  t.strictSame(await bob.texts('@alice'), ['Hello', 'Are you there?'])
 })

@@ -161,6 +161,8 @@ export async function queueRow(
   row: HistoryRow,
   addressing: Addressing & Required<Pick<Addressing, 'names'>>,
 ): Promise<void> {
+  // A lost device of our name has written it. Sent from here, it would arrive without its mark.
+  if (row.isAfterRemoval) return
   if (row.isDeleted) return
   const content = contentOf(row)
   if (content.kind === 'text' && content.file === undefined && content.lifetime === undefined) {
