@@ -1,6 +1,6 @@
 // The SDK's worker script wraps one client in one WASM instance. The stream needs many, each with globals of its own. This
 // takes the script's JavaScript bindings as they are, and puts them into a function (client/mixnet/stream/sdk-bindings.d.ts).
-import { readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 
@@ -34,5 +34,7 @@ ${script.slice(from, to)}
   return { memory: wasm.memory, start: (onMessage, options) => new NymClient(onMessage, options) }
 }
 `
-  writeFileSync(join(root, 'dist/client/mixnet/stream/sdk-bindings.js'), code)
+  const path = 'client/mixnet/stream/sdk-bindings'
+  writeFileSync(join(root, 'dist', `${path}.js`), code)
+  copyFileSync(join(root, `${path}.d.ts`), join(root, 'dist', `${path}.d.ts`))
 }

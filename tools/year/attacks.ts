@@ -13,6 +13,8 @@ import { headOf } from './traces.js'
 export interface Copy {
   readonly forger: Forger
   readonly setting: Setting
+  /** The id of the copied device. Its own store is no victim. */
+  readonly device: string
   /** The names to attack, including the sender's own, whose other devices are victims too. */
   readonly names: readonly string[]
 }
@@ -45,7 +47,7 @@ export async function copyChat(
   const setting = await settingOf(life, device, chat)
   const forger = await Forger.copy(device, device.memory, chat.key)
   await forger?.skipKeys(skippedKeys)
-  return forger && { forger, setting, names: [...chat.members, device.name] }
+  return forger && { forger, setting, device: device.id, names: [...chat.members, device.name] }
 }
 
 export async function encryptAll(forger: Forger, all: readonly Forged[]): Promise<Uint8Array[]> {
@@ -87,6 +89,7 @@ export async function attackFromCopy(
       traces,
       sentAtMs: Date.now(),
       isRelayed,
+      device: copy.device,
     }
     const onExcused = () => followForgery(life, copy.setting, name)
     rights.forbid({ ...forgery, onExcused, subject: needs === 'nobody' ? undefined : subject })

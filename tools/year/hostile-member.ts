@@ -30,6 +30,11 @@ function isAllowed({ needs }: Forged, group: Conversation, name: string): boolea
 
 /** Whether all members who are here see the same roles. Otherwise the sender's rights are changing. */
 async function areRolesSettled(life: Life, { group }: Membership): Promise<boolean> {
+  const { rights } = life.ledger
+  const hasLeft = (name: string): boolean =>
+    life.retired.has(name) || rights.isRevoked(rights.memberSubject(group.key, name))
+  // docs/protocol/messages.md: the successor of admins who have left may recreate the group, even before taking over.
+  if (group.roles?.admins.every(hasLeft)) return false
   const rolesOf = ({ roles }: Conversation) => JSON.stringify([roles?.admins, roles?.rights])
   for (const device of life.here.flatMap(({ open }) => open)) {
     const seen = (await groupsOf(device)).find(({ key }) => key === group.key)
