@@ -124,6 +124,8 @@ export class SdkCarrier implements Answerer {
   #threads: Threads | undefined
   /** The client of `#threads` is connected and takes messages. */
   #isServing = false
+  /** Resolves when all threads that were given up have ended. */
+  #ended: Promise<void> | undefined
   #onClosed: (() => void) | undefined
   #restarts: number[] = []
   /** Gateways that were tried in vain since the last connection. */
@@ -406,7 +408,8 @@ export class SdkCarrier implements Answerer {
     const threads = this.#threads
     this.#threads = undefined
     this.#isServing = false
-    await threads?.terminate()
+    this.#ended = Promise.all([this.#ended, threads?.terminate()]).then(() => {})
+    await this.#ended
   }
 
   #broke(problem: string): void {

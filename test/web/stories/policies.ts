@@ -106,8 +106,12 @@ export async function securityPolicies(t: Test): Promise<void> {
         'connected',
       )
       t.strictSame(complaints, [])
-      t.equal(await reaches(page, `${apiUrl}/v1/epoch/current`), true)
-      t.equal(await reaches(page, `${otherApiUrl}/v1/epoch/current`), false)
+      t.equal(await reaches(page, url), true)
+      t.equal(
+        await reaches(page, `${apiUrl}/v1/epoch/current`),
+        false,
+        'only its worker asks nym-api',
+      )
       await page.evaluate(() => {
         const script = document.createElement('script')
         script.textContent = 'document.title = "foreign"'
@@ -155,20 +159,24 @@ export async function securityPolicies(t: Test): Promise<void> {
       const other = readSite({ mixnet: { kind: 'local', apiUrl: otherApiUrl } })
       server = await serveSite(other, { port: Number(port) })
       await page.reload()
+      const workerPolicy = () =>
+        page
+          .evaluate(
+            async () => (await fetch('worker.js')).headers.get('content-security-policy') ?? '',
+          )
+          .catch(() => '')
       // The page is loaded once more when the new service worker is there.
-      while (!(await reaches(page, `${otherApiUrl}/v1/epoch/current`).catch(() => false))) {
-        await setTimeout(50)
-      }
-      t.equal(await reaches(page, `${apiUrl}/v1/epoch/current`), false)
+      let policy = ''
+      while (!policy.includes(new URL(otherApiUrl).origin))
+        policy = await setTimeout(50).then(workerPolicy)
+      t.notOk(policy.includes(new URL(apiUrl).origin))
       await page.close()
     },
   )
 
   await browser.close()
   const [gateway] = network.gateways
-  const wanted = [server.url, bare, apiUrl, otherApiUrl, gateway?.url ?? ''].map(
-    (url) => new URL(url).host,
-  )
+  const wanted = [server.url, bare, apiUrl, gateway?.url ?? ''].map((url) => new URL(url).host)
   t.strictSame(
     askedIn(log),
     wanted.sort(),
