@@ -1,7 +1,7 @@
 /** Runs a mixnet whose gateway records all that it sees of its clients, and compares their minutes with and without messages. */
+import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
-import { Worker } from 'node:worker_threads'
 import { ackBytes } from '../../client/mixnet/stream/push-routes.js'
 import { type TrafficMode, trafficModes } from '../../client/mixnet/traffic-modes.js'
 import { type GatewayEvent, watchGateways } from '../localnet/gateway/gateway-view.js'
@@ -29,15 +29,20 @@ export async function observeGateway({
     seen.set(event.client, sightings)
   })
   const gateways = network.gateways.map(({ identity }) => identity)
-  const workerData: GatewayUsersOptions = {
+  const wishes: GatewayUsersOptions = {
     ...options,
     apiUrl: network.apiUrl,
     gateways,
     modes: trafficModes,
   }
-  const users = new Worker(new URL('./gateway-users.js', import.meta.url), { workerData })
+  const users = fork(new URL('./gateway-users.js', import.meta.url), [JSON.stringify(wishes)])
+  const failed = once(users, 'exit').then(([code]) => {
+    throw new Error(`The process of the users has ended with ${code}.`)
+  })
   try {
-    const [played] = (await once(users, 'message', { signal })) as [PlayedMinute[]]
+    const [played] = (await Promise.race([once(users, 'message', { signal }), failed])) as [
+      PlayedMinute[],
+    ]
     const withSightings = ({ client, fromMs, toMs, hasMessages }: PlayedMinute) => ({
       hasMessages,
       sightings: (seen.get(client) ?? []).filter(({ atMs }) => atMs >= fromMs && atMs < toMs),
@@ -48,7 +53,7 @@ export async function observeGateway({
     }))
   } finally {
     stopWatching()
-    await users.terminate()
+    users.kill()
     await network.close()
   }
 }

@@ -1,7 +1,7 @@
-/** The thread with a node and the users whom the curious gateway watches. Their work must not delay the gateway's clock. */
+/** The process with a node and the users whom the curious gateway watches. Their work must not delay the gateway's clock. */
 import { join } from 'node:path'
+import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
-import { parentPort, workerData } from 'node:worker_threads'
 import { base58 } from '@scure/base'
 import { contextOf } from '../../client/core/connect.js'
 import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
@@ -36,7 +36,10 @@ const marginMs = 10_000
 /** Nym's mean delay at each mix. */
 const meanDelayMs = 15
 
-const { apiUrl, gateways, directory, modes, minutes, seed } = workerData as GatewayUsersOptions
+const { apiUrl, gateways, directory, modes, minutes, seed } = JSON.parse(
+  process.argv[2] ?? '',
+) as GatewayUsersOptions
+process.once('disconnect', () => process.exit(1))
 const chance = seededChance(seed)
 const node = await openNode({
   data: join(directory, 'node'),
@@ -89,4 +92,4 @@ for (let minute = 0; minute < minutes; minute++) {
 }
 await Promise.all([reader, ...writers].map((user) => user.close()))
 await node.close()
-parentPort?.postMessage(played)
+process.send?.(played)

@@ -42,6 +42,7 @@ export function acceptKeyLater(life: Life, name: string): void {
 export function revokeDevices(life: Life, devices: readonly Device[]): void {
   for (const { signer, name } of devices) {
     if (signer === undefined) continue
+    life.ledger.rights.changeName(name, Date.now())
     life.ledger.rights.revoke(
       deviceSubject(bytesToHex(signer.publicKey)),
       Date.now(),

@@ -216,6 +216,7 @@ export const occasions: readonly Occasion[] = [
         const [home] = await rookery.homeNodes.list()
         if (home !== undefined) await rookery.homeNodes.move(home.node)
       })
+      life.ledger.rights.changeName(person.name, Date.now())
       return person.name
     },
   },
