@@ -51,7 +51,7 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
     return this.#state
   }
 
-  /** What keeps us from the network, as last heard. */
+  /** The last reported reason why the carrier is not connected. */
   get reason(): string | undefined {
     return this.#reason
   }

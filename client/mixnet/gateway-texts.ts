@@ -12,7 +12,7 @@ export function parseGatewayText(text: string): GatewayText | undefined {
 }
 
 /** The gateway drops packets until the client claims bandwidth again. */
-export function isOutOfBandwidth(text: GatewayText | undefined): boolean {
+function isOutOfBandwidth(text: GatewayText | undefined): boolean {
   const error = text?.type === 'typedError' ? (text.error as GatewayText | undefined) : undefined
   const bandwidth = error?.out_of_bandwidth as GatewayText | undefined
   return isInteger(bandwidth?.required) && isInteger(bandwidth?.available)

@@ -1,5 +1,5 @@
 /**
- * What nym-api says about the network, from several addresses. It is downloaded on a timer, once for all Nym
+ * Downloads the network's topology from the first nym-api that answers. It does so on a timer, once for all Nym
  * clients of a stream: a download for each new client would tell nym-api when we write to somebody.
  */
 import { fetchReason } from './fetch-reason.js'

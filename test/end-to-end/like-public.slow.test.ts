@@ -1,4 +1,4 @@
-/** What users get on the public network: default settings, behind its delay and loss. */
+/** Runs clients with their default settings on a mixnet with the public network's delay and loss. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

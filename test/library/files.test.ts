@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { createReadStream, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { saveFile } from '../../client/library/chats/save-file.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
@@ -53,6 +53,17 @@ async function enter(
   t.teardown(() => rookery.close())
   await rookery.register(name)
   return { rookery, events }
+}
+
+/** Starts a node, and registers alice, bob and carol there. */
+async function threePeople(t: Test): Promise<[Person, Person, Person]> {
+  const network = createMemoryNetwork()
+  const node = await startTestNode(t, { network, clock: Date.now })
+  return [
+    await enter({ network, node }, 'alice'),
+    await enter({ network, node }, 'bob'),
+    await enter({ network, node }, 'carol'),
+  ]
 }
 
 async function contentOf(rookery: Rookery, key: string): Promise<Buffer> {
@@ -245,13 +256,7 @@ t.test('nothing is said of a file that is too large, or has no room here', async
 })
 
 t.test('a group has one upload, and files are saved where they belong', async (t) => {
-  const network = createMemoryNetwork()
-  const node = await startTestNode(t, { network, clock: Date.now })
-  const [alice, bob, carol] = [
-    await enter({ network, node }, 'alice'),
-    await enter({ network, node }, 'bob'),
-    await enter({ network, node }, 'carol'),
-  ]
+  const [alice, bob, carol] = await threePeople(t)
   const group = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
   const folder = t.testdir({ here: {}, 'map.txt': 'The way to the lake' })
   const map = createReadStream(join(folder, 'map.txt'))
@@ -276,13 +281,7 @@ t.test('a group has one upload, and files are saved where they belong', async (t
 })
 
 t.test("a group's files go on when its creator has retired her name", async (t) => {
-  const network = createMemoryNetwork()
-  const node = await startTestNode(t, { network, clock: Date.now })
-  const [alice, bob, carol] = [
-    await enter({ network, node }, 'alice'),
-    await enter({ network, node }, 'bob'),
-    await enter({ network, node }, 'carol'),
-  ]
+  const [alice, bob, carol] = await threePeople(t)
   const { key } = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
   for (const { rookery } of [bob, carol]) {
     await until(async () => (await rookery.groups.list()).length === 1, 'the invitation')

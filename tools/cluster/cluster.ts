@@ -81,7 +81,7 @@ export interface ClusterOverview {
   readonly federationId: string | undefined
   readonly invite: string | undefined
   readonly mixnet: {
-    /** What clients give as `--mixnet`, always together with `apiUrls`. */
+    /** The value of `--mixnet` for clients. They must also pass `apiUrls`. */
     readonly kind: 'nym' | 'local'
     readonly apiUrl: string
     /** Every node is a nym-api of the mixnet. */

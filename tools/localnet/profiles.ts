@@ -1,4 +1,4 @@
-/** What the links of a network do to packets, apart from the delays that senders ask of the mixes. */
+/** Profiles for the delay and loss of a network's links. They exclude the delays that senders ask of the mixes. */
 import type { SessionLimits } from './gateway/gateway-parts.js'
 
 export interface Profile {

@@ -9,7 +9,7 @@ import { minuteMs } from './simulated-time.js'
 import { others } from './somebody.js'
 import { headOf } from './traces.js'
 
-/** What an attacker has taken from a device for one conversation. */
+/** An attacker's copy of a device's keys and state for one conversation. */
 export interface Copy {
   readonly forger: Forger
   readonly setting: Setting

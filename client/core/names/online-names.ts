@@ -7,7 +7,7 @@ import { ClientError } from '../errors.js'
 import type { Deadline } from '../waiting.js'
 
 export interface OnlineNamesParts {
-  /** Of the lane that is open anyway: the first name has it. */
+  /** Returns the context of the main lane, which the first name uses. */
   readonly first: () => Context
   /** Opens a further one; undefined: there can be none. */
   readonly openFurther: ((name: string, deadline: Deadline) => Promise<Online>) | undefined

@@ -64,7 +64,7 @@ export interface Answer<Body extends RequestBody> {
   readonly body: AnswerTo<Body>
 }
 
-/** What all lanes of one user have learnt together. */
+/** The knowledge about nodes that all lanes of one user share. */
 export interface Learned {
   readonly nodes: KnownNodes
   /** With the time when each did, by the clock that never jumps. */

@@ -298,8 +298,7 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
  * forged, and the others will follow the commit. If they do not, an empty one has shown the user no change that did not happen.
  */
 function isHarmless(reading: Reading, key: string): boolean {
-  if (reading.find('doubts', key)?.isAfterAbsence) return false
-  return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
+  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyUpdating(reading, key)
 }
 
 /** Our commit has its place: the group is the next one, and all others are told. */
