@@ -234,7 +234,7 @@ export class FileTransfers {
       file,
       patienceMs,
       open: () => this.#openFresh(this.#downPlaces, ended),
-      others: async () => (await this.#roomOf(message, ended)).nodes,
+      others: () => this.#otherNodesOf(message, ended),
       onWaiting: () => told.waiting(),
     })
     let isAsking = false
@@ -448,6 +448,16 @@ export class FileTransfers {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
       // A group's creator stays a member for a while after she has retired her name.
       return roomAt(roomOwner(message, undefined, name))
+    }
+  }
+
+  /** Returns the nodes that may also have a message's file. A retired name has none. */
+  async #otherNodesOf(message: Message, signal: AbortSignal): Promise<readonly Uint8Array[]> {
+    try {
+      return (await this.#roomOf(message, signal)).nodes
+    } catch (error) {
+      if (error instanceof ClientError && error.code === 'unknown-name') return []
+      throw error
     }
   }
 

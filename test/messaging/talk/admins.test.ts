@@ -302,6 +302,32 @@ t.test('a member whom a non-admin invites learns the link and the timer', async 
   matches(t, carol.messenger.conversation(key), { entry: 'by-hand', lifetimeMs: dayMs })
 })
 
+t.test('until an admin is online, messages disappear for a new member too', async (t) => {
+  const place = world(5131)
+  const { clock } = place
+  const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
+  const key = await groupOf(place, alice, bob)
+  await alice.messenger.setLifetime(key, dayMs)
+  await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+  await clock.pass(hourMs)
+  await alice.messenger.close()
+  await bob.messenger.invite(key, ['carol'])
+  await clock.pass(hourMs)
+  await carol.messenger.acceptRequest(key)
+  await bob.messenger.sendGroup(key, 'Soon gone')
+  await clock.pass(hourMs)
+  t.strictSame(await carol.texts(key), ['Soon gone'])
+  t.equal(carol.messenger.conversation(key)?.lifetimeMs, 0, 'a member does not set the timer')
+  await clock.pass(16 * dayMs)
+  t.strictSame(await carol.texts(key), [])
+  await alice.open()
+  await clock.pass(dayMs)
+  await alice.messenger.sendGroup(key, 'Back')
+  await clock.pass(hourMs)
+  t.equal(carol.messenger.conversation(key)?.lifetimeMs, dayMs)
+  t.equal((await carol.memory.get('conversations', key))?.isLifetimeUnconfirmed, undefined)
+})
+
 t.test("an admin repeats a member's invitation that has expired", async (t) => {
   const place = world(5113)
   const { clock } = place

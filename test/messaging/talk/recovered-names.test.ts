@@ -1,6 +1,9 @@
 /** A name that has replaced all its devices and its key returns to its groups, unless it was removed. */
 import t, { type Test } from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
 import type { Addressee } from '../../../client/messaging/mail/mail.js'
+import { isForLater } from '../../../client/messaging/talk/outgoing/unreachable-names.js'
+import type { DeliveryState } from '../../../client/messaging/talk/storage/message-store.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { Device, one, register, type World, world } from './people.js'
 import { closeAll, notesOf, three } from './three-members.js'
@@ -175,4 +178,22 @@ t.test('an older client follows a marked commit, and is not blamed for its own',
     'carol left carol no-device',
     'dave left dave no-device',
   ])
+})
+
+t.test('the replaced device does not say that a member removed its name', async (t) => {
+  const { place, clock, alice, carol, key } = await walks(t, 5029)
+  await recover(t, place, carol)
+  await alice.messenger.checkContact('carol')
+  await clock.pass(hourMs)
+  await carol.open()
+  t.teardown(() => closeAll([carol]))
+  await clock.pass(hourMs)
+  t.strictSame(await departures(carol, key), ['carol left carol no-device'])
+})
+
+t.test('a message that is sent again waits until this device accepts the new key', async (t) => {
+  const error = new ClientError('key-changed', 'The key has changed.')
+  const waits = (state: DeliveryState) =>
+    isForLater(error, { recipient: 'carol' }, { deliveries: { carol: { state } } })
+  t.strictSame((['waiting', 'stored', 'delivered'] as const).map(waits), [false, true, true])
 })

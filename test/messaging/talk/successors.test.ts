@@ -142,3 +142,34 @@ t.test('a name that was removed from the successor cannot replace it', async (t)
     t.equal(each.messenger.conversation(hers)?.successor, undefined)
   }
 })
+
+t.test('a member who never joined the old group learns which successor counts', async (t) => {
+  const { clock, office, bob, carol, dave, key, current } = await walks(t, 5039)
+  office.swallowed.add('dave')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  office.swallowed.clear()
+  for (const { name } of [bob, carol]) office.relayed.add(name)
+  const [winner, loser] = [
+    await bob.messenger.recreate(key, sequencerGoneReason),
+    await carol.messenger.recreate(key, sequencerGoneReason),
+  ].sort()
+  await clock.pass(60_000)
+  office.relayed.clear()
+  office.relay()
+  await clock.pass(hourMs)
+  t.equal(dave.messenger.conversation(key), undefined)
+  t.equal(current(bob), winner)
+  t.equal(dave.messenger.currentGroup(loser ?? ''), winner)
+})
+
+t.test('a member who leaves a successor also leaves the group that it replaced', async (t) => {
+  const { clock, alice, bob, carol, key } = await walks(t, 5040)
+  const next = await bob.messenger.recreate(key, sequencerGoneReason)
+  await clock.pass(hourMs)
+  await carol.messenger.leave(next)
+  await clock.pass(hourMs)
+  t.equal(carol.messenger.conversation(key)?.standing, 'left')
+  for (const group of [key, next])
+    t.strictSame(alice.messenger.conversation(group)?.members, ['bob'])
+})

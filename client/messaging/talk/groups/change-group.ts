@@ -137,8 +137,21 @@ export async function leave(parts: MessengerParts, key: string): Promise<void> {
   })
 }
 
-/** Says it in the group, unless we are out of it. */
+/** Leaves a group, and the groups that it has replaced automatically: a member may still write in those. */
 export async function leaveGroup(
+  parts: MessengerParts,
+  transaction: Transaction,
+  row: ConversationRow,
+): Promise<void> {
+  const replaced = transaction
+    .list('conversations')
+    .filter(({ key, continuedIn }) => continuedIn && currentGroupOf(transaction, key) === row.key)
+  for (const one of [row, ...replaced.filter(({ key }) => key !== row.key)])
+    await leaveOneGroup(parts, transaction, one)
+}
+
+/** Tells the members that we leave, unless we are out of the group already. */
+async function leaveOneGroup(
   parts: MessengerParts,
   transaction: Transaction,
   before: ConversationRow,

@@ -45,7 +45,12 @@ export async function takeCommit(
   if (received.isSelfRenewed)
     return awaitWelcome(parts, transaction, before.key, received.committer.name)
   const conversation = transaction.find('conversations', before.conversation)
-  if (received.isSelfRemoved) return beRemoved(parts, transaction, before, received.committer.name)
+  if (received.isSelfRemoved) {
+    const isUnlisted =
+      received.unlistedLeaves.includes(before.ownLeaf) &&
+      parts.nameCache.isUnlisted(parts.name, parts.engine.deviceKey)
+    return beRemoved(parts, transaction, before, isUnlisted ? undefined : received.committer.name)
+  }
   for (const { name } of received.added) pinContact(parts, transaction, name)
   const isConfirmed = before.isConfirmed || received.committer.name !== parts.name
   const unlisted = received.added.filter(

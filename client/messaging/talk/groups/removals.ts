@@ -20,12 +20,12 @@ import type { Transaction } from '../storage/transactions.js'
 import { answerAll } from '../texts/receipts.js'
 import { isUnansweredAfterAbsence, may } from './permissions.js'
 
-/** @param by the name of who removed us */
+/** @param by the member who removed us, or undefined if this device was removed only because our name no longer lists it */
 export async function beRemoved(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
-  by: string,
+  by: string | undefined,
 ): Promise<void> {
   // Others still read what is encrypted for the state before.
   await answerAll(parts, transaction, group.conversation)
@@ -39,8 +39,11 @@ export async function beRemoved(
   const removed = { ...now, standing } as const
   transaction.put('conversations', removed)
   if (standing === 'removed') {
-    const note = { conversation: now.key, note: 'removed', sender: by } as const
-    putNote(parts, transaction, { ...note, names: [parts.name] })
+    const note =
+      by === undefined
+        ? ({ note: 'left', sender: parts.name, text: 'no-device' } as const)
+        : ({ note: 'removed', sender: by } as const)
+    putNote(parts, transaction, { ...note, conversation: now.key, names: [parts.name] })
   }
   transaction.tell({
     kind: 'group-changed',

@@ -2,8 +2,11 @@
  * A group whose sequencer is gone for good continues in a new group, its successor. The first member who needs a change creates
  * it, and names it in the old group. Two members may do so at once: then all members choose the successor with the lower id.
  */
+
+import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import { queueContent } from '../outgoing/outgoing-messages.js'
 import { isChanged } from '../records/contacts.js'
 import { putNote } from '../records/history.js'
 import { activeNames, currentGroupOf, isRemoved } from '../records/membership.js'
@@ -114,8 +117,21 @@ export async function acceptSuccessor(
   const { formerMembers = [] } = transaction.find('conversations', currentKey) ?? {}
   // A name that was removed from the successor is still in the old group, and must not replace the successor from there.
   if (rival === undefined || isRemoved(rival, by) || formerMembers.includes(by)) return
-  if (offeredKey < currentKey) await continueIn(parts, transaction, rival, offered)
-  else await continueIn(parts, transaction, offered, rival)
+  const [winner, loser] = offeredKey < currentKey ? [offered, rival] : [rival, offered]
+  await continueIn(parts, transaction, loser, winner)
+  // A member who never joined the old group has not seen that the two are rivals.
+  if (winner.creator === parts.name) await announceSuccessor(parts, transaction, loser, winner)
+}
+
+async function announceSuccessor(
+  parts: MessengerParts,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<void> {
+  if (transaction.find('conversations', old.key)?.standing !== 'open') return
+  const note = { kind: 'group-note', note: 'recreated', text: sequencerGoneReason } as const
+  await queueContent(parts, transaction, old, { ...note, groupId: hexToBytes(next.key) })
 }
 
 async function continueIn(

@@ -31,7 +31,7 @@ import { firstLeafUpdate } from './leaf-updates.js'
 import { queueLeftNote } from './left-notes.js'
 import { pruneUpdates } from './missed-updates.js'
 import { resendInNewPair } from './new-devices.js'
-import { recordNewAdmins } from './permissions.js'
+import { may, recordNewAdmins } from './permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
 
 /**
@@ -131,6 +131,8 @@ async function follow(
   else if (conversation.kind === 'pair')
     await supersede(parts, transaction, conversation, key, facts.creatorName)
   const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
+  if (known === undefined && !may(group, inviter, 'timer'))
+    transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
   forgetRemovals(transaction, group)
   // Commits from before the Welcome may belong to another branch.
   pruneUpdates(transaction, key, 0)

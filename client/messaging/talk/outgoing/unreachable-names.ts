@@ -30,12 +30,14 @@ export function isUnreachable(error: unknown): boolean {
  */
 export function isForLater(
   error: unknown,
-  { timesAgain = 0 }: { timesAgain?: number },
-  said: Pick<HistoryRow, 'amends'> | undefined,
+  { timesAgain = 0, recipient = '' }: { timesAgain?: number; recipient?: string },
+  said: Pick<HistoryRow, 'amends' | 'deliveries'> | undefined,
 ): boolean {
   const isForNewKey = error instanceof ClientError && error.code === 'key-changed'
   const isSeen = said?.amends === undefined || said.amends.what === 'edit'
-  return isUnreachable(error) || (isForNewKey && (timesAgain > 0 || !isSeen))
+  const state = said?.deliveries?.[recipient]?.state
+  const wasSent = timesAgain > 0 || state === 'stored' || state === 'delivered'
+  return isUnreachable(error) || (isForNewKey && (wasSent || !isSeen))
 }
 
 /** When to try a row again whose name is unreachable. Failures for other reasons do not count. */

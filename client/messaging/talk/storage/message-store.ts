@@ -220,6 +220,8 @@ export interface ConversationRow extends Row {
   readonly lifetime?: TextLifetime
   /** Who has set it, as far as that is known. */
   readonly lifetimeBy?: string
+  /** Our inviter may not set the lifetime, and no member who may has stated it to us yet. */
+  readonly isLifetimeUnconfirmed?: boolean
   /** When the next text of it goes, or some other time before that, by the nodes' clocks. */
   readonly nextEndMs?: number
   /** Of a group: how people come in by its link. Absent: it has never had one. */

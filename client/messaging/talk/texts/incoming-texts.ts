@@ -67,7 +67,7 @@ export async function takeText(
   const contact = transaction.find('contacts', sender.name)
   // The sender may be an impostor, who must not make messages of others disappear.
   const isTrusted = !scene.isAfterRemoval && !(contact && isChanged(contact))
-  if (content.lifetime && isTrusted && may(scene.group, sender.name, 'timer')) {
+  if (isTrusted && may(scene.group, sender.name, 'timer')) {
     await learnLifetime(parts, transaction, scene, content.lifetime, 'reported')
   }
   // The user has answered on another device, and so accepted whoever began this.
@@ -126,8 +126,11 @@ async function putNewText(
 ): Promise<void> {
   const { text, sentAtMs, replyTo, file } = content
   // Whoever has an earlier program, or has just come in, says nothing of it.
-  const known = transaction.find('conversations', conversation.key)?.lifetime
-  const stated = may(group, sender.name, 'timer') ? content.lifetime : known
+  const { lifetime: known, isLifetimeUnconfirmed } =
+    transaction.find('conversations', conversation.key) ?? {}
+  // Until an admin has told us the lifetime, each member is believed about its own messages.
+  const isBelieved = isLifetimeUnconfirmed || may(group, sender.name, 'timer')
+  const stated = isBelieved ? content.lifetime : known
   const lifetime = stated ?? lifetimeSince(known, sentAtMs)
   const id = content.kind === 'edit' ? content.of : content.id
   const key = textKey(conversation.key, sender.name, id)

@@ -118,15 +118,19 @@ export async function takeLifetime(
   await learnLifetime(parts, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
 }
 
+/** Handles the lifetime that a member with the right to set it has stated, or its statement that there is none. */
 export async function learnLifetime(
   parts: MessengerParts,
   transaction: Transaction,
   { conversation: { key }, sender, arrivedAtMs }: Scene,
-  lifetime: TextLifetime,
+  lifetime: TextLifetime | undefined,
   source: Source,
 ): Promise<void> {
-  const row = transaction.find('conversations', key)
-  if (row === undefined) return
+  const stored = transaction.find('conversations', key)
+  if (stored === undefined) return
+  const { isLifetimeUnconfirmed, ...row } = stored
+  if (isLifetimeUnconfirmed) transaction.put('conversations', row)
+  if (lifetime === undefined) return
   const { setAtMs, seconds } = row.lifetime ?? {}
   // A message that reported the lifetime has overtaken its announcement.
   const isNamed =
