@@ -1,13 +1,17 @@
 /** Starts the threads of a carrier in Node.js. */
-import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
+import { MessageChannel, type MessagePort, type ResourceLimits, Worker } from 'node:worker_threads'
 import type { StartThreads } from './nym-wasm-messages.js'
+
+/** A user's threads handle few packets. With V8's default size, their young generations would take 30 MB more. */
+const userLimits: ResourceLimits = { maxYoungGenerationSizeMb: 3 }
 
 export const startNodeThreads: StartThreads = (start, { onMessage, onEnd }) => {
   const channel = start.hasPacerThread ? new MessageChannel() : undefined
   const pacerPort = channel?.port1
-  const sdk = startWorker('./nym-wasm-worker.js', { start, pacerPort }, pacerPort)
+  const limits = start.isUser ? userLimits : {}
+  const sdk = startWorker('./nym-wasm-worker.js', { start, pacerPort }, pacerPort, limits)
   const workers = channel
-    ? [sdk, startWorker('./pacer-worker.js', channel.port2, channel.port2)]
+    ? [sdk, startWorker('./pacer-worker.js', channel.port2, channel.port2, limits)]
     : [sdk]
   sdk.on('message', onMessage)
   for (const worker of workers) {
@@ -23,9 +27,15 @@ export const startNodeThreads: StartThreads = (start, { onMessage, onEnd }) => {
   }
 }
 
-function startWorker(file: string, workerData: unknown, port: MessagePort | undefined): Worker {
+function startWorker(
+  file: string,
+  workerData: unknown,
+  port: MessagePort | undefined,
+  resourceLimits: ResourceLimits,
+): Worker {
   const worker = new Worker(new URL(file, import.meta.url), {
     workerData,
+    resourceLimits,
     transferList: port ? [port] : [],
     // Flags of this process (an inspector, --input-type) are not meant for the thread.
     execArgv: [],

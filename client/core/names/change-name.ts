@@ -87,6 +87,7 @@ export async function register(
       : await keyFor(context, name, 'owner', previous === undefined)
     const mayReuse = previous === undefined || isBack
     const devices = wishes.devices ?? [(await keyFor(context, name, 'device', mayReuse)).publicKey]
+    federation.challenges.prefetch(node.address, 'register', share)
     const homeNodes = wishes.homeNodes ?? (await homesFor(context, node, share))
     const intent = { action: 'claim', name, previous, owner, devices, homeNodes } as const
     if (!isBack) return submitIntent(context, intent, node, share)

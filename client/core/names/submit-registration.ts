@@ -80,8 +80,7 @@ async function offer(
 ): Promise<RegisterOutcome> {
   const signer = await expectSigner(keys, draft.ownerKey, draft.name, undefined)
   for (let attempt = 1; ; attempt++) {
-    const asked = { kind: 'challenge', purpose: 'register' } as const
-    const { challenge } = (await federation.ask(address, asked, deadline)).body
+    const challenge = await federation.challenges.take(address, 'register', deadline)
     const signature = signer.sign(
       registerSigningBytes(federation.id, presence.nodeKey, challenge, draft.id),
     )

@@ -12,6 +12,7 @@ import type { Tell } from '../events.js'
 import { SharedLookups } from '../names/shared-lookups.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
+import { Challenges } from '../requests/challenges.js'
 import type { Answered, Exchange } from '../requests/exchange.js'
 import { expectOtherNodeHelps, isNodeTimeout, worstOf } from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
@@ -57,6 +58,7 @@ const addressAgeMsMax = 24 * 3_600_000
 export class Federation {
   /** What nodes say is verified by it. */
   readonly answers: VerifiedAnswers
+  readonly challenges: Challenges
   readonly #options: FederationOptions
   readonly #learned: Learned
   readonly #lookups: SharedLookups
@@ -84,6 +86,10 @@ export class Federation {
     this.#learned = learned
     this.#lookups = new SharedLookups(options.exchange)
     this.#isSeparate = isSeparate
+    this.challenges = new Challenges(clock, async (address, purpose, deadline) => {
+      const { body } = await this.ask(address, { kind: 'challenge', purpose }, deadline)
+      return body.challenge
+    })
     this.answers = new VerifiedAnswers(
       {
         federationId: invite.federationId,
@@ -157,6 +163,12 @@ export class Federation {
 
   addressOf(nodeKey: Uint8Array): string | undefined {
     return this.#nodes.addressOf(nodeKey)
+  }
+
+  /** Returns a node's address if the node has introduced itself in this run. */
+  introducedAddressOf(nodeKey: Uint8Array): string | undefined {
+    const address = this.addressOf(nodeKey)
+    return address !== undefined && this.#learned.introduced.has(address) ? address : undefined
   }
 
   /** Whether a node was asked in vain lately. */

@@ -64,9 +64,9 @@ const lateMax = 64
 
 /** The chunks of a file may start a burst, and so may the first key packages of a new device, for which its user waits. */
 function isBulk(body: RequestBody): boolean {
-  if (body.kind !== 'publish-key-packages')
-    return body.kind === 'shelve' || body.kind === 'take-piece'
-  return body.lastResort !== undefined && body.packages.length > 0
+  if (body.kind === 'publish-key-packages')
+    return body.lastResort !== undefined && body.packages.length > 0
+  return body.kind === 'shelve' || body.kind === 'take-piece'
 }
 
 /** Owns the carrier and the requests that wait for an answer. */
@@ -78,6 +78,7 @@ export class Exchange {
   readonly #replyBlocks = new ReplyBlocks()
   /** For each request that the carrier has not accepted yet, a function that follows a change of the connection. */
   readonly #queued = new Set<(state: CarrierState) => void>()
+  readonly #loggedInAt = new Set<string>()
   #carrier: Asker | undefined
   #closed = false
 
@@ -132,7 +133,10 @@ export class Exchange {
     })
     answer.catch(() => {})
     const withdrawal = new AbortController()
-    const options = { signal: withdrawal.signal, isBulk: isBulk(body) }
+    const options = {
+      signal: withdrawal.signal,
+      isBulk: isBulk(body) || this.#isFirstLogin(address, body),
+    }
     const surbs = this.#replyBlocks.take(address, body)
     const stopwatch = new Stopwatch(this.#options.clock)
     pauseWith(deadline, stopwatch)
@@ -156,6 +160,13 @@ export class Exchange {
       this.#waiting.delete(key)
       withdrawal.abort()
     }
+  }
+
+  /** A user waits for the logins at the start of a program. Later ones only renew sessions. */
+  #isFirstLogin(address: string, { kind }: RequestBody): boolean {
+    if (kind !== 'login' || this.#loggedInAt.has(address)) return false
+    this.#loggedInAt.add(address)
+    return true
   }
 
   #keepLate(key: string, late: LateRequest): void {

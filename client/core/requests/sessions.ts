@@ -139,8 +139,7 @@ async function prove<Body extends LoginBody | LogoutBody>(
 ): Promise<AnswerTo<Body>> {
   const { kind: purpose, name } = asked
   for (let attempt = 1; ; attempt++) {
-    const question = { kind: 'challenge', purpose } as const
-    const { challenge } = (await federation.ask(address, question, deadline)).body
+    const challenge = await federation.challenges.take(address, purpose, deadline)
     const proof = { name, device: signer.publicKey, challenge }
     const message = sessionSigningBytes(purpose, federation.id, presence.nodeKey, proof)
     try {

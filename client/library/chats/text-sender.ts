@@ -46,7 +46,7 @@ export class TextSender {
     return this.#inTurn(key, call, name, async (messenger) => {
       const isNew = messenger.conversation(key) === undefined
       if (isNew && this.#client !== undefined && call.wait !== 'written') {
-        await this.#expectHeld(name, call)
+        await this.#expectRegistered(messenger, name, call)
       }
       return () => messenger.send(name, text, { ...replyTo(call), ...attached })
     })
@@ -102,17 +102,19 @@ export class TextSender {
     return { messenger, write }
   }
 
-  /** Nothing is written to a name that nobody holds. Where nobody can say so, the text waits here. */
-  async #expectHeld(name: string, call: CallOptions): Promise<void> {
-    const { timeoutMs } = this.#activeName
+  /**
+   * Refuses a name that is not registered. If no node can tell in time, the message waits here. The messenger makes the lookup,
+   * so that it need not repeat it before sending.
+   */
+  async #expectRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
+    const { timeoutMs } = this.#activeName.untilOf(call)
+    const ending = { clock: systemClock, signal: call.signal }
     try {
-      const { status } = await this.#activeName.expectClient().lookup(name, { timeoutMs, ...call })
-      if (status === 'held' || status === 'pending') return
+      await within(messenger.checkContact(name), timeoutMs, ending)
     } catch (error) {
-      if (!isOutOfReach(error)) throw error
-      return
+      const isPending = error instanceof ClientError && error.code === 'pending'
+      if (!isPending && !isOutOfReach(error)) throw error
     }
-    throw new ClientError('unknown-name', `'${name}' is not registered.`)
   }
 
   #isFollowed({ wait }: SendOptions): boolean {
@@ -162,6 +164,10 @@ export class TextSender {
 
   /** Who came into a conversation while we were away could not read what is written before we know of it. */
   #catchUp(messenger: Messenger): Promise<unknown> {
+    const { homes } = messenger
+    // This run has emptied every mailbox already, and home nodes push what arrives later.
+    if (homes.length > 0 && homes.every(({ readAtMs }) => readAtMs !== undefined))
+      this.#caughtUp ??= Promise.resolve()
     const ending = { clock: systemClock, signal: this.#activeName.signal }
     // Homes of ours that do not answer keep nobody from writing.
     this.#caughtUp ??= within(messenger.fetch(), catchingUpMsMax, ending).catch(() => undefined)

@@ -66,7 +66,11 @@ export async function openForCommand({
     usesKeys: isSpeaking,
     hidesContacts: isSpeaking,
     isKept: false,
-    onConnecting,
+    onConnecting() {
+      onConnecting()
+      // The messenger's code loads while this thread waits for the gateway.
+      if (isSpeaking) setImmediate(() => import('../messenger/messaging.js').catch(() => {}))
+    },
     onOffline,
     ways,
   }

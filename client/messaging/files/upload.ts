@@ -17,8 +17,8 @@ export interface Upload extends Ending {
   readonly onPieces: (count: number) => void
 }
 
-/** A text that leaves meanwhile waits behind no more. */
-const atOnce = 2
+/** Chunks in flight. A lost packet holds its chunk up for seconds, and the other chunks keep the stream busy meanwhile. */
+const atOnce = 4
 
 /**
  * Sends what is missing at the first of the nodes that takes it. Whoever calls it again goes on where it was.

@@ -433,6 +433,8 @@ export class HomeMailbox {
         this.#reportMissing(expected)
         if (!isMore) this.#waiting = 0
         while (this.#acknowledgements.size > 0) await this.#acknowledgeSome()
+        this.#isRead ||= !isMore && rejected === 0
+        await this.#reportRead()
         // Whoever fetches and leaves again can be written to by strangers in the meantime.
         if (this.#due.supplyMs <= this.#nowMs) await this.#publishKeyPackages()
         if (this.#words.isUrgent) await this.#leaveWords()
@@ -442,8 +444,6 @@ export class HomeMailbox {
         if (rejected > 0) this.rejected()
         else this.#rejections = 0
         if (isMore && taken > 0) this.hint()
-        this.#isRead ||= !isMore && rejected === 0
-        await this.#reportRead()
         return taken
       })
       if (this.#words.isDue(this.#nowMs)) await this.#leaveWords()

@@ -38,6 +38,7 @@ export async function openMailbox(
   try {
     const shared = online.context === context ? options.addressees : undefined
     const addressees = shared ?? createAddressees(online.context)
+    await prepareLogins(online.context, options.name, deadline)
     const own = await withRetries(
       () => addressees.findNewest(options.name, deadline),
       undecided,
@@ -52,6 +53,19 @@ export async function openMailbox(
   } catch (error) {
     await online.leave()
     throw error
+  }
+}
+
+/** Requests login challenges from the home nodes that the name had last, so that they arrive while the name is looked up. */
+async function prepareLogins(
+  { federation, memory }: Context,
+  name: string,
+  deadline: Deadline,
+): Promise<void> {
+  const { homeNodes = [] } = (await memory.loadCertificate(name))?.registration ?? {}
+  for (const address of homeNodes.map((nodeKey) => federation.introducedAddressOf(nodeKey))) {
+    if (address !== undefined)
+      federation.challenges.prefetch(address, 'login', federation.soon(deadline))
   }
 }
 

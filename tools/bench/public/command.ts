@@ -30,7 +30,7 @@ async function measure(network: Network, version: Version, contact: string) {
     folder: join(network.folder, name),
     mixnetKind: 'nym',
     gateway: network.gateway(gateways.shared),
-    program: join(version.folder, 'dist/client/cli/main.js'),
+    program: join(version.folder, 'tools/bin/rookery.mjs'),
   })
   await user.expect(0, 'register', name)
   await user.expect(0, 'send', contact, 'We have met.')

@@ -42,7 +42,6 @@ export async function gatherPackages(
   names: readonly string[],
   deadline: Deadline,
 ): Promise<Addable[]> {
-  // Each name may need a Nym client of its own, which takes a moment to connect.
   const ofNames = names.map((name) => packagesOfName(parts, name, deadline))
   const gathered = (await Promise.all(ofNames)).flat()
   const own = await parts.nameCache.ask(parts.name, deadline)
@@ -62,7 +61,8 @@ export async function packagesOfName(
   deviceKey?: Uint8Array,
 ): Promise<Addable[]> {
   expectGoingOn(parts.signal)
-  const addressee = await parts.nameCache.ask(name, deadline, { isFresh: true })
+  const isFresh = deviceKey !== undefined || !parts.nameCache.wasJustAsked(name)
+  const addressee = await parts.nameCache.ask(name, deadline, { isFresh })
   expectMailbox(addressee)
   const { addable, fault } = await packagesOf(parts, addressee, deadline, deviceKey)
   if (addable.length > 0) return [...addable]

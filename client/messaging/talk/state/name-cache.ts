@@ -39,6 +39,9 @@ export interface NameCacheParts {
 }
 
 /** What steps may read of the answers that the mail remembers. */
+/** About one round trip on the public network. */
+const justAskedMs = 1_000
+
 export class NameCache {
   readonly #parts: NameCacheParts
   /**
@@ -84,6 +87,12 @@ export class NameCache {
     const ageMs = this.#parts.mail.remembered(name)?.ageMs ?? 0
     if (ageMs > denialMs) throw new NotAsked(name, { isFresh: true })
     return false
+  }
+
+  /** Whether a node has been asked about the name within the last moments, so that asking again would bring nothing newer. */
+  wasJustAsked(name: string): boolean {
+    const askedMs = this.#askedAfreshMs.get(name) ?? Number.NEGATIVE_INFINITY
+    return this.#parts.clock.elapsedMs() - askedMs < justAskedMs
   }
 
   /** @throws ClientError `unknown-name`, and those of asking nodes */
