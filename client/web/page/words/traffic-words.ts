@@ -9,7 +9,7 @@ const english = {
     balanced: {
       name: 'Balanced',
       hides:
-        'Hides the timing of short messages while you use this page, but not that you are using it or sending files.',
+        'Hides the timing of short messages while you use this page, but not that you use it, roughly how much you write, or that you send files.',
       cost: 'Up to 1.2 MB a minute in use, 10 MB an hour untouched.',
     },
     'save-data': {
@@ -34,7 +34,7 @@ const german: typeof english = {
     balanced: {
       name: 'Ausgewogen',
       hides:
-        'Verbirgt, wann du während der Nutzung eine kurze Nachricht sendest, aber nicht, dass du die Seite nutzt oder Dateien sendest.',
+        'Verbirgt, wann du während der Nutzung eine kurze Nachricht sendest, aber nicht, dass du die Seite nutzt, wie viel du ungefähr schreibst oder dass du Dateien sendest.',
       cost: 'Bis zu 1,2 MB pro Minute bei Nutzung, sonst 10 MB pro Stunde.',
     },
     'save-data': {
