@@ -1,6 +1,7 @@
 /** Builds a node from its parts, in order, and takes it apart in reverse. */
-import type { ServedPlace } from '../client/files/ports.js'
+
 import type { SenderTag } from '../client/mixnet/carrier.js'
+import type { ServedPlace } from '../client/platform/files/ports.js'
 import { bytesToHex } from '../proto/basics/bytes.js'
 import { formatInvite } from '../proto/invites/invite.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'

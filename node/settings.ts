@@ -2,9 +2,9 @@
 
 import type { DriverSettings } from '../cluster/ports.js'
 import { defaultTimeouts } from '../cluster/rules/round-timeouts.js'
+import { defaultShelfSettings, type ShelfSettings } from './blobs/settings.js'
 import { defaultMailboxSettings, type MailboxSettings } from './mailboxes/settings.js'
-import { defaultRingSettings, type RingSettings } from './rings/settings.js'
-import { defaultShelfSettings, type ShelfSettings } from './shelf/settings.js'
+import { defaultRingSettings, type RingSettings } from './push/settings.js'
 
 /** Multiaddr of a node in a federation of several. */
 export const defaultListen = '/ip4/0.0.0.0/tcp/7470'

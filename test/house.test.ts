@@ -22,15 +22,18 @@ interface Room {
 const portable = ['@noble/', '@scure/base', 'protobufjs/minimal.js']
 
 const house: readonly Room[] = [
-  { folder: 'client/store/sqlite.', rooms: [], packages: ['better-sqlite3'] },
-  { folder: 'client/store/page-scrubber.', rooms: [], packages: ['node:fs', 'better-sqlite3'] },
+  { folder: 'client/platform/sqlite/', rooms: [], packages: ['node:fs', 'better-sqlite3'] },
   {
-    folder: 'client/native/',
+    folder: 'client/platform/native/',
     rooms: ['proto/'],
     packages: ['node:module', '@chainsafe/blst'],
   },
-  { folder: 'client/files/', rooms: [], packages: ['node:', 'jsonc-parser', 'qr'] },
-  { folder: 'client/command-line/', rooms: [], packages: ['yargs', 'fastest-levenshtein'] },
+  { folder: 'client/platform/files/', rooms: [], packages: ['node:', 'jsonc-parser', 'qr'] },
+  {
+    folder: 'client/platform/command-line/',
+    rooms: [],
+    packages: ['yargs', 'fastest-levenshtein'],
+  },
   { folder: 'cluster/rules/', rooms: ['proto/'], packages: [] },
   { folder: 'client/mixnet/', rooms: ['proto/'] },
   {
@@ -48,27 +51,27 @@ const house: readonly Room[] = [
     folder: 'client/store/',
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/'],
-      ...[
-        'client/store/sqlite.',
-        'client/store/page-scrubber.',
-        'client/nymchat/',
-        'client/files/',
-      ],
+      ...['client/platform/sqlite/', 'client/nymchat/', 'client/platform/files/'],
     ],
   },
   {
     folder: 'client/library/',
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
-      ...['client/files/', 'client/native/', 'client/nymchat/'],
+      ...['client/platform/files/', 'client/platform/native/', 'client/nymchat/'],
     ],
   },
   {
     folder: 'client/',
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
-      ...['client/nymchat/', 'client/library/', 'client/files/', 'client/command-line/'],
-      'client/native/',
+      ...[
+        'client/nymchat/',
+        'client/library/',
+        'client/platform/files/',
+        'client/platform/command-line/',
+      ],
+      'client/platform/native/',
     ],
   },
   {
@@ -83,8 +86,8 @@ const house: readonly Room[] = [
     folder: 'node/',
     rooms: [
       ...['proto/', 'proto/nym-api/', 'cluster/', 'cluster/rules/'],
-      ...['client/mixnet/', 'client/store/sqlite.', 'client/store/page-scrubber.'],
-      ...['client/files/', 'client/native/', 'client/command-line/'],
+      ...['client/mixnet/', 'client/platform/sqlite/'],
+      ...['client/platform/files/', 'client/platform/native/', 'client/platform/command-line/'],
     ],
   },
   {
@@ -92,8 +95,8 @@ const house: readonly Room[] = [
     rooms: [
       ...['proto/', 'cluster/', 'cluster/rules/', 'client/', 'client/mixnet/', 'client/core/'],
       ...['client/messaging/', 'client/store/', 'client/nymchat/', 'client/library/', 'node/'],
-      ...['client/store/sqlite.', 'client/files/', 'client/command-line/'],
-      ...['client/native/', 'tools/localnet/'],
+      ...['client/platform/sqlite/', 'client/platform/files/', 'client/platform/command-line/'],
+      ...['client/platform/native/', 'tools/localnet/'],
     ],
   },
 ]

@@ -3,9 +3,9 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { showTime } from '../core/show-time.js'
 import type { OwnBallot, Poll } from '../library/polls/polls.js'
 import type { Device, HomeNode } from '../library/rookery.js'
+import type { Contact, HistoryProgress } from '../messaging/events.js'
 import type { HomeState } from '../messaging/mail/mail.js'
-import type { Contact, HistoryProgress } from '../messaging/talk/events.js'
-import type { Messenger } from '../messaging/talk/messenger.js'
+import type { Messenger } from '../messaging/messenger.js'
 
 export function contactData(messenger: Pick<Messenger, 'conversation'>, contact: Contact) {
   const { name, state, trustedKey, ownerKey, firstSeenMs, isBlocked, keyChange } = contact

@@ -1,14 +1,14 @@
 /** The options that every command takes. */
 import type { Argv } from 'yargs'
-import { last } from '../command-line/repeated-option.js'
-import { expandedPath } from '../files/folders.js'
 import { isTrafficMode, type TrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
+import { last } from '../platform/command-line/repeated-option.js'
+import { expandedPath } from '../platform/files/folders.js'
 import { UsageError } from './exit-codes.js'
 import { type MixnetKind, mixnetKinds } from './mixnet.js'
 
 const timeoutSecondsDefault = 60
 const timeoutSecondsMax = 86_400
-/** As in `messaging/talk/state/timings.ts`, which is not loaded here. */
+/** As in `client/messaging/runtime/timings.ts`, which is not loaded here. */
 const receiptMinutesDefault = 10
 const receiptMinutesMax = 1_440
 

@@ -13,18 +13,18 @@ import {
   openForCommand,
 } from '../library/homes/open-for-command.js'
 import type { RookeryEvent } from '../library/rookery.js'
+import { hereOrThere, needsHomeAlone, untilFree } from '../rpc/connection/home-elsewhere.js'
+import type { RemoteCalls } from '../rpc/connection/remote-calls.js'
+import { activeNamesOf } from '../rpc/server/answering.js'
+import { tellAsker } from '../rpc/server/asker.js'
+import { followHome, type HomeEvent } from '../rpc/server/home-events.js'
+import { type AnswerOf, type Method, type ParametersOf, requests } from '../rpc/server/methods.js'
 import type { Home } from '../store/home.js'
 import { failureOf } from './exit-codes.js'
 import { nameMeant, namesIn, unlistedError } from './messaging/own-names.js'
 import { changeWarning, warningOf } from './messaging/show-messages.js'
 import { mixnetOf } from './mixnet.js'
 import { inviteFaults, mixnetFor, noteFailure, type Running } from './running.js'
-import { activeNamesOf } from './serving/answering.js'
-import { tellAsker } from './serving/asker.js'
-import { followHome, type HomeEvent } from './serving/home-events.js'
-import { type AnswerOf, type Method, type ParametersOf, requests } from './serving/methods.js'
-import { hereOrThere, needsHomeAlone, untilFree } from './sharing/home-elsewhere.js'
-import type { RemoteCalls } from './sharing/remote-calls.js'
 
 export interface HomeCalls {
   /** Who speaks; empty: nobody. */
@@ -137,7 +137,7 @@ async function sharing<T>(
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
   // Loaded by those who need it: most commands do not.
-  const { shareHome } = await import('./sharing/share-home.js')
+  const { shareHome } = await import('../rpc/connection/share-home.js')
   const shared = await shareHome(running, { holder, opened, activeName: opened.rookery.name })
   try {
     return await work()

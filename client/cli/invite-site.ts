@@ -3,12 +3,12 @@
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { RefusedError } from '../../proto/errors.js'
 import { type Invite, inviteFilePath } from '../../proto/invites/invite.js'
-import { FileError } from '../files/errors.js'
-import { readStream } from '../files/reading.js'
-import { decodeText } from '../files/text.js'
 import { givenInvite } from '../library/homes/given-invite.js'
 import { chunksOf } from '../library/homes/stream-chunks.js'
 import { fetchReason } from '../mixnet/fetch-reason.js'
+import { FileError } from '../platform/files/errors.js'
+import { readStream } from '../platform/files/reading.js'
+import { decodeText } from '../platform/files/text.js'
 import { UsageError } from './exit-codes.js'
 
 const pageBytesMax = 262_144

@@ -1,7 +1,7 @@
 /** `invite`: how somebody else joins the federation of this home. */
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
-import { qrCodeLines, qrCodeWidth } from '../files/qr-code.js'
+import { qrCodeLines, qrCodeWidth } from '../platform/files/qr-code.js'
 import { HomeError } from '../store/errors.js'
 import { type ExitCode, exitCodes, UsageError } from './exit-codes.js'
 import { withCalls } from './home-calls.js'

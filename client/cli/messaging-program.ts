@@ -3,7 +3,7 @@
  * need not wait for the cryptography of groups.
  */
 import type { Argv } from 'yargs'
-import { last } from '../command-line/repeated-option.js'
+import { last } from '../platform/command-line/repeated-option.js'
 import { backupPassphraseOption } from './backup-options.js'
 import { filed, named, ours, ownNamed } from './command-line.js'
 import type { CommandsContext } from './commands-context.js'
@@ -150,8 +150,8 @@ function serveCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Gl
     (o) =>
       run(
         o.schema
-          ? import('./serving/schema.js').then((m) => m.printSchema(running(o)))
-          : import('./serving/serve.js').then((m) =>
+          ? import('../rpc/server/schema.js').then((m) => m.printSchema(running(o)))
+          : import('../rpc/server/serve.js').then((m) =>
               m.serve(running(o), { ...o, socket: o.socket }),
             ),
       ),

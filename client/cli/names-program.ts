@@ -1,7 +1,7 @@
 /** The commands of names and nodes: what may be said. */
 
-import { last } from '../command-line/repeated-option.js'
 import { type Assurance, assurances } from '../core/names/lookup.js'
+import { last } from '../platform/command-line/repeated-option.js'
 import { named } from './command-line.js'
 import type { CommandsContext } from './commands-context.js'
 import { UsageError } from './exit-codes.js'

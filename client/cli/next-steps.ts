@@ -1,5 +1,5 @@
 /** Commands that a sentence proposes work as printed: for the home that was given, too. */
-import { proposing, shellWord } from '../command-line/shell-words.js'
+import { proposing, shellWord } from '../platform/command-line/shell-words.js'
 
 /** Those with subcommands are proposed with one. */
 const commands = [

@@ -1,7 +1,7 @@
 /** What a command prints on stdout, and whether it was written: only then has anybody had a chance to read it. */
 import { Socket } from 'node:net'
 import type { Writable } from 'node:stream'
-import { OutputError, writeWhole } from '../files/stdout.js'
+import { OutputError, writeWhole } from '../platform/files/stdout.js'
 
 export interface Output {
   /** After a failure nothing more is written: a gap would be taken for the whole. */

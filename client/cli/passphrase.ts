@@ -1,7 +1,7 @@
 /** Where the passphrase comes from: a file, or a person at a terminal; never an argument. */
 import { statSync } from 'node:fs'
-import { FileError } from '../files/errors.js'
-import { type FilePassphrase, readPassphraseFile } from '../files/passphrase-file.js'
+import { FileError } from '../platform/files/errors.js'
+import { type FilePassphrase, readPassphraseFile } from '../platform/files/passphrase-file.js'
 import { HomeError } from '../store/errors.js'
 import type { Passphrase } from '../store/passphrase.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'

@@ -1,7 +1,7 @@
 /** `export -`: a backup is checked as a whole before anybody gets it, and lies in a file of its own meanwhile. */
 import { createReadStream } from 'node:fs'
-import { withTemporaryFile } from '../files/piped-file.js'
-import { pipeToStdout } from '../files/stdout.js'
+import { withTemporaryFile } from '../platform/files/piped-file.js'
+import { pipeToStdout } from '../platform/files/stdout.js'
 import { type ExitCode, exitCodes, UsageError } from './exit-codes.js'
 import type { Terminal } from './terminal.js'
 

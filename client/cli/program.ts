@@ -1,7 +1,8 @@
 /** The command line of `rookery`: what may be said, and what each word means. */
 import yargs from 'yargs'
-import { completionAdvice, completionCommand } from '../command-line/completion.js'
-import { settingsIn } from '../files/environment.js'
+import { completionAdvice, completionCommand } from '../platform/command-line/completion.js'
+import { settingsIn } from '../platform/files/environment.js'
+import { HomeElsewhere } from '../rpc/connection/home-elsewhere.js'
 import { runCommandLine } from './command-line.js'
 import type { CommandsContext } from './commands-context.js'
 import type { ExitCode } from './exit-codes.js'
@@ -17,7 +18,6 @@ import { nameCommands } from './names-program.js'
 import { homeTyped } from './next-steps.js'
 import { createRunning, type Running, type Surroundings } from './running.js'
 import { spoken } from './send-options.js'
-import { HomeElsewhere } from './sharing/home-elsewhere.js'
 import { optionsFirst, type TypedLine } from './typed-text.js'
 import { webCommand } from './web-program.js'
 

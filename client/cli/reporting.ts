@@ -1,6 +1,6 @@
 /** Runs a command line to its exit code: what goes wrong is told as well. */
 
-import { OutputError } from '../files/stdout.js'
+import { OutputError } from '../platform/files/stdout.js'
 import { type ExitCode, exitCodes, failureOf } from './exit-codes.js'
 import { forHome, homeTyped } from './next-steps.js'
 import { plainJson, plainLine } from './plain-text.js'

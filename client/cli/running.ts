@@ -1,7 +1,5 @@
 /** What every command has at hand, and how it is taken apart again. */
 import type { Client } from '../core/connect.js'
-import { writingTo } from '../files/disk.js'
-import { OutputError } from '../files/stdout.js'
 import { givenInvite } from '../library/homes/given-invite.js'
 import { type InviteFaults, inviteFor } from '../library/homes/invite-for.js'
 import type { Ways } from '../library/homes/mixnet.js'
@@ -12,6 +10,10 @@ import {
 } from '../library/homes/opened-home.js'
 import { noteProblem } from '../library/report/problems.js'
 import type { CarrierConfiguration } from '../mixnet/open-carrier.js'
+import { writingTo } from '../platform/files/disk.js'
+import { OutputError } from '../platform/files/stdout.js'
+import { hereOrThere, untilFree } from '../rpc/connection/home-elsewhere.js'
+import { tellAsker } from '../rpc/server/asker.js'
 import { HomeError } from '../store/errors.js'
 import { defaultHome, type Home, hasHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
@@ -21,8 +23,6 @@ import { warningOf } from './messaging/show-messages.js'
 import { type MixnetOptions, mixnetOf, storedMixnet } from './mixnet.js'
 import { forHome } from './next-steps.js'
 import { plainJson, plainLine } from './plain-text.js'
-import { tellAsker } from './serving/asker.js'
-import { hereOrThere, untilFree } from './sharing/home-elsewhere.js'
 import type { Terminal } from './terminal.js'
 
 export interface GlobalOptions extends MixnetOptions {

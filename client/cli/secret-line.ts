@@ -1,7 +1,7 @@
 /** Reads one line that nobody is to see, with the keys that an editor has. */
 import { ClientError } from '../core/errors.js'
-import { type Editor, edit, emptyEditor } from './chat/editor.js'
-import { type Key, readKeyboard } from './chat/keyboard.js'
+import { type Editor, edit, emptyEditor } from '../tui/terminal/editor.js'
+import { type Key, readKeyboard } from '../tui/terminal/keyboard.js'
 
 export interface SecretQuestion {
   readonly input: NodeJS.ReadStream

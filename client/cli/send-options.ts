@@ -1,7 +1,7 @@
 /** The options beside a text, and with them all that are known there: what is none of them belongs to the text. */
 
-import { withQuestions } from '../command-line/questions.js'
-import { last } from '../command-line/repeated-option.js'
+import { withQuestions } from '../platform/command-line/questions.js'
+import { last } from '../platform/command-line/repeated-option.js'
 import { UsageError } from './exit-codes.js'
 import { type Environment, flag, globalOptionFacts } from './global-options.js'
 import { type TypedLine, typedLine } from './typed-text.js'

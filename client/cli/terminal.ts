@@ -1,10 +1,10 @@
 /** Where a command reads and writes. */
-import { readTextStream } from '../files/text-file.js'
+import { readTextStream } from '../platform/files/text-file.js'
+import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
 import type { Passphrase } from '../store/passphrase.js'
 import { createFeedback } from './feedback.js'
 import type { Output } from './output.js'
 import { passphraseSource } from './passphrase.js'
-import type { RpcStreams } from './sharing/rpc-connection.js'
 
 /** What is asked for a passphrase, and of whom. */
 export interface PassphraseQuestion {

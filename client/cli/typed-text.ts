@@ -6,7 +6,7 @@
  * before it, and at the very end of the line. After `--` before the text, or before a word that looks like an option,
  * everything is text.
  */
-import { optionName } from '../command-line/option-name.js'
+import { optionName } from '../platform/command-line/option-name.js'
 
 /** By their names: whether they are `boolean` or take a value. */
 export type KnownOptions = Readonly<Record<string, { readonly type?: string }>>

@@ -1,5 +1,5 @@
 /** `web`: what may be said. */
-import { last } from '../command-line/repeated-option.js'
+import { last } from '../platform/command-line/repeated-option.js'
 import type { CommandsContext } from './commands-context.js'
 import { UsageError } from './exit-codes.js'
 import { flag, type GlobalArgv, place } from './global-options.js'

@@ -20,13 +20,16 @@ export type {
   LookupResult,
   PendingName,
 } from '../core/names/lookup.js'
+export type { ProfileChange } from '../messaging/contacts/own-profile.js'
 export type { AttachedFile } from '../messaging/content/attached-file.js'
 export type { GroupEntry } from '../messaging/content/group-door.js'
-export { mediaTypeOf } from '../messaging/files/media-type.js'
-export type { FileProgress } from '../messaging/files/progress.js'
-export { fileSizeMax } from '../messaging/files/sealed-pieces.js'
-export type { HomeState } from '../messaging/mail/mail.js'
-export type { MemberRight } from '../messaging/mls/roles.js'
+export {
+  type OpenChoice,
+  type OpenPoll,
+  openPollText,
+  openPollVotes,
+  readOpenPoll,
+} from '../messaging/conversations/open-poll.js'
 export type {
   Contact,
   Conversation,
@@ -44,13 +47,17 @@ export type {
   Profile,
   Reaction,
   WarningCode,
-} from '../messaging/talk/events.js'
-export type { GroupOptions } from '../messaging/talk/groups/change-group.js'
-export type { LinkChange } from '../messaging/talk/groups/group-link.js'
-export type { RoleChange } from '../messaging/talk/groups/role-changes.js'
-export type { HistoryOptions, Messenger, WriteOptions } from '../messaging/talk/messenger.js'
-export type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
-export type { BareText, TextPage, TextsOptions } from '../messaging/talk/storage/bare-texts.js'
+} from '../messaging/events.js'
+export { mediaTypeOf } from '../messaging/files/media-type.js'
+export type { FileProgress } from '../messaging/files/progress.js'
+export { fileSizeMax } from '../messaging/files/sealed-pieces.js'
+export type { GroupOptions } from '../messaging/groups/change-group.js'
+export type { LinkChange } from '../messaging/groups/join-links/group-link.js'
+export type { RoleChange } from '../messaging/groups/roles/role-changes.js'
+export type { HomeState } from '../messaging/mail/mail.js'
+export type { HistoryOptions, Messenger, WriteOptions } from '../messaging/messenger.js'
+export type { MemberRight } from '../messaging/mls/roles.js'
+export type { BareText, TextPage, TextsOptions } from '../messaging/store/bare-texts.js'
 export type {
   Delivery,
   DeliveryState,
@@ -58,14 +65,7 @@ export type {
   NoteKind,
   Standing,
   Upload,
-} from '../messaging/talk/storage/message-store.js'
-export {
-  type OpenChoice,
-  type OpenPoll,
-  openPollText,
-  openPollVotes,
-  readOpenPoll,
-} from '../messaging/talk/texts/open-poll.js'
+} from '../messaging/store/message-store.js'
 export type { TrafficMode } from '../mixnet/traffic-modes.js'
 export type { ScryptCost } from '../store/cipher.js'
 export { HomeError, type HomeErrorCode } from '../store/errors.js'

@@ -5,8 +5,7 @@ import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 import type { ClientEvent } from '../core/events.js'
 import type { ClaimWishes } from '../core/names/change-name.js'
 import type { Assurance, LookupResult } from '../core/names/lookup.js'
-import type { FileProgress } from '../messaging/files/progress.js'
-import type { HomeState } from '../messaging/mail/mail.js'
+import type { ProfileChange } from '../messaging/contacts/own-profile.js'
 import type {
   Contact,
   Conversation,
@@ -17,14 +16,15 @@ import type {
   MessengerEvent,
   OwnProfile,
   Profile,
-} from '../messaging/talk/events.js'
-import type { GroupOptions } from '../messaging/talk/groups/change-group.js'
-import type { LinkChange } from '../messaging/talk/groups/group-link.js'
-import type { RoleChange } from '../messaging/talk/groups/role-changes.js'
-import type { HistoryOptions, Messenger } from '../messaging/talk/messenger.js'
-import type { ProfileChange } from '../messaging/talk/profiles/own-profile.js'
-import type { TextPage, TextsOptions } from '../messaging/talk/storage/bare-texts.js'
-import type { DeliveryState } from '../messaging/talk/storage/message-store.js'
+} from '../messaging/events.js'
+import type { FileProgress } from '../messaging/files/progress.js'
+import type { GroupOptions } from '../messaging/groups/change-group.js'
+import type { LinkChange } from '../messaging/groups/join-links/group-link.js'
+import type { RoleChange } from '../messaging/groups/roles/role-changes.js'
+import type { HomeState } from '../messaging/mail/mail.js'
+import type { HistoryOptions, Messenger } from '../messaging/messenger.js'
+import type { TextPage, TextsOptions } from '../messaging/store/bare-texts.js'
+import type { DeliveryState } from '../messaging/store/message-store.js'
 import type { TrafficMode } from '../mixnet/traffic-modes.js'
 import type { Answer } from './home-nodes/nodes.js'
 import type { BackupFile } from './homes/restoring.js'

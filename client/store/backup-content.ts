@@ -6,7 +6,7 @@
  */
 import type { AttachedFile } from '../messaging/content/attached-file.js'
 import type { TextLifetime } from '../messaging/content/text-lifetime.js'
-import { deliveryStates } from '../messaging/talk/records/delivery-states.js'
+import { deliveryStates } from '../messaging/conversations/delivery-states.js'
 import type {
   ContactRow,
   ConversationRow,
@@ -16,7 +16,7 @@ import type {
   Reactions,
   SaidProfile,
   TextVersion,
-} from '../messaging/talk/storage/message-store.js'
+} from '../messaging/store/message-store.js'
 import type { SealedBackup } from './backup-format.js'
 import { joinedBytes } from './byte-source.js'
 import { decodeBytesJson, encodeBytesJson } from './bytes-json.js'

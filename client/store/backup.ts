@@ -5,10 +5,10 @@ import { encodePresence } from '../../proto/members/presence.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { encodeSignedRegistration } from '../../proto/names/registration.js'
 import { deviceKeysOf } from '../core/names/own-keys.js'
-import { standingElsewhere } from '../messaging/talk/records/awaited-groups.js'
-import { isOver } from '../messaging/talk/records/endings.js'
-import type { MessageMemory } from '../messaging/talk/storage/message-store.js'
-import { rowsOf } from '../messaging/talk/storage/row-pages.js'
+import { isOver } from '../messaging/conversations/endings.js'
+import { standingElsewhere } from '../messaging/groups/awaited-groups.js'
+import type { MessageMemory } from '../messaging/store/message-store.js'
+import { rowsOf } from '../messaging/store/row-pages.js'
 import type {
   Account,
   BackupFacts,

@@ -5,9 +5,9 @@
  */
 import { chmodSync, closeSync, existsSync, openSync, truncateSync } from 'node:fs'
 import type Database from 'better-sqlite3'
+import { PageScrubber } from '../platform/sqlite/page-scrubber.js'
+import { openSqlite } from '../platform/sqlite/sqlite.js'
 import { HomeError } from './errors.js'
-import { PageScrubber } from './page-scrubber.js'
-import { openSqlite } from './sqlite.js'
 
 export type HomeDatabase = Database.Database
 

@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { ForbiddenError, homeFolder, isThere } from '../files/folders.js'
+import { ForbiddenError, homeFolder, isThere } from '../platform/files/folders.js'
 import type { ScryptCost } from './cipher.js'
 import { openDatabase, scrubUntilClosed } from './database.js'
 import { HomeError } from './errors.js'

@@ -1,6 +1,6 @@
 /** A home, wherever it is: on disk, in a browser or in memory. Backups are made of each, and into each. */
 import type { KeyLabel, Keys, Memory } from '../core/ports.js'
-import type { MessageMemory } from '../messaging/talk/storage/message-store.js'
+import type { MessageMemory } from '../messaging/store/message-store.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { Cipher } from './cipher.js'
 import type { NymchatText } from './nymchat-memory.js'

@@ -6,15 +6,15 @@ import { decodePresence } from '../../proto/members/presence.js'
 import { decodeCertificate } from '../../proto/names/certificate.js'
 import { decodeSignedRegistration } from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { awaitedGroup } from '../messaging/talk/records/awaited-groups.js'
-import { endingRowOf } from '../messaging/talk/records/endings.js'
-import { completeNews, newsRowOf } from '../messaging/talk/records/unread-messages.js'
+import { endingRowOf } from '../messaging/conversations/endings.js'
+import { completeNews, newsRowOf } from '../messaging/conversations/unread-messages.js'
+import { awaitedGroup } from '../messaging/groups/awaited-groups.js'
 import type {
   Change,
   ConversationRow,
   Delivery,
   HistoryRow,
-} from '../messaging/talk/storage/message-store.js'
+} from '../messaging/store/message-store.js'
 import type {
   Account,
   BackupFacts,

@@ -11,8 +11,8 @@ import {
   NothingSavedError,
   type Table,
   type Tables,
-} from '../messaging/talk/storage/message-store.js'
-import { placeOnShelf, rowCount } from '../messaging/talk/storage/places.js'
+} from '../messaging/store/message-store.js'
+import { placeOnShelf, rowCount } from '../messaging/store/places.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
 import type { Vault } from './vault.js'

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { portFault, type ServedPlace, urlOf } from '../files/ports.js'
+import { portFault, type ServedPlace, urlOf } from '../platform/files/ports.js'
 import { commonHeaders } from './policies.js'
 import { pageFile, type SiteFile, type SiteFiles } from './site-files.js'
 

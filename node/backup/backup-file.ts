@@ -8,7 +8,7 @@
  */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto'
 import type { FileHandle } from 'node:fs/promises'
-import { PlacedError } from '../../client/files/disk.js'
+import { PlacedError } from '../../client/platform/files/disk.js'
 
 const magic = 'rookery node backup 1\n'
 const magicAnyVersion = /^rookery node backup (\d{1,9})\n/

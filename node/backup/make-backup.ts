@@ -5,7 +5,7 @@
 import { createReadStream, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { lstat, mkdtemp, open, rename } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { openSqlite } from '../../client/store/sqlite.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { newestOf } from '../../proto/members/manifest.js'
 import type { DataPaths } from '../keys/data-directory.js'

@@ -1,6 +1,6 @@
 /** A backup of a node, running or not, and a node from a backup. */
 import { existsSync } from 'node:fs'
-import { readFileOrStdin, writeFileOrStdout } from '../../client/files/piped-file.js'
+import { readFileOrStdin, writeFileOrStdout } from '../../client/platform/files/piped-file.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { BackupError, WrongPassphraseError } from '../backup/backup-file.js'
 import type { BackupFacts } from '../backup/content.js'

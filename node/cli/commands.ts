@@ -1,6 +1,6 @@
 /** The commands of rookery-node: their options, and what each one runs. */
 import type { Argv } from 'yargs'
-import { expandedPath } from '../../client/files/folders.js'
+import { expandedPath } from '../../client/platform/files/folders.js'
 import {
   type Chosen,
   environmentName,

@@ -1,9 +1,9 @@
 /** From options to where the node answers over HTTP, and whom. */
 
 import { createSecureContext } from 'node:tls'
-import { readPassphraseFile } from '../../client/files/passphrase-file.js'
-import type { ServedPlace } from '../../client/files/ports.js'
-import { readText } from '../../client/files/text-file.js'
+import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
+import type { ServedPlace } from '../../client/platform/files/ports.js'
+import { readText } from '../../client/platform/files/text-file.js'
 import { quoted } from '../../proto/basics/brief.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import type { HttpChoice, TlsChoice } from '../http/choice.js'

@@ -1,7 +1,7 @@
 /** Invitations of a federation whose names are by invitation, and names that its operators keep. */
 import { entropyToMnemonic } from '@scure/bip39'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
-import { qrCodeSvg } from '../../client/files/qr-code.js'
+import { qrCodeSvg } from '../../client/platform/files/qr-code.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { parseInvite, withInvitationCode } from '../../proto/invites/invite.js'

@@ -1,8 +1,8 @@
 /** What a client needs to begin: printed, shown to a camera, or written where a web site has it. */
 import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { FileError } from '../../client/files/errors.js'
-import { readText } from '../../client/files/text-file.js'
+import { FileError } from '../../client/platform/files/errors.js'
+import { readText } from '../../client/platform/files/text-file.js'
 import { RefusedError } from '../../proto/errors.js'
 import { formatInvite, inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
@@ -41,7 +41,7 @@ export async function invite(chosen: Chosen, json: boolean, terminal: Terminal):
 async function showShort(short: string, { width, notice }: Terminal): Promise<void> {
   if (width === undefined) return
   notice(`Short version:\n${short}`)
-  const { qrCodeLines, qrCodeWidth } = await import('../../client/files/qr-code.js')
+  const { qrCodeLines, qrCodeWidth } = await import('../../client/platform/files/qr-code.js')
   if (qrCodeWidth(short) <= width) for (const line of qrCodeLines(short)) notice(line)
 }
 

@@ -1,6 +1,6 @@
 /** Who is a member: cards, proposals, approvals, manifests. docs/protocol/epochs.md. */
 import { existsSync } from 'node:fs'
-import { shellWord } from '../../client/command-line/shell-words.js'
+import { shellWord } from '../../client/platform/command-line/shell-words.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'

@@ -1,6 +1,5 @@
 /** Which carrier the options ask for, and which gateways it may take. */
 
-import { type ServedPlace, urlOf } from '../../client/files/ports.js'
 import { awaitGateway, bestGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import {
@@ -9,6 +8,7 @@ import {
   nymApiUrls,
   openCarrier,
 } from '../../client/mixnet/open-carrier.js'
+import { type ServedPlace, urlOf } from '../../client/platform/files/ports.js'
 import { quoted } from '../../proto/basics/brief.js'
 import type { NodeOptions } from '../compose.js'
 import { placeOf } from './http.js'

@@ -1,7 +1,7 @@
 /** What commands do with a data directory that has, or had, a node. */
 
-import { shellWord } from '../../client/command-line/shell-words.js'
-import { isThere } from '../../client/files/folders.js'
+import { shellWord } from '../../client/platform/command-line/shell-words.js'
+import { isThere } from '../../client/platform/files/folders.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { noNodeSentence } from '../membership/new-data-directory.js'
 import { askOperatorJson } from '../operator/client.js'

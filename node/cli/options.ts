@@ -4,12 +4,12 @@
  */
 
 import { existsSync } from 'node:fs'
-import { isOfService, settingsIn } from '../../client/files/environment.js'
-import { FileError } from '../../client/files/errors.js'
-import { expandedPath } from '../../client/files/folders.js'
-import { readPassphraseFile } from '../../client/files/passphrase-file.js'
-import { readJson } from '../../client/files/text-file.js'
 import { bestGateway } from '../../client/mixnet/gateway-choice.js'
+import { isOfService, settingsIn } from '../../client/platform/files/environment.js'
+import { FileError } from '../../client/platform/files/errors.js'
+import { expandedPath } from '../../client/platform/files/folders.js'
+import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
+import { readJson } from '../../client/platform/files/text-file.js'
 import { briefSentence, quoted } from '../../proto/basics/brief.js'
 import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
 import { keepDaysDefault, keepDaysMax } from '../addresses/keep-days.js'

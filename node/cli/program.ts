@@ -1,10 +1,13 @@
 /** The command line of rookery-node. */
 import yargs, { type Argv } from 'yargs'
-import { completionAdvice, completionCommand } from '../../client/command-line/completion.js'
-import { withQuestions } from '../../client/command-line/questions.js'
-import { explained } from '../../client/command-line/suggestions.js'
-import { withoutUnusedHelp } from '../../client/command-line/yargs.js'
-import { diskFault } from '../../client/files/disk.js'
+import {
+  completionAdvice,
+  completionCommand,
+} from '../../client/platform/command-line/completion.js'
+import { withQuestions } from '../../client/platform/command-line/questions.js'
+import { explained } from '../../client/platform/command-line/suggestions.js'
+import { withoutUnusedHelp } from '../../client/platform/command-line/yargs.js'
+import { diskFault } from '../../client/platform/files/disk.js'
 import { BackupError } from '../backup/backup-file.js'
 import { SocketPathError } from '../operator/protocol.js'
 import { programVersion } from '../version.js'

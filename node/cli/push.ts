@@ -1,6 +1,6 @@
 /** From options to how a node rings sleeping pages. */
 import { quoted } from '../../proto/basics/brief.js'
-import type { PushChoice } from '../rings/push-request.js'
+import type { PushChoice } from '../push/push-request.js'
 import { type Chosen, UsageError } from './options.js'
 
 /** @returns undefined: it rings nobody @throws UsageError */

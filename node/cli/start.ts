@@ -1,4 +1,4 @@
-import { diskFault } from '../../client/files/disk.js'
+import { diskFault } from '../../client/platform/files/disk.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type NodeOptions, type RunningNode, startNode } from '../compose.js'
 import { createLoggers } from '../loggers.js'

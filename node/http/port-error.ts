@@ -1,4 +1,4 @@
-import { portFault, type ServedPlace } from '../../client/files/ports.js'
+import { portFault, type ServedPlace } from '../../client/platform/files/ports.js'
 
 /** Nobody can be answered at this port. */
 export class HttpPortError extends Error {

@@ -4,8 +4,8 @@
  */
 import { closeSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
-import { PageScrubber } from '../../client/store/page-scrubber.js'
-import { openSqlite } from '../../client/store/sqlite.js'
+import { PageScrubber } from '../../client/platform/sqlite/page-scrubber.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { RefusedError } from '../../proto/errors.js'
 import { faulting, StoreFault } from '../store/fault.js'
 import { WriteAheadLog } from '../store/write-ahead-log.js'

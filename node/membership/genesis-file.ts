@@ -3,8 +3,8 @@
  * writes. `{ "rookery": "genesis", "version": 1, "federationId": hex, "manifests": [base64, …] }`
  */
 import { existsSync } from 'node:fs'
-import { FileError } from '../../client/files/errors.js'
-import { readJson } from '../../client/files/text-file.js'
+import { FileError } from '../../client/platform/files/errors.js'
+import { readJson } from '../../client/platform/files/text-file.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import {

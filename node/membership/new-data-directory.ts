@@ -5,8 +5,8 @@
 
 import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
-import { shellWord } from '../../client/command-line/shell-words.js'
-import { isThere } from '../../client/files/folders.js'
+import { shellWord } from '../../client/platform/command-line/shell-words.js'
+import { isThere } from '../../client/platform/files/folders.js'
 import {
   approve,
   type CertifiedManifest,

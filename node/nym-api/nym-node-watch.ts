@@ -1,5 +1,5 @@
 /** Asks every nym-node of the federation's own mixnet every few seconds how it is. */
-import { hostAndPort } from '../../client/files/ports.js'
+import { hostAndPort } from '../../client/platform/files/ports.js'
 import type { Timers } from '../../cluster/ports.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { isLoopback } from '../../proto/basics/loopback.js'

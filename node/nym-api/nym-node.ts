@@ -1,8 +1,8 @@
 /** What a nym-node tells of itself over HTTP. docs/protocol/nym.md, "What nym-nodes tell". */
 import { connect, isIP } from 'node:net'
 import { base58 } from '@scure/base'
-import { hostAndPort } from '../../client/files/ports.js'
 import { fetchReason } from '../../client/mixnet/fetch-reason.js'
+import { hostAndPort } from '../../client/platform/files/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { isHost } from '../../proto/members/nym-node-list.js'

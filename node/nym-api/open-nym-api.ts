@@ -1,5 +1,5 @@
 /** Answers as nym-api where the operator wants that. */
-import type { ServedPlace } from '../../client/files/ports.js'
+import type { ServedPlace } from '../../client/platform/files/ports.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { within } from '../shutdown.js'
 import type { MixnetService } from './mixnet-service.js'

@@ -1,7 +1,7 @@
 /** Answers as nym-api: anybody may ask, from any web site, because clients of a mixnet all need the same. */
 import type { AddressInfo } from 'node:net'
 import fastify from 'fastify'
-import { type ServedPlace, urlOf } from '../../client/files/ports.js'
+import { type ServedPlace, urlOf } from '../../client/platform/files/ports.js'
 import {
   crossOriginHeaders,
   type NetworkView,

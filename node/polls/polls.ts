@@ -4,7 +4,7 @@
  */
 
 import { setImmediate as othersFirst } from 'node:timers/promises'
-import { loadSignerCheck } from '../../client/native/signer-check.js'
+import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
 import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayMs, dayOf, dayText } from '../../proto/basics/days.js'

@@ -2,7 +2,7 @@
  * Shelve, TakePiece and ShelfState: files that wait at a home node. docs/protocol/messages.md, "Files"
  *
  * Limits: `shelf.nameBytesPerSecond` for one name, and the room of the shelf, of which strangers get a part
- * (shelf/settings.ts); pieces are given only while few answers wait for the mixnet.
+ * (blobs/settings.ts); pieces are given only while few answers wait for the mixnet.
  * Refusals: Shelve `unknown-name`, `not-ready`, `not-home`, `rate-limited`, `malformed` (another file or piece has its
  * place), `oversized`, `mailbox-full`, `busy`; TakePiece `stale`, `malformed`, `oversized`, `busy`; ShelfState none.
  */

@@ -1,7 +1,7 @@
 /**
  * RingKey, LeavePushAddress and LeaveRingNumber: how sleeping pages are woken. docs/protocol/messages.md, "Rings"
  *
- * Limits: rings/settings.ts.
+ * Limits: push/settings.ts.
  * Refusals: RingKey none; LeavePushAddress `not-home` (this node rings nobody), `malformed`, `busy`; LeaveRingNumber
  * `no-session`, `not-home`, `malformed` (a home node does not ring itself), `busy`.
  */

@@ -1,7 +1,7 @@
 /** Databases that are made with the first thing to keep: a node that needs none has no file for it. */
 import { closeSync, existsSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
-import { openSqlite } from '../../client/store/sqlite.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { faulting } from './fault.js'
 import { migrate } from './migrations.js'
 import { WriteAheadLog } from './write-ahead-log.js'

@@ -1,6 +1,6 @@
 /** Keeps a second process off a data directory. */
 import { existsSync } from 'node:fs'
-import { openSqlite } from '../../client/store/sqlite.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 
 export class LockedError extends Error {
   override readonly name = 'LockedError'

@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { workerData } from 'node:worker_threads'
-import { openSqlite } from '../../client/store/sqlite.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 
 const lookMs = 500
 /** What the last step may have to move, while whoever writes waits: some milliseconds. */

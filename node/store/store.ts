@@ -1,6 +1,6 @@
 /** What a node keeps on disk: manifests, certificates, and what a member must never forget. */
 import type Database from 'better-sqlite3'
-import { openSqlite } from '../../client/store/sqlite.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { EncodedCertificate } from '../../cluster/messages.js'
 import type {
   BatchNumber,

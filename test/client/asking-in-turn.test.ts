@@ -1,7 +1,7 @@
 /** One after the other, and nobody is waited for in vain: who is asked when, and whose answer comes when. */
 import t from 'tap'
 import { askInTurn } from '../../client/core/requests/ask-in-turn.js'
-import { virtualClock } from '../messaging/talk/virtual-clock.js'
+import { virtualClock } from '../messaging/conversations/virtual-clock.js'
 
 const doubtMs = 4_000
 

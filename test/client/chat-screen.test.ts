@@ -1,7 +1,7 @@
 /** The screen of the chat: what is drawn, and what each key does, by bytes as a terminal sends them. */
 import t from 'tap'
-import type { ChatItem } from '../../client/cli/chat/view.js'
-import { widthOf } from '../../client/cli/chat/width.js'
+import type { ChatItem } from '../../client/tui/terminal/view.js'
+import { widthOf } from '../../client/tui/terminal/width.js'
 import { draw, drawn, said } from './drawn-chat.js'
 
 t.test('who it is with, what was said with its state, and what is typed', async (t) => {

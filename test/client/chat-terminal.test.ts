@@ -2,9 +2,9 @@
 import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
-import { openChat } from '../../client/cli/chat/open-chat.js'
-import { manyColours } from '../../client/cli/chat/painter.js'
-import type { ChatItem, ChatPort } from '../../client/cli/chat/view.js'
+import { openChat } from '../../client/tui/terminal/open-chat.js'
+import { manyColours } from '../../client/tui/terminal/painter.js'
+import type { ChatItem, ChatPort } from '../../client/tui/terminal/view.js'
 
 /** Of one character, by its code point. */
 type Widths = (codePoint: number) => 0 | 1 | 2

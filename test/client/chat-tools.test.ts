@@ -3,12 +3,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
-import type { ChatItem } from '../../client/cli/chat/view.js'
-import {
-  type ConversationView,
-  openConversationView,
-} from '../../client/cli/messaging/conversation-view.js'
-import { messageTools } from '../../client/cli/messaging/message-tools.js'
+import { type ConversationView, openConversationView } from '../../client/tui/conversation-view.js'
+import { messageTools } from '../../client/tui/message-tools.js'
+import type { ChatItem } from '../../client/tui/terminal/view.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { callsOf } from './calls-of.js'

@@ -1,9 +1,9 @@
 /** A chat's screen without a terminal: what is drawn, and keys as a terminal sends them. */
 import { PassThrough } from 'node:stream'
-import { readKeyboard } from '../../client/cli/chat/keyboard.js'
-import type { Row } from '../../client/cli/chat/painter.js'
-import { type ScreenProps, showChat, type Terminal } from '../../client/cli/chat/screen.js'
-import type { About, ChatItem, ChatPort, ChatView, Wish } from '../../client/cli/chat/view.js'
+import { readKeyboard } from '../../client/tui/terminal/keyboard.js'
+import type { Row } from '../../client/tui/terminal/painter.js'
+import { type ScreenProps, showChat, type Terminal } from '../../client/tui/terminal/screen.js'
+import type { About, ChatItem, ChatPort, ChatView, Wish } from '../../client/tui/terminal/view.js'
 
 const noonMs = Date.UTC(2026, 10, 29, 12)
 

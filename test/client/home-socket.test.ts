@@ -10,7 +10,7 @@ import {
   connectSocket,
   openSocket,
   unreachableSocket,
-} from '../../client/cli/sharing/home-socket.js'
+} from '../../client/rpc/connection/home-socket.js'
 
 t.test('open, connect, close', async (t) => {
   const folder = join(t.testdir(), 'x'.repeat(120))

@@ -1,6 +1,6 @@
 /** A home in which somebody has lived: a name, a contact, a group and something said. */
-import { newsRowOf } from '../../client/messaging/talk/records/unread-messages.js'
-import type { HistoryRow } from '../../client/messaging/talk/storage/message-store.js'
+import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
+import type { HistoryRow } from '../../client/messaging/store/message-store.js'
 import type { PortableHome } from '../../client/store/portable-home.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'

@@ -5,12 +5,12 @@ import t from 'tap'
 import { groupMeant } from '../../client/cli/messaging/conversations.js'
 import { deviceMeant } from '../../client/cli/messaging/device-meant.js'
 import { deviceCode, parseDeviceCode } from '../../client/library/devices/device-code.js'
-import type { Conversation } from '../../client/messaging/talk/events.js'
+import type { Conversation } from '../../client/messaging/events.js'
 import type {
   ContactRow,
   ConversationRow,
   HistoryRow,
-} from '../../client/messaging/talk/storage/message-store.js'
+} from '../../client/messaging/store/message-store.js'
 import { CarrierError } from '../../client/mixnet/carrier.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'

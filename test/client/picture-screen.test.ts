@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
-import { showPicture } from '../../client/cli/chat/picture-screen.js'
+import { showPicture } from '../../client/tui/terminal/picture-screen.js'
 import { containing, matches } from '../support/matches.js'
 
 /** @param answer what the terminal says to what is written */

@@ -1,6 +1,6 @@
 /** How large pictures are, by the beginnings of files that Pillow has written: 300 pixels wide, and 200 high. */
 import t from 'tap'
-import { pictureSize } from '../../client/files/picture-size.js'
+import { pictureSize } from '../../client/platform/files/picture-size.js'
 
 /** JPEG files without their tables. */
 const heads = [

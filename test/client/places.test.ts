@@ -11,13 +11,13 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { diskFault, writingTo } from '../../client/files/disk.js'
-import { isOfService, settingsIn } from '../../client/files/environment.js'
-import { FileError } from '../../client/files/errors.js'
-import { expandedPath, homeFolder } from '../../client/files/folders.js'
 import { fetchReason } from '../../client/mixnet/fetch-reason.js'
+import { diskFault, writingTo } from '../../client/platform/files/disk.js'
+import { isOfService, settingsIn } from '../../client/platform/files/environment.js'
+import { FileError } from '../../client/platform/files/errors.js'
+import { expandedPath, homeFolder } from '../../client/platform/files/folders.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { hasHome, makeHomeWhole, openHome } from '../../client/store/home.js'
-import { openSqlite } from '../../client/store/sqlite.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { containing, matches } from '../support/matches.js'
 import { program, rookery } from './rookery.js'
@@ -76,7 +76,7 @@ const onVolume = (place: string) => `
   const { execFileSync } = await import('node:child_process')
   const { writeFileSync } = await import('node:fs')
   const { makeHomeWhole, openHome } = await import('${new URL('../../client/store/home.js', import.meta.url)}')
-  const { writingTo } = await import('${new URL('../../client/files/disk.js', import.meta.url)}')
+  const { writingTo } = await import('${new URL('../../client/platform/files/disk.js', import.meta.url)}')
   const place = ${JSON.stringify(place)}
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=2m', 'none', place])
   const passphrase = async () => 'x'

@@ -3,9 +3,9 @@ import { PassThrough } from 'node:stream'
 import { setImmediate as turn } from 'node:timers/promises'
 import t from 'tap'
 import { UsageError } from '../../client/cli/exit-codes.js'
-import { openRpc, type RpcConnection } from '../../client/cli/sharing/rpc-connection.js'
-import { rpcErrorOf } from '../../client/cli/sharing/rpc-errors.js'
 import { ClientError } from '../../client/core/errors.js'
+import { openRpc, type RpcConnection } from '../../client/rpc/connection/rpc-connection.js'
+import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
 import { containing, matches } from '../support/matches.js'
 
 const lineBytesMax = 250

@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { fileAt, fileToSend, saveFileOf } from '../../client/cli/serving/files.js'
+import type { Message } from '../../client/messaging/events.js'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
-import type { Message } from '../../client/messaging/talk/events.js'
+import { fileAt, fileToSend, saveFileOf } from '../../client/rpc/server/files.js'
 
 /** What a Rookery gives of a message with a file of so many bytes. */
 function sentFile(name: string, size: number) {
@@ -55,7 +55,7 @@ const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt
 const onVolume = (place: string) => `
   const { execFileSync } = await import('node:child_process')
   const { readdirSync } = await import('node:fs')
-  const { saveFileOf } = await import('${new URL('../../client/cli/serving/files.js', import.meta.url)}')
+  const { saveFileOf } = await import('${new URL('../../client/rpc/server/files.js', import.meta.url)}')
   const place = ${JSON.stringify(place)}
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'none', place])
   ${sentFile}

@@ -1,6 +1,6 @@
 /** The schema of `rookery serve`, for tests that have real answers: none may say something else than it promises. */
 import Schema from 'typebox/schema'
-import { serviceSchema } from '../../client/cli/serving/schema.js'
+import { serviceSchema } from '../../client/rpc/server/schema.js'
 
 const { methods, components, 'x-notifications': notifications } = serviceSchema()
 const checkOf = (schema: object) => Schema.Compile({ ...schema, components })

@@ -1,6 +1,6 @@
 /** The native check of BLS signatures says what the portable one does. */
 import t from 'tap'
-import { loadSignerCheck } from '../../client/native/signer-check.js'
+import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
 import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
 import {
   blind,

@@ -1,12 +1,12 @@
 /** What programs are told of messages: each counts as shown once it has been written to one of them. */
 import { PassThrough, Writable } from 'node:stream'
 import t from 'tap'
-import { createSubscriptions } from '../../client/cli/serving/subscriptions.js'
-import { openRpc } from '../../client/cli/sharing/rpc-connection.js'
-import { rpcErrorOf } from '../../client/cli/sharing/rpc-errors.js'
 import { Incoming } from '../../client/library/messenger/incoming.js'
 import { shownMarks } from '../../client/library/messenger/read-marks.js'
-import { one, world } from '../messaging/talk/people.js'
+import { openRpc } from '../../client/rpc/connection/rpc-connection.js'
+import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
+import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
+import { one, world } from '../messaging/conversations/people.js'
 
 /** A program that reads nothing from a number of lines on. */
 function program(linesMax: number) {

@@ -3,7 +3,6 @@ import { base64url } from '@scure/base'
 import t from 'tap'
 import type { HomeCalls } from '../../client/cli/home-calls.js'
 import { showArrivals } from '../../client/cli/messaging/arrivals.js'
-import { openConversationView } from '../../client/cli/messaging/conversation-view.js'
 import { ClientError } from '../../client/core/errors.js'
 import { hpkeOpener } from '../../client/core/hpke.js'
 import { systemClock, systemRandom } from '../../client/core/ports.js'
@@ -15,20 +14,18 @@ import { offlineMail, offlineMailbox } from '../../client/library/messenger/offl
 import { watchPendingWork } from '../../client/library/messenger/pending-work.js'
 import { type ShownMarks, shownMarks } from '../../client/library/messenger/read-marks.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import { type Messenger, openMessenger } from '../../client/messaging/talk/messenger.js'
-import { newsRowOf } from '../../client/messaging/talk/records/unread-messages.js'
-import type {
-  HistoryRow,
-  MessageMemory,
-} from '../../client/messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/talk/storage/store-in-memory.js'
+import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
+import { type Messenger, openMessenger } from '../../client/messaging/messenger.js'
+import type { HistoryRow, MessageMemory } from '../../client/messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
+import { openConversationView } from '../../client/tui/conversation-view.js'
 import {
   p256PrivateKey,
   p256Signer,
   portableSignatures,
 } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import { one, world } from '../messaging/talk/people.js'
+import { one, world } from '../messaging/conversations/people.js'
 import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
 import { filled } from './small-federation.js'

@@ -5,8 +5,8 @@ import { closeSync, ftruncateSync, openSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import t from 'tap'
-import { readPassphraseFile } from '../../client/files/passphrase-file.js'
-import { readJson, readText, readTextStream } from '../../client/files/text-file.js'
+import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
+import { readJson, readText, readTextStream } from '../../client/platform/files/text-file.js'
 import { matches } from '../support/matches.js'
 
 const bytesMax = 1_000

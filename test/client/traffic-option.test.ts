@@ -1,8 +1,8 @@
 /** `--traffic`, and the requests about the traffic mode. */
 import t from 'tap'
-import { connectSocket, homeSocketPath } from '../../client/cli/sharing/home-socket.js'
-import { openRemoteCalls } from '../../client/cli/sharing/remote-calls.js'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
+import { connectSocket, homeSocketPath } from '../../client/rpc/connection/home-socket.js'
+import { openRemoteCalls } from '../../client/rpc/connection/remote-calls.js'
 import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
 import { commandsOf } from './commands-in-process.js'

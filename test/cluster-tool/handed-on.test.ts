@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers'
 import t from 'tap'
 import { handedOn } from '../../tools/cluster/handed-on.js'
 
-const reader = new URL('../../client/files/passphrase-file.js', import.meta.url).href
+const reader = new URL('../../client/platform/files/passphrase-file.js', import.meta.url).href
 const script = `
   const { readPassphraseFile } = await import('${reader}')
   const path = process.argv.at(-1).split('=').at(-1)

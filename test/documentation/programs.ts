@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import yargs, { type CommandModule } from 'yargs'
 import { runProgram } from '../../client/cli/program.js'
-import { completionCommand } from '../../client/command-line/completion.js'
+import { completionCommand } from '../../client/platform/command-line/completion.js'
 import { runHere } from '../node/support/program.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 

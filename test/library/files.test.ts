@@ -9,7 +9,7 @@ import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
-import { NothingSavedError } from '../../client/messaging/talk/storage/message-store.js'
+import { NothingSavedError } from '../../client/messaging/store/message-store.js'
 import {
   createMemoryNetwork,
   type MemoryNetwork,

@@ -1,4 +1,4 @@
-/** The library's calls for groups with admins. test/messaging/talk tests how members enforce roles. */
+/** The library's calls for groups with admins. test/messaging/conversations tests how members enforce roles. */
 import t from 'tap'
 import { isAllowedTo, needsSuccessor } from '../../client/library/chats/roles.js'
 import type { Rookery } from '../../client/library/rookery.js'

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { packPart } from '../../client/library/history/pack-part.js'
 import { decodePart } from '../../client/library/history/part-content.js'
-import { forgetfulMessageMemory } from '../../client/messaging/talk/storage/store-in-memory.js'
+import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
 
 t.test('messages of different conversations that share a position all arrive', async (t) => {
   const memory = forgetfulMessageMemory()

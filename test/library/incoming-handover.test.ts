@@ -2,8 +2,8 @@
 import t from 'tap'
 import { Incoming } from '../../client/library/messenger/incoming.js'
 import { shownMarks } from '../../client/library/messenger/read-marks.js'
-import { one, world } from '../messaging/talk/people.js'
-import { closeAll } from '../messaging/talk/three-members.js'
+import { one, world } from '../messaging/conversations/people.js'
+import { closeAll } from '../messaging/conversations/three-members.js'
 
 t.test('a loop that is still running gets the unfinished message next', async (t) => {
   const place = world(931)

@@ -5,14 +5,14 @@ import { systemClock, systemRandom } from '../../client/core/ports.js'
 import { Incoming } from '../../client/library/messenger/incoming.js'
 import { offlineMail, offlineMailbox } from '../../client/library/messenger/offline.js'
 import { shownMarks } from '../../client/library/messenger/read-marks.js'
-import { openMessenger } from '../../client/messaging/talk/messenger.js'
-import { newsRowOf } from '../../client/messaging/talk/records/unread-messages.js'
+import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
+import { openMessenger } from '../../client/messaging/messenger.js'
 import type {
   ConversationRow,
   HistoryRow,
   MessageMemory,
-} from '../../client/messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/talk/storage/store-in-memory.js'
+} from '../../client/messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
 import {
   p256PrivateKey,
   p256Signer,

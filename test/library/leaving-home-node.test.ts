@@ -1,7 +1,7 @@
 /** No message stays behind at a home node that a name leaves. */
 import t from 'tap'
 import { changeHomes } from '../../client/library/home-nodes/home-changes.js'
-import type { Messenger } from '../../client/messaging/talk/messenger.js'
+import type { Messenger } from '../../client/messaging/messenger.js'
 import { labelBytes } from '../support/federation.js'
 
 t.test('a message that arrives while the change is being registered is fetched', async (t) => {

@@ -1,10 +1,10 @@
 /** What is refused is told in a sentence, however long the input was. */
 import t from 'tap'
 import { groupMeant } from '../../client/cli/messaging/conversations.js'
-import { optional, parametersOf, text } from '../../client/cli/serving/parameters.js'
 import { ClientError } from '../../client/core/errors.js'
 import { givenInvite } from '../../client/library/homes/given-invite.js'
 import { openRookery } from '../../client/library/index.js'
+import { optional, parametersOf, text } from '../../client/rpc/server/parameters.js'
 
 const long = 'x'.repeat(3_000_000)
 const id = 'ab'.repeat(32)

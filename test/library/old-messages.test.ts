@@ -7,14 +7,14 @@ import { openPageDatabase } from '../../client/library/page/database.js'
 import { pageMessages } from '../../client/library/page/messages.js'
 import { pageVault } from '../../client/library/page/sealing.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
-import type { Message } from '../../client/messaging/talk/events.js'
-import { textKey } from '../../client/messaging/talk/state/messenger-parts.js'
+import type { Message } from '../../client/messaging/events.js'
+import { textKey } from '../../client/messaging/runtime/messenger-parts.js'
 import {
   type Change,
   type MessageMemory,
   NothingSavedError,
-} from '../../client/messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/talk/storage/store-in-memory.js'
+} from '../../client/messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
 import type { RunningNode } from '../../node/compose.js'

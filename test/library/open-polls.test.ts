@@ -5,7 +5,7 @@ import {
   openPollText,
   openPollVotes,
   readOpenPoll,
-} from '../../client/messaging/talk/texts/open-poll.js'
+} from '../../client/messaging/conversations/open-poll.js'
 
 t.test('a poll is a text, and is read again', async (t) => {
   const text = openPollText(' Where\n to? ', ['Lake', 'Wood'])

@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import t from 'tap'
 import { saveFile } from '../../client/library/chats/save-file.js'
-import type { Message } from '../../client/messaging/talk/events.js'
+import type { Message } from '../../client/messaging/events.js'
 import { temporaryDirectory } from '../node/support/directory.js'
 
 t.test('an existing file is not overwritten', async (t) => {

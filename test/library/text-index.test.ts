@@ -4,8 +4,8 @@ import 'fake-indexeddb/auto'
 import { openPageDatabase, read, write } from '../../client/library/page/database.js'
 import { pageMessages } from '../../client/library/page/messages.js'
 import { type PageVault, pageVault } from '../../client/library/page/sealing.js'
-import type { Change, HistoryRow } from '../../client/messaging/talk/storage/message-store.js'
-import { textPage } from '../../client/messaging/talk/storage/text-pages.js'
+import type { Change, HistoryRow } from '../../client/messaging/store/message-store.js'
+import { textPage } from '../../client/messaging/store/text-pages.js'
 import { chanceOf } from '../../tools/simulator/chance.js'
 
 interface StoredBlock {

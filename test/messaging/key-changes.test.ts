@@ -1,8 +1,8 @@
 /** Why a contact's key has changed, by what its registration shows. */
 import t from 'tap'
+import { keyChangeOf } from '../../client/messaging/contacts/key-changes.js'
 import type { Addressee } from '../../client/messaging/mail/mail.js'
-import { keyChangeOf } from '../../client/messaging/talk/records/key-changes.js'
-import type { ContactRow } from '../../client/messaging/talk/storage/message-store.js'
+import type { ContactRow } from '../../client/messaging/store/message-store.js'
 import { type Action, loginKeys, signRegistration } from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
-import { openShelfDatabase } from '../../node/shelf/database.js'
+import { openShelfDatabase } from '../../node/blobs/database.js'
 import { countTraces, deleteSome, hashOfSamples } from '../support/deleted-rows.js'
 
 async function withTraces(t: Test) {

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { homeFolder } from '../../client/files/folders.js'
+import { homeFolder } from '../../client/platform/files/folders.js'
 import { chooseOptions, openingPassphraseOf, passphraseOf } from '../../node/cli/options.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { temporaryDirectory } from './support/directory.js'

@@ -1,9 +1,9 @@
 /** Push addresses of pages on a node's disk: how many, how long, and which go first. */
 import { join } from 'node:path'
 import t from 'tap'
-import { openRingDatabase } from '../../node/rings/database.js'
-import { PushAddresses } from '../../node/rings/push-addresses.js'
-import { RingNumbers } from '../../node/rings/ring-numbers.js'
+import { openRingDatabase } from '../../node/push/database.js'
+import { PushAddresses } from '../../node/push/push-addresses.js'
+import { RingNumbers } from '../../node/push/ring-numbers.js'
 import { labelBytes } from '../support/federation.js'
 import { temporaryDirectory } from './support/directory.js'
 import { codeOf, startMs } from './support/mailboxes.js'

@@ -2,7 +2,7 @@
 import { createECDH } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import t from 'tap'
-import { pushTo } from '../../node/rings/push-request.js'
+import { pushTo } from '../../node/push/push-request.js'
 import type { CleanUp } from './support/directory.js'
 
 function newKey() {

@@ -1,6 +1,6 @@
 /** To whom a node sends rings: clients name the addresses, and must not make it ask anybody else. Nothing here connects. */
 import t from 'tap'
-import { isPublicAddress, publicLookup, pushServiceOf } from '../../node/rings/push-services.js'
+import { isPublicAddress, publicLookup, pushServiceOf } from '../../node/push/push-services.js'
 
 const named = ['http://127.0.0.1:8080']
 

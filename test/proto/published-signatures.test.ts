@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
 import t from 'tap'
-import { loadSignerCheck } from '../../client/native/signer-check.js'
+import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
 import {
   blind,
   blindSigner,

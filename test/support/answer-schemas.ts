@@ -1,10 +1,10 @@
-/** Makes client/cli/serving/answer-schemas.ts: the types of all answers of `rookery serve`, as JSON Schema. */
+/** Makes client/rpc/server/answer-schemas.ts: the types of all answers of `rookery serve`, as JSON Schema. */
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript-5'
 import { repositoryFile } from './vectors.js'
 
-export const schemasFile = repositoryFile('client/cli/serving/answer-schemas.ts')
-const typesFile = fileURLToPath(repositoryFile('client/cli/serving/answer-types.ts'))
+export const schemasFile = repositoryFile('client/rpc/server/answer-schemas.ts')
+const typesFile = fileURLToPath(repositoryFile('client/rpc/server/answer-types.ts'))
 
 interface Schema {
   readonly [word: string]: unknown

@@ -1,4 +1,4 @@
-/** Writes client/cli/serving/answer-schemas.ts. Run it when `rookery serve` answers something else than before. */
+/** Writes client/rpc/server/answer-schemas.ts. Run it when `rookery serve` answers something else than before. */
 import { writeFileSync } from 'node:fs'
 import { makeAnswerSchemas, schemasFile } from './answer-schemas.js'
 

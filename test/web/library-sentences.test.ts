@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { english } from '../../client/web/page/words/english.js'
-import { german } from '../../client/web/page/words/german.js'
-import { reworded } from '../../client/web/page/words/library-sentences.js'
+import { english } from '../../client/web/page/i18n/english.js'
+import { german } from '../../client/web/page/i18n/german.js'
+import { reworded } from '../../client/web/page/i18n/library-sentences.js'
 
 const root = join(import.meta.dirname, '../../..')
 const sources = ['client/core', 'client/library', 'client/messaging', 'node']

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
-import type { Message } from '../../client/messaging/talk/events.js'
+import type { Message } from '../../client/messaging/events.js'
 import { resultsAfter } from '../../client/web/page/account/search.js'
 import { TextSearch } from '../../client/web/page/account/text-search.js'
 

@@ -1,13 +1,13 @@
 /** Moments and notes, as the page shows them. */
 import { effect } from '@preact/signals'
 import t from 'tap'
-import type { Message } from '../../client/messaging/talk/events.js'
+import type { Message } from '../../client/messaging/events.js'
 import { settings } from '../../client/web/page/account/settings.js'
+import { english } from '../../client/web/page/i18n/english.js'
+import { german } from '../../client/web/page/i18n/german.js'
+import { showLanguage } from '../../client/web/page/i18n/words.js'
 import { lookAtClock } from '../../client/web/page/today.js'
 import { noteText, shortTimeText } from '../../client/web/page/views/titles.js'
-import { english } from '../../client/web/page/words/english.js'
-import { german } from '../../client/web/page/words/german.js'
-import { showLanguage } from '../../client/web/page/words/words.js'
 
 const dayMs = 86_400_000
 

@@ -1,8 +1,8 @@
 /** Whether a year would find a text that breaks its promise. */
 import t from 'tap'
+import type { Conversation } from '../../client/messaging/events.js'
 import { undeliveredReasons } from '../../client/messaging/mail/undelivered-reasons.js'
-import type { Conversation } from '../../client/messaging/talk/events.js'
-import type { Change, HistoryRow } from '../../client/messaging/talk/storage/message-store.js'
+import type { Change, HistoryRow } from '../../client/messaging/store/message-store.js'
 import { changeMsMax, GroupChanges, type Progress } from '../../tools/year/group-changes.js'
 import { needlessRows, workGrowth } from '../../tools/year/growth.js'
 import {

@@ -1,8 +1,8 @@
 /** Whether a year notices texts that disappear too early, or never. */
 import t from 'tap'
-import { messageOf } from '../../client/messaging/talk/records/history.js'
-import type { HistoryRow } from '../../client/messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/talk/storage/store-in-memory.js'
+import { messageOf } from '../../client/messaging/conversations/history.js'
+import type { HistoryRow } from '../../client/messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
 import type { Surroundings } from '../../tools/year/decisions.js'
 import type { Device } from '../../tools/year/device.js'
 import { Ledger } from '../../tools/year/ledger.js'

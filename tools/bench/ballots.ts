@@ -2,7 +2,7 @@
 
 import process from 'node:process'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
-import { loadSignerCheck } from '../../client/native/signer-check.js'
+import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
 import { nodeEd25519Signer, nodeSignatures } from '../../node/keys/signatures.js'
 import { encodeBallot, makeBallot, ticketMessage } from '../../proto/polls/ballot.js'
 import {

@@ -1,7 +1,7 @@
 /** A pipe gives its passphrase once, and to this process: its children get it by pipes of their own. */
 import type { ChildProcess } from 'node:child_process'
 import { statSync } from 'node:fs'
-import { passphraseBytesIn } from '../../client/files/passphrase-file.js'
+import { passphraseBytesIn } from '../../client/platform/files/passphrase-file.js'
 
 const flag = '--passphrase-file'
 /** The first one behind stdin, stdout and stderr. */

@@ -5,10 +5,10 @@ import {
   completionAdvice,
   completionCommand,
   isShellAsking,
-} from '../../client/command-line/completion.js'
-import { withQuestions } from '../../client/command-line/questions.js'
-import { explained } from '../../client/command-line/suggestions.js'
-import { withoutUnusedHelp } from '../../client/command-line/yargs.js'
+} from '../../client/platform/command-line/completion.js'
+import { withQuestions } from '../../client/platform/command-line/questions.js'
+import { explained } from '../../client/platform/command-line/suggestions.js'
+import { withoutUnusedHelp } from '../../client/platform/command-line/yargs.js'
 import { heedReaders } from '../../node/cli/readers.js'
 import { programVersion } from '../../node/version.js'
 

@@ -1,7 +1,7 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { FileError } from '../../client/files/errors.js'
-import { expandedPath } from '../../client/files/folders.js'
-import { readText } from '../../client/files/text-file.js'
+import { FileError } from '../../client/platform/files/errors.js'
+import { expandedPath } from '../../client/platform/files/folders.js'
+import { readText } from '../../client/platform/files/text-file.js'
 import { outliveReaders } from '../../node/cli/readers.js'
 import {
   ListenError,

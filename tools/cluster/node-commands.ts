@@ -1,5 +1,5 @@
 import type { ArgumentsCamelCase, Argv, CommandModule } from 'yargs'
-import { last } from '../../client/command-line/repeated-option.js'
+import { last } from '../../client/platform/command-line/repeated-option.js'
 import { type ExitCode, exitCodes } from './cluster-error.js'
 import { askCluster } from './control-client.js'
 import { showGroups } from './node-names.js'

@@ -1,6 +1,6 @@
 /** Options that several commands have, and what they are worth. */
 import { resolve } from 'node:path'
-import { expandedPath } from '../../client/files/folders.js'
+import { expandedPath } from '../../client/platform/files/folders.js'
 import { admissionBitsMax } from '../../proto/limits.js'
 import { usageError } from './cluster-error.js'
 import { type ClusterPaths, clusterPaths } from './cluster-plan.js'

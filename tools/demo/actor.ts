@@ -1,9 +1,9 @@
 /** Somebody in the story: a person who comes and goes, and what she can be waited for. */
 
-import type { Conversation, Message, MessengerEvent } from '../../client/messaging/talk/events.js'
-import type { Messenger } from '../../client/messaging/talk/messenger.js'
-import type { Timings } from '../../client/messaging/talk/state/timings.js'
-import type { DeliveryState } from '../../client/messaging/talk/storage/message-store.js'
+import type { Conversation, Message, MessengerEvent } from '../../client/messaging/events.js'
+import type { Messenger } from '../../client/messaging/messenger.js'
+import type { Timings } from '../../client/messaging/runtime/timings.js'
+import type { DeliveryState } from '../../client/messaging/store/message-store.js'
 import { openConversing, openPerson, type Person, type PersonOptions } from '../people/person.js'
 
 /** Some times shorter than a user's, since a reader of the story waits. */

@@ -1,5 +1,5 @@
 /** What is on a node's disk: every table that it has, also those that nobody thought of here. */
-import { openSqlite } from '../../client/store/sqlite.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { messageIdBytes, ownerKeyBytes } from '../../proto/limits.js'
 import type { Fact } from './joins.js'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { exitCodes } from '../../client/cli/exit-codes.js'
 // A command would load this when it first saves something, which takes a moment that no seed knows.
 import '../../client/cli/messaging/save.js'
-import type { Message } from '../../client/messaging/talk/events.js'
+import type { Message } from '../../client/messaging/events.js'
 import { type Device, passphrase } from '../year/device.js'
 import { say } from '../year/files.js'
 import type { Chance } from '../year/seeded-chance.js'

@@ -3,7 +3,7 @@ import { contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { FileTransfers } from '../../client/messaging/files/file-transfers.js'
 import { createAddressees } from '../../client/messaging/mail/addressees.js'
-import type { Messenger } from '../../client/messaging/talk/messenger.js'
+import type { Messenger } from '../../client/messaging/messenger.js'
 import { ownDevice, type Person, timeoutMs } from './person.js'
 
 /** What an earlier program has not finished goes on. The caller closes it before the messenger. */

@@ -2,10 +2,10 @@
 
 import { randomBytes } from 'node:crypto'
 import { ClientError } from '../../client/core/errors.js'
+import type { Message, MessengerEvent } from '../../client/messaging/events.js'
 import type { FileTransfers } from '../../client/messaging/files/file-transfers.js'
-import type { Message, MessengerEvent } from '../../client/messaging/talk/events.js'
-import type { Messenger, WriteOptions } from '../../client/messaging/talk/messenger.js'
-import type { Timings } from '../../client/messaging/talk/state/timings.js'
+import type { Messenger, WriteOptions } from '../../client/messaging/messenger.js'
+import type { Timings } from '../../client/messaging/runtime/timings.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { openFiles } from '../people/files.js'
 import { claimName, openConversing, openPerson, type Person } from '../people/person.js'

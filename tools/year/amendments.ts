@@ -1,7 +1,7 @@
 /** What people do with texts that were said: reactions, edits and deletions. In the end everybody sees the same. */
 import { ClientError } from '../../client/core/errors.js'
-import type { Message } from '../../client/messaging/talk/events.js'
-import { messageOf } from '../../client/messaging/talk/records/history.js'
+import { messageOf } from '../../client/messaging/conversations/history.js'
+import type { Message } from '../../client/messaging/events.js'
 import type { Decisions, Surroundings } from './decisions.js'
 import type { Device } from './device.js'
 import { type Circumstances, differenceOf, patienceMs, type Written } from './ledger.js'

@@ -1,5 +1,5 @@
 /** Sends forged content, and tells the ledger which of it must have no effect. */
-import type { Conversation } from '../../client/messaging/talk/events.js'
+import type { Conversation } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
 import { type Forged, type ForgeryName, forgeAll, type Setting } from './forged-contents.js'
 import { Forger, post, random } from './forger.js'

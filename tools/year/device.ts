@@ -9,7 +9,7 @@ import {
   type Change,
   type MessageMemory,
   NothingSavedError,
-} from '../../client/messaging/talk/storage/message-store.js'
+} from '../../client/messaging/store/message-store.js'
 import type { CarrierEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'

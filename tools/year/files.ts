@@ -4,7 +4,7 @@ import { ClientError } from '../../client/core/errors.js'
 // The library fetches this when somebody sends the first file, which would take a moment that no seed knows.
 import '../../client/messaging/files/picture-details/without-details.js'
 import type { Rookery, SentMessage } from '../../client/library/rookery.js'
-import type { Message } from '../../client/messaging/talk/events.js'
+import type { Message } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
 import { type Fault, patienceMs } from './ledger.js'
 import { groupsOf, type Resident } from './resident.js'

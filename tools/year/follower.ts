@@ -1,6 +1,6 @@
 /** Tells what each device hears of some texts, for whoever looks for the cause of a fault. */
 import type { RookeryEvent } from '../../client/library/rookery.js'
-import type { Conversation, Message } from '../../client/messaging/talk/events.js'
+import type { Conversation, Message } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 

@@ -1,8 +1,8 @@
 /** Generates content of every kind with seeded values, and says which right each one needs by docs/protocol/messages.md. */
 import type { Content } from '../../client/messaging/content/content.js'
-import type { Message } from '../../client/messaging/talk/events.js'
-import { sequencerGoneReason } from '../../client/messaging/talk/groups/successors.js'
-import { openPollText } from '../../client/messaging/talk/texts/open-poll.js'
+import { openPollText } from '../../client/messaging/conversations/open-poll.js'
+import type { Message } from '../../client/messaging/events.js'
+import { sequencerGoneReason } from '../../client/messaging/groups/commits/successors.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { random } from './forger.js'
 import type { Chance } from './seeded-chance.js'

@@ -1,5 +1,5 @@
 /** Changes of groups that a user has asked for. Each must be made in the end, or be refused with a warning (pure). */
-import type { Conversation } from '../../client/messaging/talk/events.js'
+import type { Conversation } from '../../client/messaging/events.js'
 import type { Fault } from './rights.js'
 import { dayMs } from './simulated-time.js'
 

@@ -1,8 +1,8 @@
 /** Events in groups, with and without admins. Each one updates the ledger's record of members. */
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery } from '../../client/library/rookery.js'
+import type { Conversation } from '../../client/messaging/events.js'
 import { type MemberRight, memberRights } from '../../client/messaging/mls/roles.js'
-import type { Conversation } from '../../client/messaging/talk/events.js'
 import type { Device } from './device.js'
 import type { RequestedChange } from './group-changes.js'
 import type { Life, Occasion } from './life.js'

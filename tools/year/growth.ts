@@ -1,7 +1,7 @@
 /** How much devices and nodes keep, and how much they do: both must not grow without need. */
 import { join } from 'node:path'
-import type { Table } from '../../client/messaging/talk/storage/message-store.js'
-import { openSqlite } from '../../client/store/sqlite.js'
+import type { Table } from '../../client/messaging/store/message-store.js'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { Device } from './device.js'
 import type { TownNode } from './town.js'
 

@@ -1,5 +1,5 @@
 /** A member whose client sends any content with any values. What its role allows must not harm anything else. */
-import type { Conversation } from '../../client/messaging/talk/events.js'
+import type { Conversation } from '../../client/messaging/events.js'
 import { encryptAll, settingOf } from './attacks.js'
 import { type Forged, type ForgeryName, forgeAll } from './forged-contents.js'
 import { Forger, post } from './forger.js'

@@ -1,6 +1,6 @@
 /** Writes down what each device saves about its groups and letters: a fault of day 200 is understood without a second run. */
 import { openSync, writeSync } from 'node:fs'
-import type { Change, Table } from '../../client/messaging/talk/storage/message-store.js'
+import type { Change, Table } from '../../client/messaging/store/message-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { momentOf } from './follower.js'
 

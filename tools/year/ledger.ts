@@ -1,7 +1,7 @@
 /** What was written, where it was shown, and what its writer was told: a text that breaks its promise is found here (pure). */
-import { timesAgainMax } from '../../client/messaging/talk/state/limits.js'
-import { defaultTimings } from '../../client/messaging/talk/state/timings.js'
-import type { DeliveryState } from '../../client/messaging/talk/storage/message-store.js'
+import { timesAgainMax } from '../../client/messaging/runtime/limits.js'
+import { defaultTimings } from '../../client/messaging/runtime/timings.js'
+import type { DeliveryState } from '../../client/messaging/store/message-store.js'
 import { GroupChanges } from './group-changes.js'
 import { type Fault, Rights, type Subject } from './rights.js'
 import { dayMs } from './simulated-time.js'

@@ -1,6 +1,7 @@
 /** Texts that disappear: whether each goes in its time on every device, and no sooner. */
-import type { Message, MessengerEvent } from '../../client/messaging/talk/events.js'
-import { unreadMsMax } from '../../client/messaging/talk/records/endings.js'
+
+import { unreadMsMax } from '../../client/messaging/conversations/endings.js'
+import type { Message, MessengerEvent } from '../../client/messaging/events.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Surroundings } from './decisions.js'
 import type { Device } from './device.js'

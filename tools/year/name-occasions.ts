@@ -1,6 +1,6 @@
 /** Events that change the keys or devices of a name: `devices lost`, `recover` and `retire`. */
 
-import type { Conversation } from '../../client/messaging/talk/events.js'
+import type { Conversation } from '../../client/messaging/events.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Device } from './device.js'
 import type { Life, Occasion } from './life.js'

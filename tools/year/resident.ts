@@ -1,8 +1,8 @@
 /** Somebody with one or two devices, who reads, writes, travels, and forgets things in drawers. */
 
 import type { RookeryEvent } from '../../client/library/rookery.js'
+import type { Conversation, Message } from '../../client/messaging/events.js'
 import type { MemberRight } from '../../client/messaging/mls/roles.js'
-import type { Conversation, Message } from '../../client/messaging/talk/events.js'
 import type { Device } from './device.js'
 import { dayMs, hourMs } from './simulated-time.js'
 

@@ -3,7 +3,7 @@ import type {
   Change,
   ConversationRow,
   HistoryRow,
-} from '../../client/messaging/talk/storage/message-store.js'
+} from '../../client/messaging/store/message-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { contactSubject, deviceSubject, markedPrefix, type Rights, type Witness } from './rights.js'
 

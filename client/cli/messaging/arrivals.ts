@@ -1,10 +1,10 @@
 /** Prints messages as they come, until Ctrl-C. */
 import { untilAborted } from '../../core/waiting.js'
 import { titleOf } from '../../library/chats/titles.js'
+import type { HomeEvent } from '../../rpc/server/home-events.js'
+import type { AnswerOf } from '../../rpc/server/methods.js'
 import { type HomeCalls, untilDone } from '../home-calls.js'
 import { expectStoppedByUser, type Running } from '../running.js'
-import type { HomeEvent } from '../serving/home-events.js'
-import type { AnswerOf } from '../serving/methods.js'
 import type { Terminal } from '../terminal.js'
 import { messageLines } from './show-messages.js'
 

@@ -3,12 +3,12 @@ import { ClientError } from '../../core/errors.js'
 import { systemClock } from '../../core/ports.js'
 import { showDuration } from '../../core/show-time.js'
 import { pause } from '../../core/waiting.js'
+import type { AnswerOf } from '../../rpc/server/methods.js'
 import { confirm } from '../confirm.js'
 import { asTyped, type ExitCode, exitCodes } from '../exit-codes.js'
 import { type HomeCalls, withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
-import type { AnswerOf } from '../serving/methods.js'
 
 type Transfer = AnswerOf<'devices.bringing'>['transfers'][number]
 

@@ -2,14 +2,14 @@
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { HomeError } from '../../store/errors.js'
-import { openChat } from '../chat/open-chat.js'
+import { openConversationView } from '../../tui/conversation-view.js'
+import { messageTools } from '../../tui/message-tools.js'
+import { openChat } from '../../tui/terminal/open-chat.js'
 import { type ExitCode, exitCodes, failureOf, UsageError } from '../exit-codes.js'
 import { type HomeCalls, withCalls } from '../home-calls.js'
 import { likenessIn } from '../look-alikes.js'
 import { expectStoppedByUser, type Running } from '../running.js'
-import { openConversationView } from './conversation-view.js'
 import { groupMeant } from './conversations.js'
-import { messageTools } from './message-tools.js'
 
 export interface ChatOptions {
   readonly as: string | undefined

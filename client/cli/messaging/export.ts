@@ -1,11 +1,11 @@
 /** `export`: the home as one encrypted file. */
 import { resolve } from 'node:path'
-import { expandedPath } from '../../files/folders.js'
+import { expandedPath } from '../../platform/files/folders.js'
+import { hereOrThere } from '../../rpc/connection/home-elsewhere.js'
+import { backUp, expectFree } from '../../rpc/server/back-up.js'
 import { openedBy, type Passphrase, textOf } from '../../store/passphrase.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { knownPassphrase, type Running, withHome } from '../running.js'
-import { backUp, expectFree } from '../serving/back-up.js'
-import { hereOrThere } from '../sharing/home-elsewhere.js'
 import { table } from '../show.js'
 
 export interface ExportOptions {

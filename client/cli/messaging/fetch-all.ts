@@ -1,7 +1,8 @@
 /** Fetches everything that waits, and says how far that is. */
+
+import type { AnswerOf } from '../../rpc/server/methods.js'
 import type { HomeCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
-import type { AnswerOf } from '../serving/methods.js'
 
 /** @returns the home nodes, as they have answered @throws `timeout` when none does */
 export async function fetchAll(

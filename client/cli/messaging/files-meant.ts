@@ -2,7 +2,7 @@
 import { brief } from '../../../proto/basics/brief.js'
 import { ClientError } from '../../core/errors.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
-import type { Message } from '../../messaging/talk/events.js'
+import type { Message } from '../../messaging/events.js'
 import { UsageError } from '../exit-codes.js'
 import { type DescribedFile, fileWords } from './message-words.js'
 

@@ -1,8 +1,8 @@
 /** What people read of the file of a message, and of what became of it: in lines and in the chat. */
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
-import type { Message, Reaction } from '../../messaging/talk/events.js'
-import type { Upload } from '../../messaging/talk/storage/message-store.js'
+import type { Message, Reaction } from '../../messaging/events.js'
+import type { Upload } from '../../messaging/store/message-store.js'
 
 /** What is said of a file, wherever it was told. */
 export interface DescribedFile extends Pick<AttachedFile, 'name' | 'type' | 'size'> {

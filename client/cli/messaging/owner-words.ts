@@ -1,6 +1,7 @@
 /** `words` and `recover`: a name on paper, and back. */
 import { normalName } from '../../core/names/lookup.js'
 import { findWordsFault, ownerWordsCount, typedWords } from '../../library/devices/owner-words.js'
+import type { AnswerOf } from '../../rpc/server/methods.js'
 import { HomeError } from '../../store/errors.js'
 import { openedBy } from '../../store/passphrase.js'
 import { ask as askPerson } from '../confirm.js'
@@ -8,7 +9,6 @@ import { asTyped, type ExitCode, exitCodes, failureOf, UsageError } from '../exi
 import { type HomeCalls, withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import { knownPassphrase, type Running } from '../running.js'
-import type { AnswerOf } from '../serving/methods.js'
 import { tellReachable } from './becoming-reachable.js'
 import { reportDevices } from './devices.js'
 

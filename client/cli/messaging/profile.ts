@@ -1,10 +1,10 @@
 /** `profile`: what people see beside a name whom one writes to. */
 import { resolve } from 'node:path'
-import { expandedPath } from '../../files/folders.js'
+import { expandedPath } from '../../platform/files/folders.js'
+import type { ParametersOf } from '../../rpc/server/methods.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
-import type { ParametersOf } from '../serving/methods.js'
 import { table } from '../show.js'
 
 type As = string | undefined

@@ -5,19 +5,8 @@ import type { Progress } from '../../library/chats/sending.js'
 import { shownAtMs, titleOf } from '../../library/chats/titles.js'
 import type { RookeryEvent } from '../../library/rookery.js'
 import type { GroupEntry } from '../../messaging/content/group-door.js'
-import type {
-  Contact,
-  Conversation,
-  Joining,
-  Message,
-  Reaction,
-} from '../../messaging/talk/events.js'
-import type {
-  Delivery,
-  KeyChange,
-  NoteKind,
-  Upload,
-} from '../../messaging/talk/storage/message-store.js'
+import type { Contact, Conversation, Joining, Message, Reaction } from '../../messaging/events.js'
+import type { Delivery, KeyChange, NoteKind, Upload } from '../../messaging/store/message-store.js'
 import { shortKeyOf } from './conversations.js'
 import { type DescribedFile, reactionWords, saidWords, uploadWords } from './message-words.js'
 import { lifetimeText } from './typed-lifetime.js'

@@ -1,7 +1,7 @@
 /** A path that was typed or dropped into a chat, where no shell reads it. */
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { expandedPath } from '../../files/folders.js'
+import { expandedPath } from '../../platform/files/folders.js'
 
 export interface TypedPath {
   /** Whole. */

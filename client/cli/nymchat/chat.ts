@@ -1,7 +1,7 @@
 /** `chat`: one contact on the whole terminal, until the user leaves it. */
-import { openChat } from '../chat/open-chat.js'
-import { readTyped } from '../chat/typed.js'
-import type { ChatItem, ChatPort } from '../chat/view.js'
+import { openChat } from '../../tui/terminal/open-chat.js'
+import { readTyped } from '../../tui/terminal/typed.js'
+import type { ChatItem, ChatPort } from '../../tui/terminal/view.js'
 import { type ExitCode, exitCodes, failureOf, UsageError } from '../exit-codes.js'
 import { expectStoppedByUser } from '../running.js'
 import { logIn, outcomeText } from './commands.js'

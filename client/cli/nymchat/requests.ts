@@ -6,12 +6,6 @@ import { showTime } from '../../core/show-time.js'
 import type { OnlineAccount } from '../../library/nymchat/online-account.js'
 import { showable } from '../../messaging/content/showable.js'
 import { NymchatError } from '../../nymchat/ports.js'
-import type {
-  NymchatAccount,
-  NymchatContact,
-  NymchatMemory,
-  NymchatText,
-} from '../../store/nymchat-memory.js'
 import {
   listOf,
   optional,
@@ -19,8 +13,14 @@ import {
   text,
   wholeNumber,
   yesOrNo,
-} from '../serving/parameters.js'
-import { requestsTo } from '../serving/request.js'
+} from '../../rpc/server/parameters.js'
+import { requestsTo } from '../../rpc/server/request.js'
+import type {
+  NymchatAccount,
+  NymchatContact,
+  NymchatMemory,
+  NymchatText,
+} from '../../store/nymchat-memory.js'
 import { nameAtServer, nameMeant } from './names.js'
 
 /** An account of the home. */

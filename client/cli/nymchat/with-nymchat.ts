@@ -6,12 +6,12 @@ import {
   withOnlineAccount,
 } from '../../library/nymchat/online-account.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
+import { hereOrThere, needsHomeAlone } from '../../rpc/connection/home-elsewhere.js'
+import type { RemoteCalls } from '../../rpc/connection/remote-calls.js'
 import type { Home } from '../../store/home.js'
 import { unlistedError } from '../messaging/own-names.js'
 import { mixnetOf, storedMixnet } from '../mixnet.js'
 import { type Running, withHome } from '../running.js'
-import { hereOrThere, needsHomeAlone } from '../sharing/home-elsewhere.js'
-import type { RemoteCalls } from '../sharing/remote-calls.js'
 import { accountOf } from './accounts.js'
 import {
   type NymchatAnswer,
@@ -171,7 +171,7 @@ async function sharing<T>(
 ): Promise<T> {
   const { server, passphrase, signal } = running
   // Loaded by those who need it: most commands do not.
-  const { shareHome } = await import('../sharing/share-home.js')
+  const { shareHome } = await import('../../rpc/connection/share-home.js')
   const opened = await openHomeForCommand({
     home,
     create: false,

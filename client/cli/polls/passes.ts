@@ -1,8 +1,8 @@
 /** `pass …`: one for each member and day, for a service that learns no names. */
 import { resolve } from 'node:path'
-import { expandedPath } from '../../files/folders.js'
-import { readText } from '../../files/text-file.js'
 import { verifyPass } from '../../library/polls/verify-pass.js'
+import { expandedPath } from '../../platform/files/folders.js'
+import { readText } from '../../platform/files/text-file.js'
 import { asTyped, type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'

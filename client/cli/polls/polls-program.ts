@@ -1,6 +1,6 @@
 /** `poll …` and `pass …`: what may be said about votes, and about passes for services. */
 import type { Argv } from 'yargs'
-import { last } from '../../command-line/repeated-option.js'
+import { last } from '../../platform/command-line/repeated-option.js'
 import { ours, required } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'
 import { flag, type GlobalArgv } from '../global-options.js'

@@ -1,6 +1,7 @@
 /** Lends the terminal of this process to its command, which runs in one of version 2cf1d87. */
-import { leaveScreen } from '../chat/other-screen.js'
-import { isObject, type RpcConnection } from '../sharing/rpc-connection.js'
+
+import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
+import { leaveScreen } from '../../tui/terminal/other-screen.js'
 import type { Screen, Terminal } from '../terminal.js'
 
 const showCursor = '\u001b[?25h'

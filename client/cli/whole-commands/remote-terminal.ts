@@ -1,11 +1,11 @@
 /** The terminal of version 2cf1d87, whose command runs here. */
 import { PassThrough, Writable } from 'node:stream'
 import { ClientError } from '../../core/errors.js'
-import { OutputError } from '../../files/stdout.js'
+import { OutputError } from '../../platform/files/stdout.js'
+import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { HomeError } from '../../store/errors.js'
 import type { Passphrase } from '../../store/passphrase.js'
 import { UsageError } from '../exit-codes.js'
-import { isObject, type RpcConnection } from '../sharing/rpc-connection.js'
 import type { Screen, Terminal } from '../terminal.js'
 
 type Facts = Readonly<Record<string, unknown>>

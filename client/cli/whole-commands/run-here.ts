@@ -3,12 +3,12 @@
  * open, and lends it its terminal. The command runs here then, and asks as one of another process would.
  */
 import { setTimeout as pause } from 'node:timers/promises'
-import { OutputError } from '../../files/stdout.js'
+import { OutputError } from '../../platform/files/stdout.js'
+import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
+import { endedError } from '../../rpc/connection/rpc-errors.js'
 import { UsageError } from '../exit-codes.js'
 import { runToExitCode } from '../reporting.js'
 import type { Surroundings } from '../running.js'
-import { isObject, type RpcConnection } from '../sharing/rpc-connection.js'
-import { endedError } from '../sharing/rpc-errors.js'
 import { remoteTerminal } from './remote-terminal.js'
 
 /** What does not stop in this time loses what it works with. */

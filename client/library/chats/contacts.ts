@@ -1,9 +1,9 @@
 /** `contacts` of a Rookery: whom we know, and by which key. */
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
-import type { Contact } from '../../messaging/talk/events.js'
-import { lookAlikesOf } from '../../messaging/talk/look-alikes.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import { lookAlikesOf } from '../../messaging/contacts/look-alikes.js'
+import type { Contact } from '../../messaging/events.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import type { Contacts } from '../rookery.js'
 
 /** @param reading gives one for what is only read */

@@ -1,7 +1,7 @@
 /** Changes of groups, which the home of the group's creator puts in order, and so takes or refuses later. */
 import { ClientError } from '../../core/errors.js'
-import type { Conversation } from '../../messaging/talk/events.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Conversation } from '../../messaging/events.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import { type Until, waitingFor } from '../messenger/waiting-for.js'
 
 type IsDone = (group: Conversation) => boolean

@@ -1,6 +1,6 @@
 /** Part of `groups` of a Rookery: links by which people come into groups. */
 import { normalName } from '../../core/names/lookup.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../rookery.js'
 
 type GroupLinks = Pick<

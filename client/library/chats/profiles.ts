@@ -1,6 +1,6 @@
 /** `profiles` of a Rookery: what people call themselves, and how they look. */
 import { normalName } from '../../core/names/lookup.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import type { Profiles } from '../rookery.js'
 
 /** @param reading gives one for what is only read */

@@ -1,6 +1,6 @@
 /** Questions that user interfaces ask about the roles of a group. The messenger enforces the roles (`permissions.ts`). */
-import type { GroupRoles } from '../../messaging/talk/events.js'
-import type { Action } from '../../messaging/talk/groups/permissions.js'
+import type { GroupRoles } from '../../messaging/events.js'
+import type { Action } from '../../messaging/groups/roles/permissions.js'
 
 interface WithRoles {
   readonly roles?: GroupRoles | undefined

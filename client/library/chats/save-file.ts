@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
-import type { Message } from '../../messaging/talk/events.js'
+import type { Message } from '../../messaging/events.js'
 import type { Rookery } from '../rookery.js'
 
 /** What files are called that came without a name, as recordings do. */

@@ -1,8 +1,8 @@
 /** A text on its way, followed until it is as far as its writer wants. */
 
-import type { Message } from '../../messaging/talk/events.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
-import type { Delivery, DeliveryState } from '../../messaging/talk/storage/message-store.js'
+import type { Message } from '../../messaging/events.js'
+import type { Messenger } from '../../messaging/messenger.js'
+import type { Delivery, DeliveryState } from '../../messaging/store/message-store.js'
 import { type Until, waitingFor } from '../messenger/waiting-for.js'
 
 /** How far a text is, to each name that it is for. */

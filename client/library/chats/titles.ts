@@ -1,5 +1,5 @@
 /** What a conversation is called, and when a message is shown to be from. */
-import type { Conversation, Message } from '../../messaging/talk/events.js'
+import type { Conversation, Message } from '../../messaging/events.js'
 
 export function titleOf({
   kind,

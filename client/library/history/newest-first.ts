@@ -1,6 +1,6 @@
 /** The messages of all conversations together, the newest first: a device that gets them in this order is soon of use. */
-import type { HistoryRow, MessageMemory } from '../../messaging/talk/storage/message-store.js'
-import { rowsOf } from '../../messaging/talk/storage/row-pages.js'
+import type { HistoryRow, MessageMemory } from '../../messaging/store/message-store.js'
+import { rowsOf } from '../../messaging/store/row-pages.js'
 
 /** So many are in memory at a time, or one of each conversation. */
 const rowsAtOnce = 10_000

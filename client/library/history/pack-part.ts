@@ -1,13 +1,13 @@
 /** Takes what is in the history, part by part, as another device of ours is to get it. */
 
-import { standingElsewhere } from '../../messaging/talk/records/awaited-groups.js'
+import type { OldContact, OldConversation } from '../../messaging/conversations/old-messages.js'
+import { standingElsewhere } from '../../messaging/groups/awaited-groups.js'
 import type {
   Delivery,
   HistoryRow,
   MessageMemory,
   TransferRounds,
-} from '../../messaging/talk/storage/message-store.js'
-import type { OldContact, OldConversation } from '../../messaging/talk/texts/old-messages.js'
+} from '../../messaging/store/message-store.js'
 import { newestFirst } from './newest-first.js'
 import { encodePart, messageLine } from './part-content.js'
 

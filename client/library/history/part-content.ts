@@ -4,14 +4,14 @@
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
-import { textKey } from '../../messaging/talk/state/messenger-parts.js'
-import type { HistoryRow } from '../../messaging/talk/storage/message-store.js'
-import { placeOnShelf } from '../../messaging/talk/storage/places.js'
 import type {
   OldContact,
   OldConversation,
   OldMessages,
-} from '../../messaging/talk/texts/old-messages.js'
+} from '../../messaging/conversations/old-messages.js'
+import { textKey } from '../../messaging/runtime/messenger-parts.js'
+import type { HistoryRow } from '../../messaging/store/message-store.js'
+import { placeOnShelf } from '../../messaging/store/places.js'
 import { readConversation, readHistory } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'

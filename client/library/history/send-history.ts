@@ -13,7 +13,7 @@ import {
   sealPiece,
 } from '../../messaging/files/sealed-pieces.js'
 import { upload } from '../../messaging/files/upload.js'
-import type { TransferRounds, TransferRow } from '../../messaging/talk/storage/message-store.js'
+import type { TransferRounds, TransferRow } from '../../messaging/store/message-store.js'
 import { type PackedPart, packPart } from './pack-part.js'
 import { openFresh, type TransferWork, waitAfter } from './transfer-work.js'
 import { troubles } from './troubles.js'

@@ -1,5 +1,5 @@
 /** Why old messages wait, or go no further: in sentences, and by words that a page can translate. */
-import type { HistoryTrouble } from '../../messaging/talk/events.js'
+import type { HistoryTrouble } from '../../messaging/events.js'
 
 export const troubles: Readonly<Record<HistoryTrouble, string>> = {
   offline: 'Copying continues when this device is online.',

@@ -8,7 +8,7 @@ import { drawHomes } from '../../core/names/drawing-homes.js'
 import type { Deadline } from '../../core/waiting.js'
 import { withNodeOf } from '../../messaging/mail/home-nodes.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import { type Answer, answerTo, shortKey } from './nodes.js'
 
 type NodeKeys = readonly Uint8Array[]

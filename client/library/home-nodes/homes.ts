@@ -2,7 +2,7 @@
 import { ClientError } from '../../core/errors.js'
 import { expectGoingOn } from '../../core/waiting.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import { type Until, waitingFor } from '../messenger/waiting-for.js'
 
 /**

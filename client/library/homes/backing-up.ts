@@ -1,5 +1,5 @@
 /** What is open, as a backup: the same for a home on disk, one in a browser, and one in memory. */
-import { NothingSavedError } from '../../messaging/talk/storage/message-store.js'
+import { NothingSavedError } from '../../messaging/store/message-store.js'
 import { backupOf } from '../../store/backup.js'
 import { type BackupPart, encodeBackup } from '../../store/backup-content.js'
 import { sealBackupBy } from '../../store/backup-format.js'

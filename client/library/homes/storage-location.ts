@@ -1,8 +1,8 @@
 /** Where a Rookery keeps what it must know again: a home on disk or in a browser, or one that is forgotten at the end. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { forgetfulMemory } from '../../core/store-in-memory.js'
-import type { MessageMemory } from '../../messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../messaging/talk/storage/store-in-memory.js'
+import type { MessageMemory } from '../../messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../messaging/store/store-in-memory.js'
 import type { NymchatBackup } from '../../store/backup-content.js'
 import type { Cipher } from '../../store/cipher.js'
 import type { NymchatText } from '../../store/nymchat-memory.js'

@@ -1,7 +1,7 @@
 /** Fetches everything that waits for us, however much it is. */
 import { ClientError } from '../../core/errors.js'
 import { expectGoingOn } from '../../core/waiting.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Messenger } from '../../messaging/messenger.js'
 
 /** What home nodes say that they have is believed up to here: one could promise more for ever. */
 const lettersMax = 100_000

@@ -8,9 +8,9 @@ import {
   areNewsComplete,
   completeNews,
   newsRowOf,
-} from '../../messaging/talk/records/unread-messages.js'
-import type { Change, MessageMemory } from '../../messaging/talk/storage/message-store.js'
-import { rowsOf } from '../../messaging/talk/storage/row-pages.js'
+} from '../../messaging/conversations/unread-messages.js'
+import type { Change, MessageMemory } from '../../messaging/store/message-store.js'
+import { rowsOf } from '../../messaging/store/row-pages.js'
 import type { Place } from '../homes/storage-location.js'
 
 interface FormerMark {

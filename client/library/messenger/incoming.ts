@@ -1,7 +1,7 @@
 /** What comes in, handed out once: the loops of `messages()` and the marks of what they have dealt with. */
 import { ClientError } from '../../core/errors.js'
-import type { Message } from '../../messaging/talk/events.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { Message } from '../../messaging/events.js'
+import type { Messenger } from '../../messaging/messenger.js'
 import type { ShownMarks } from './read-marks.js'
 
 /** So many wait in memory; the rest is read again from the history when it is their turn. */

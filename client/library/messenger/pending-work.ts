@@ -2,12 +2,7 @@
  * What a messenger still has to send. A command that is done waits until each of these was tried once, so that
  * receipts leave, and what an earlier command could not send does.
  */
-import type {
-  Change,
-  MessageMemory,
-  Row,
-  Table,
-} from '../../messaging/talk/storage/message-store.js'
+import type { Change, MessageMemory, Row, Table } from '../../messaging/store/message-store.js'
 
 /**
  * Rows that are sent: texts and commits on their way, first texts, changes of groups, receipts, and questions whether a group

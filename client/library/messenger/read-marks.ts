@@ -1,10 +1,10 @@
 /** Which messages of a conversation were shown or dealt with, so that each is new once. */
 
-import type { Message } from '../../messaging/talk/events.js'
-import { messageOf } from '../../messaging/talk/records/history.js'
-import { newsPlaceAfter } from '../../messaging/talk/records/unread-messages.js'
-import type { MessageMemory, NewsRow } from '../../messaging/talk/storage/message-store.js'
-import { rowsOf } from '../../messaging/talk/storage/row-pages.js'
+import { messageOf } from '../../messaging/conversations/history.js'
+import { newsPlaceAfter } from '../../messaging/conversations/unread-messages.js'
+import type { Message } from '../../messaging/events.js'
+import type { MessageMemory, NewsRow } from '../../messaging/store/message-store.js'
+import { rowsOf } from '../../messaging/store/row-pages.js'
 
 const pageRowsMax = 200
 

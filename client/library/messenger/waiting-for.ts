@@ -1,7 +1,7 @@
 /** Waiting for something that a messenger tells of. */
 
-import type { MessengerEvent } from '../../messaging/talk/events.js'
-import type { Messenger } from '../../messaging/talk/messenger.js'
+import type { MessengerEvent } from '../../messaging/events.js'
+import type { Messenger } from '../../messaging/messenger.js'
 
 export interface Until {
   readonly timeoutMs: number

@@ -7,8 +7,8 @@ import {
   type Row,
   type Table,
   type Tables,
-} from '../../messaging/talk/storage/message-store.js'
-import { placeOnShelf, rowCount } from '../../messaging/talk/storage/places.js'
+} from '../../messaging/store/message-store.js'
+import { placeOnShelf, rowCount } from '../../messaging/store/places.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'

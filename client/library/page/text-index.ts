@@ -4,9 +4,9 @@
  * has a text that was edited or removed.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import type { BareText, TextPage } from '../../messaging/talk/storage/bare-texts.js'
-import type { HistoryRow } from '../../messaging/talk/storage/message-store.js'
-import { bareTexts } from '../../messaging/talk/storage/text-pages.js'
+import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
+import type { HistoryRow } from '../../messaging/store/message-store.js'
+import { bareTexts } from '../../messaging/store/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
 import { completed, type MessageRow, type PageDatabase, read } from './database.js'
 import type { PageVault } from './sealing.js'

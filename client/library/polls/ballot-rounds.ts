@@ -3,7 +3,7 @@ import { decodeBallot, encodeBallot, makeBallot } from '../../../proto/polls/bal
 import { castBallot } from '../../core/polls/cast-ballot.js'
 import { beginDraw, goOnDrawing, isDrawn, ticketOf } from '../../core/polls/draw-ticket.js'
 import type { Deadline } from '../../core/waiting.js'
-import type { PollRow } from '../../messaging/talk/storage/message-store.js'
+import type { PollRow } from '../../messaging/store/message-store.js'
 import type { OpenedPolls } from './opened-polls.js'
 import { firstDevice, type Organising } from './organising.js'
 import { leavingTimeMs } from './own-ballot.js'

@@ -5,7 +5,7 @@ import type { PollCount } from './polls.js'
 
 /** Loaded with the first count. */
 export async function nativeChecks(): Promise<CountChecks> {
-  const { loadSignerCheck } = await import('../../native/signer-check.js')
+  const { loadSignerCheck } = await import('../../platform/native/signer-check.js')
   return { check: loadSignerCheck().check }
 }
 

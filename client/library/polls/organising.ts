@@ -16,7 +16,7 @@ import { lookup } from '../../core/names/lookup.js'
 import { type BegunPoll, beginPoll, type HeadWishes } from '../../core/polls/create-poll.js'
 import type { Keys } from '../../core/ports.js'
 import type { Deadline } from '../../core/waiting.js'
-import type { PollDraftRow } from '../../messaging/talk/storage/message-store.js'
+import type { PollDraftRow } from '../../messaging/store/message-store.js'
 import type { PollRows } from './poll-rows.js'
 
 export interface Organising {

@@ -9,7 +9,7 @@ import {
   refusedDraw,
 } from '../../core/polls/draw-ticket.js'
 import type { RandomBytes } from '../../core/ports.js'
-import type { PollRow, VoteRow } from '../../messaging/talk/storage/message-store.js'
+import type { PollRow, VoteRow } from '../../messaging/store/message-store.js'
 import type { NoBallotCode, OwnBallot, OwnBallotState } from './polls.js'
 
 const hourMs = 3_600_000

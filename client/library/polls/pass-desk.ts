@@ -20,7 +20,7 @@ import {
 import { expectPoll } from '../../core/polls/read-poll.js'
 import { type Deadline, pause, remainingMs } from '../../core/waiting.js'
 import { expectShowable } from '../../messaging/content/showable.js'
-import type { PassRow } from '../../messaging/talk/storage/message-store.js'
+import type { PassRow } from '../../messaging/store/message-store.js'
 import { asInvalid, beginHead, draftKeyOf, firstDevice, type Organising } from './organising.js'
 import type { DrawOptions, PassServiceWishes } from './passes.js'
 import { formatServiceFile, readServiceFile } from './service-file.js'

@@ -8,8 +8,8 @@ import {
   type PollDraftRow,
   type PollRow,
   type Tables,
-} from '../../messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../messaging/talk/storage/store-in-memory.js'
+} from '../../messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../messaging/store/store-in-memory.js'
 import type { Place } from '../homes/storage-location.js'
 
 export interface PollRows {

@@ -11,7 +11,7 @@ export interface ProfileContent {
   readonly kind: 'profile'
   /** 16 random bytes, which a receipt names. */
   readonly id: Uint8Array
-  /** One line; empty: none. Whether it may be shown, `../talk/profiles/display-names.ts` says. */
+  /** One line; empty: none. Whether it may be shown, `../contacts/display-names.ts` says. */
   readonly displayName: string
   /** A small JPEG without notes of its camera; empty: none. */
   readonly picture: Uint8Array

@@ -1,5 +1,5 @@
 /** At whose home nodes a file waits. Senders and recipients find the same ones. */
-import type { Conversation, Message } from '../talk/events.js'
+import type { Conversation, Message } from '../events.js'
 
 /**
  * The recipient; in a group its creator, or the sender when the creator has left.

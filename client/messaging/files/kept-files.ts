@@ -8,7 +8,7 @@ import {
   type FileRow,
   type MessageMemory,
   NothingSavedError,
-} from '../talk/storage/message-store.js'
+} from '../store/message-store.js'
 import { sealedPieceBytes } from './sealed-pieces.js'
 
 /** Nodes keep files for two weeks, and this is what remains of them. What has to leave has room beside it. */

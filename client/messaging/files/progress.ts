@@ -1,7 +1,7 @@
 /** How far files are, for whoever looks at them. */
 import type { Clock } from '../../core/ports.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import type { Message } from '../talk/events.js'
+import type { Message } from '../events.js'
 
 /** How far the file of a message is. */
 export interface FileProgress {

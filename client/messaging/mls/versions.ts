@@ -31,7 +31,7 @@ export function knowsTextStates(group: Group, leafIndex: number): boolean {
 
 /**
  * Whether a member's leaf says that its program knows reactions, edits, deletions, lifetimes and texts with files. False: the leaf may be older than
- * the program, which then says so otherwise (`../talk/records/reacting-devices.ts`).
+ * the program, which then says so otherwise (`../contacts/reacting-devices.ts`).
  */
 export function announcesReactions(group: Group, leafIndex: number): boolean {
   return announces(group, leafIndex, reactionType)

@@ -1,7 +1,7 @@
 /** What the page's server says about itself: `configuration.json` beside the page. */
 import type { PageMixnet } from '../../library/browser.js'
 import { answered } from './answered.js'
-import { words } from './words/words.js'
+import { words } from './i18n/words.js'
 
 export interface Configuration {
   /** Of the federation that this page is for; without one the user has to bring it. */

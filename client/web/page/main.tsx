@@ -2,11 +2,11 @@
 import { render } from 'preact'
 import { noteProblem } from '../../library/report/problems.js'
 import { loadSettings } from './account/settings.js'
+import { showLanguage } from './i18n/words.js'
 import { Page } from './page.js'
 import { followDays } from './today.js'
 import { registerServiceWorker } from './updates.js'
 import { App } from './views/app.js'
-import { showLanguage } from './words/words.js'
 
 // What nobody has caught is a mistake of ours, and belongs into the user's report.
 addEventListener('error', ({ error }) => noteProblem('page', error))

@@ -1,12 +1,12 @@
 /** What the browser shows of texts that came while nobody looked at the page: until they are read. */
-import type { Message } from '../../messaging/talk/events.js'
+import type { Message } from '../../messaging/events.js'
 import type { Chats } from './account/chats.js'
 import type { GoneMessages } from './account/gone-messages.js'
 import { unnamedTag } from './account/rung-pages.js'
 import { settings } from './account/settings.js'
+import { words } from './i18n/words.js'
 import { hrefOf } from './links.js'
 import { saidText } from './views/said-text.js'
-import { words } from './words/words.js'
 
 /** The key of the message that each conversation's notification quotes, if this page has shown it. */
 const quotedKeys = new Map<string, string>()

@@ -39,9 +39,9 @@ import { UnsavedEdits } from './account/unsaved-edits.js'
 import { UnsentFiles } from './account/unsent-files.js'
 import { UnsentTexts } from './account/unsent-texts.js'
 import { type Configuration, loadConfiguration } from './configuration.js'
+import { problemText, words } from './i18n/words.js'
 import { withCodeOf } from './invitation-link.js'
 import { route } from './route.js'
-import { problemText, words } from './words/words.js'
 
 /** An account, and what is known of it. */
 export interface Session {

@@ -11,7 +11,7 @@ import {
 } from './account/rung-pages.js'
 import type { Settings } from './account/settings.js'
 import { answered, newestAnswer } from './answered.js'
-import { type RingWords, ringWords } from './words/waking.js'
+import { type RingWords, ringWords } from './i18n/waking.js'
 
 declare const SITE_FILES: readonly string[]
 declare const SITE_VERSION: string

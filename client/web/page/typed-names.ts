@@ -8,8 +8,8 @@ import {
   type NameGrammar,
   widestNameGrammar,
 } from '../../../proto/names/names.js'
+import { words } from './i18n/words.js'
 import { linkIn } from './links.js'
-import { words } from './words/words.js'
 
 /** `bob` of `@Bob`, and of a pasted link to a chat with bob. It may still be no name. */
 export function nameIn(typed: string): string {

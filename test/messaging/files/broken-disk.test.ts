@@ -1,8 +1,8 @@
 /** Files beside a disk that does not answer any more. */
 import t from 'tap'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
-import type { MessageMemory } from '../../../client/messaging/talk/storage/message-store.js'
-import { one, world } from '../talk/people.js'
+import type { MessageMemory } from '../../../client/messaging/store/message-store.js'
+import { one, world } from '../conversations/people.js'
 
 t.test('a file that cannot be removed or saved ends no program', async (t) => {
   const place = world(431)

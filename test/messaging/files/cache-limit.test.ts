@@ -2,7 +2,7 @@
 import t from 'tap'
 import { KeptFiles, keptBytesMax } from '../../../client/messaging/files/kept-files.js'
 import { sealedPieceBytes } from '../../../client/messaging/files/sealed-pieces.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
+import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
 
 t.test('the oldest cached file is evicted, and an older unsent one stays', async (t) => {
   const files = await KeptFiles.open(forgetfulMessageMemory())

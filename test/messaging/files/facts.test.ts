@@ -10,8 +10,8 @@ import {
   type Change,
   type MessageMemory,
   NothingSavedError,
-} from '../../../client/messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
+} from '../../../client/messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
 
 t.test('a type is found from the content', async (t) => {
   const types: readonly (readonly [string, string])[] = [

@@ -5,9 +5,9 @@ import { FileTransfers } from '../../../client/messaging/files/file-transfers.js
 import {
   type MessageMemory,
   NothingSavedError,
-} from '../../../client/messaging/talk/storage/message-store.js'
-import { closeAtEnd } from '../talk/hostile.js'
-import { one, world } from '../talk/people.js'
+} from '../../../client/messaging/store/message-store.js'
+import { closeAtEnd } from '../conversations/hostile.js'
+import { one, world } from '../conversations/people.js'
 import { clientOf, shelf } from './shelves.js'
 
 /** Returns a message whose file has not left, and a way to start the uploads. */

@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { Context } from '../../../client/core/context.js'
+import type { Message, MessengerEvent } from '../../../client/messaging/events.js'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
-import type { Message, MessengerEvent } from '../../../client/messaging/talk/events.js'
-import type { HistoryRow, Standing } from '../../../client/messaging/talk/storage/message-store.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/talk/storage/store-in-memory.js'
+import type { HistoryRow, Standing } from '../../../client/messaging/store/message-store.js'
+import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
 import { clientOf, fileOf, jumpingClock, sealedPieces, shelf } from './shelves.js'
 
 async function bob(standing: Standing) {

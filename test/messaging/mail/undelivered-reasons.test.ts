@@ -4,7 +4,7 @@ import {
   undeliveredReasonOf,
   undeliveredReasons,
 } from '../../../client/messaging/mail/undelivered-reasons.js'
-import { german } from '../../../client/web/page/words/german.js'
+import { german } from '../../../client/web/page/i18n/german.js'
 
 t.test('the page says in its own language why a text has not arrived', async (t) => {
   for (const code of Object.keys(undeliveredReasons) as UndeliveredReason[]) {

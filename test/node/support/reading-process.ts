@@ -1,6 +1,6 @@
 /** A process that reads a database as a back-up does: what it sees stays as it was, from `reading` until stdin ends. */
 import process from 'node:process'
-import { openSqlite } from '../../../client/store/sqlite.js'
+import { openSqlite } from '../../../client/platform/sqlite/sqlite.js'
 
 const [path = ''] = process.argv.slice(2)
 const database = openSqlite(path, { readonly: true })

@@ -1,7 +1,7 @@
 /** Several nodes of one federation in this process, each on a data directory of its own. */
 import { join } from 'node:path'
-import type { ServedPlace } from '../../../client/files/ports.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
+import type { ServedPlace } from '../../../client/platform/files/ports.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../../node/compose.js'
 import type { HttpChoice } from '../../../node/http/choice.js'
 import { type Founded, foundFederation } from '../../../node/membership/found-federation.js'

@@ -6,7 +6,7 @@ import type {
   Conversation,
   ConversationMarks,
   Message,
-} from '../../../messaging/talk/events.js'
+} from '../../../messaging/events.js'
 import type { Account } from './account.js'
 import { takeFormerMarks } from './former-marks.js'
 import type { SealedNotes } from './sealed-notes.js'

@@ -2,8 +2,8 @@
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/talk/events.js'
-import type { DeliveryState } from '../../../messaging/talk/storage/message-store.js'
+import type { Message } from '../../../messaging/events.js'
+import type { DeliveryState } from '../../../messaging/store/message-store.js'
 import type { Account } from './account.js'
 
 const pageLength = 100

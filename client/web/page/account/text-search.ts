@@ -4,7 +4,7 @@
  */
 import { ClientError } from '../../../core/errors.js'
 import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/talk/events.js'
+import type { Message } from '../../../messaging/events.js'
 import type { Account } from './account.js'
 import { folded, searchWords } from './search.js'
 

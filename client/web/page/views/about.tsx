@@ -1,4 +1,4 @@
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 /** What this is, for whoever comes for the first time. */
 export function About() {

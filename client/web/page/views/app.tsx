@@ -1,7 +1,7 @@
 /** The whole page: one screen at a time. */
 import { useEffect } from 'preact/hooks'
+import { language, words } from '../i18n/words.js'
 import type { Page } from '../page.js'
-import { language, words } from '../words/words.js'
 import { Elsewhere, Locked, Locking, Lost, Uninvited } from './before-chat.js'
 import { Begin } from './begin.js'
 import { Chat } from './chat.js'

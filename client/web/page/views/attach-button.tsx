@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import { later } from './later.js'
 import type { Spot } from './sheet.js'

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
-import { pollWords } from '../words/poll-words.js'
-import { words } from '../words/words.js'
+import { pollWords } from '../i18n/poll-words.js'
+import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import { Sheet, type Spot } from './sheet.js'
 

@@ -1,7 +1,7 @@
 import { signal, useSignal } from '@preact/signals'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { saveBlob } from '../save-blob.js'
-import { words } from '../words/words.js'
 import { NewPassphrase } from './new-passphrase.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

@@ -1,6 +1,7 @@
 /** Brings back a name, its contacts and its messages from a backup, of a browser or of the command line. */
+
+import { words } from '../i18n/words.js'
 import type { Page } from '../page.js'
-import { words } from '../words/words.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 

@@ -1,6 +1,7 @@
 /** What brings everything back, or the name alone: in the settings, and as a window for whoever was reminded of it. */
+
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { BackupMaker } from './backup-maker.js'
 import { Modal } from './modal.js'
 import { StorageState } from './storage-state.js'

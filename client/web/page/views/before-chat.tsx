@@ -1,6 +1,7 @@
 /** What may stand before the chat: no invite, another tab, a passphrase, a lock that is made, or keys that the browser has removed. */
+
+import { words } from '../i18n/words.js'
 import type { Page } from '../page.js'
-import { words } from '../words/words.js'
 import { About } from './about.js'
 import { BackupOpener } from './backup-opener.js'
 import { ConfirmButton } from './confirm-button.js'

@@ -1,6 +1,7 @@
 /** Whom the user has blocked, and how somebody is blocked or not any more. */
+
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 

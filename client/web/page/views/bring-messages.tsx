@@ -1,10 +1,10 @@
 /** Whether to bring what was said before along to another device, and how far that is. */
 import { useEffect, useState } from 'preact/hooks'
 import type { HistorySize } from '../../../library/rookery.js'
-import type { HistoryProgress } from '../../../messaging/talk/events.js'
+import type { HistoryProgress } from '../../../messaging/events.js'
 import { isUnderWay } from '../account/old-messages.js'
+import { locale, reasonText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { locale, reasonText, words } from '../words/words.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 

@@ -1,6 +1,6 @@
 /** What only the device with the owner key can do. */
 import { ClientError } from '../../../core/errors.js'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 /** @throws Error when the key is on another device, in the user's language */
 export async function byOwner<Result>(work: () => Promise<Result>): Promise<Result> {

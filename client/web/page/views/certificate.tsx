@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { ManifestChain, Member } from '../../../../proto/members/manifest.js'
 import type { FoundName } from '../../../core/names/lookup.js'
+import { problemText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { problemText, words } from '../words/words.js'
 import { dateText } from './titles.js'
 
 interface Vouched {

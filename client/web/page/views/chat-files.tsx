@@ -2,8 +2,8 @@
 import { signal, useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { later } from './later.js'
 import type { Writing } from './writing.js'
 

@@ -1,7 +1,7 @@
 /** What one can do with a whole chat. */
 import { useRef } from 'preact/hooks'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import type { Dialog } from './dialogs.js'
 import { Icon } from './icon.js'
 import { Sheet, type Spot } from './sheet.js'

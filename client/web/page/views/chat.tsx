@@ -1,9 +1,9 @@
 /** The chat: all conversations, the one that is open, and what is looked at beside it. */
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
+import { words } from '../i18n/words.js'
 import type { Page, Session } from '../page.js'
 import { goTo, route } from '../route.js'
-import { words } from '../words/words.js'
 import { ChatList } from './chat-list.js'
 import { Conversation } from './conversation.js'
 import type { Dialog, FoundPlace } from './dialogs.js'

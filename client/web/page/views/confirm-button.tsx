@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 interface ConfirmButtonProps {
   /** What is asked before it is done. */

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 /** Copies a text, and says so. */
 export function CopyButton({ text }: { readonly text: string }) {

@@ -1,10 +1,10 @@
 /** Says what goes with a chat before it is deleted. */
 import { needsSuccessor } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
+import { groupAdminWords } from '../i18n/group-admin-words.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { goTo, route } from '../route.js'
-import { groupAdminWords } from '../words/group-admin-words.js'
-import { words } from '../words/words.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

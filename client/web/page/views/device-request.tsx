@@ -1,9 +1,9 @@
 /** Makes this browser a further device of a name that its user has elsewhere: by a code, which the other device takes. */
 import { useEffect, useState } from 'preact/hooks'
 import type { DeviceRequest as Request } from '../../../library/rookery.js'
+import { problemText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { expectPerson, nameIn } from '../typed-names.js'
-import { problemText, words } from '../words/words.js'
 import { CopyButton } from './copy-button.js'
 import { submitted } from './form.js'
 import { NameField } from './name-field.js'

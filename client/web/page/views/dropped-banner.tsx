@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError } from '../../../core/errors.js'
 import type { Account } from '../account/account.js'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { CopyButton } from './copy-button.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

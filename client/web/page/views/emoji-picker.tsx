@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 
 /** Those that people use most; every other one can be typed. */

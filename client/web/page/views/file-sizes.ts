@@ -1,4 +1,4 @@
-import { locale } from '../words/words.js'
+import { locale } from '../i18n/words.js'
 
 const kilobyte = 1_024
 const megabyte = kilobyte * kilobyte

@@ -1,10 +1,10 @@
 /** The rights of a group's members: admins choose them, and the other members read what they cannot do. */
 import { useState } from 'preact/hooks'
 import { isAdminOf } from '../../../library/chats/roles.js'
+import type { Conversation } from '../../../messaging/events.js'
+import type { RoleChange } from '../../../messaging/groups/roles/role-changes.js'
 import { type MemberRight, memberRights } from '../../../messaging/mls/roles.js'
-import type { Conversation } from '../../../messaging/talk/events.js'
-import type { RoleChange } from '../../../messaging/talk/groups/role-changes.js'
-import { groupAdminWords } from '../words/group-admin-words.js'
+import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { ConfirmButton } from './confirm-button.js'
 import { listText, restrictedActions } from './titles.js'
 

@@ -1,7 +1,7 @@
 /** People who have the link of a group and ask its members to be let in. */
-import type { Conversation, Knocking } from '../../../messaging/talk/events.js'
+import type { Conversation, Knocking } from '../../../messaging/events.js'
+import { groupLinkWords } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'
-import { groupLinkWords } from '../words/group-link-words.js'
 import { LikenessWarning } from './likeness-warning.js'
 import { Problem } from './problem.js'
 import { useLikenesses } from './use-likenesses.js'

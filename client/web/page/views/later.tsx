@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import type { FunctionComponent } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { problemText } from '../words/words.js'
+import { problemText } from '../i18n/words.js'
 import { Problem } from './problem.js'
 
 /**

@@ -1,8 +1,8 @@
 /** How long the messages of a chat stay: everybody in it can set that, unless the admins of a group restrict it. */
 import { isAllowedTo } from '../../../library/chats/roles.js'
+import { groupAdminWords } from '../i18n/group-admin-words.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { groupAdminWords } from '../words/group-admin-words.js'
-import { words } from '../words/words.js'
 import { submitted } from './form.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'

@@ -1,4 +1,4 @@
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import type { Likenesses } from './use-likenesses.js'
 
 /** Stands above the button that goes on when it is pressed once more. */

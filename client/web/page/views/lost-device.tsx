@@ -1,8 +1,8 @@
 /** After a loss or a theft: a new key for the name, and no other device. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/rookery.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 import { WordsOpener } from './words-opener.js'

@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { AttachedFile } from '../../../messaging/content/attached-file.js'
-import type { Message } from '../../../messaging/talk/events.js'
+import type { Message } from '../../../messaging/events.js'
 import { FileName } from './file-name.js'
 import { later } from './later.js'
 import { PictureFrame } from './picture-frame.js'

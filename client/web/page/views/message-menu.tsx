@@ -1,9 +1,9 @@
 /** Everything that one can do with a message. The page fetches it when somebody asks for the first time. */
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import type { Message } from '../../../messaging/talk/events.js'
-import { readOpenPoll } from '../../../messaging/talk/texts/open-poll.js'
-import { words } from '../words/words.js'
+import { readOpenPoll } from '../../../messaging/conversations/open-poll.js'
+import type { Message } from '../../../messaging/events.js'
+import { words } from '../i18n/words.js'
 import { EmojiButtons } from './emoji-picker.js'
 import { Icon } from './icon.js'
 import { namesText, reactionGroups } from './reactions.js'

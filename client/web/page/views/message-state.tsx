@@ -1,10 +1,10 @@
 /** How far a text of ours has come. */
 
+import type { Message } from '../../../messaging/events.js'
 import { undeliveredReasonOf } from '../../../messaging/mail/undelivered-reasons.js'
-import type { Message } from '../../../messaging/talk/events.js'
-import type { Delivery } from '../../../messaging/talk/storage/message-store.js'
+import type { Delivery } from '../../../messaging/store/message-store.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { ownReason, reasonText, words } from '../words/words.js'
+import { ownReason, reasonText, words } from '../i18n/words.js'
 
 export type Progress = Pick<Message, 'state' | 'deliveries'>
 

@@ -1,8 +1,8 @@
 /** A text as somebody wrote it: links lead on, and one that is long is folded. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { words } from '../i18n/words.js'
 import { linkIn } from '../links.js'
-import { words } from '../words/words.js'
 
 const foldedLength = 1_200
 const foldedLines = 16

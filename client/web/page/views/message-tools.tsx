@@ -1,8 +1,8 @@
 /** Small buttons beside a message. On a phone there is only the last one, which has everything. */
 import type { RefObject } from 'preact'
-import type { Message } from '../../../messaging/talk/events.js'
-import { readOpenPoll } from '../../../messaging/talk/texts/open-poll.js'
-import { words } from '../words/words.js'
+import { readOpenPoll } from '../../../messaging/conversations/open-poll.js'
+import type { Message } from '../../../messaging/events.js'
+import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import type { MessageActions } from './use-message-actions.js'
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import { useShownDialog } from './use-shown-dialog.js'
 

@@ -1,6 +1,6 @@
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { expectPerson, namesIn } from '../typed-names.js'
-import { words } from '../words/words.js'
 import { PersonName } from './avatar.js'
 import { submitted } from './form.js'
 import { LikenessWarning } from './likeness-warning.js'

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { submitted } from './form.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

@@ -10,10 +10,10 @@ import {
   questionLengthMax,
 } from '../../../../proto/limits.js'
 import type { AgeWarning } from '../../../library/polls/polls.js'
-import { openPollText } from '../../../messaging/talk/texts/open-poll.js'
+import { openPollText } from '../../../messaging/conversations/open-poll.js'
+import { explained, pollWords } from '../i18n/poll-words.js'
+import { language } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { explained, pollWords } from '../words/poll-words.js'
-import { language } from '../words/words.js'
 import { submitted } from './form.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'

@@ -1,9 +1,10 @@
 /** What somebody should know before he writes: a stranger, a key that has changed, a group that one is not in. */
-import type { Conversation } from '../../../messaging/talk/events.js'
-import { lookAlikesOf } from '../../../messaging/talk/look-alikes.js'
+
+import { lookAlikesOf } from '../../../messaging/contacts/look-alikes.js'
+import type { Conversation } from '../../../messaging/events.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { goTo } from '../route.js'
-import { words } from '../words/words.js'
 import type { Dialog } from './dialogs.js'
 import { Problem } from './problem.js'
 import { keyChangeText } from './titles.js'

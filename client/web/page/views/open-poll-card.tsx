@@ -1,8 +1,8 @@
 /** An open poll: what people can choose, and who has chosen what. A vote is a reaction to the text. */
 import { useRef } from 'preact/hooks'
-import { type OpenPoll, openPollVotes } from '../../../messaging/talk/texts/open-poll.js'
-import { pollWords } from '../words/poll-words.js'
-import { words } from '../words/words.js'
+import { type OpenPoll, openPollVotes } from '../../../messaging/conversations/open-poll.js'
+import { pollWords } from '../i18n/poll-words.js'
+import { words } from '../i18n/words.js'
 import type { PollCardProps } from './poll-card.js'
 import { PollChoice } from './poll-choice.js'
 import { listText } from './titles.js'

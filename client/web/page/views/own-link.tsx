@@ -1,7 +1,7 @@
 import { formatInvite } from '../../../../proto/invites/invite.js'
+import { words } from '../i18n/words.js'
 import { hrefOf, readRoute } from '../links.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { CopyButton } from './copy-button.js'
 import { QrImage } from './qr-image.js'
 

@@ -2,15 +2,15 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { displayNameLengthMax } from '../../../../proto/limits.js'
 import { smallPicture } from '../../../library/page/small-picture.js'
-import type { Conversation, OwnProfile as Profile } from '../../../messaging/talk/events.js'
 import {
   alikeAmong,
   displayNameFault,
   typedDisplayName,
-} from '../../../messaging/talk/profiles/display-names.js'
-import type { ProfileChange } from '../../../messaging/talk/profiles/own-profile.js'
+} from '../../../messaging/contacts/display-names.js'
+import type { ProfileChange } from '../../../messaging/contacts/own-profile.js'
+import type { Conversation, OwnProfile as Profile } from '../../../messaging/events.js'
+import { profileWords } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'
-import { profileWords } from '../words/profile-words.js'
 import { Avatar } from './avatar.js'
 import { submitted } from './form.js'
 import { Problem } from './problem.js'

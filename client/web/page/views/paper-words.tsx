@@ -1,8 +1,8 @@
 /** The words that bring the name back, to write down; and some days later three of them, from the paper. */
 import { useEffect, useState } from 'preact/hooks'
 import { ownerWordsCount, typedWords } from '../../../library/devices/owner-words.js'
+import { words as said } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words as said } from '../words/words.js'
 import { submitted } from './form.js'
 import { Modal } from './modal.js'
 import { listText } from './titles.js'

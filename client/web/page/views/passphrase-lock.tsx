@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { savePlainSecret } from '../account/home-secret.js'
+import { words } from '../i18n/words.js'
 import type { Page, Session } from '../page.js'
-import { words } from '../words/words.js'
 import { NewPassphrase } from './new-passphrase.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

@@ -1,7 +1,7 @@
 /** Who somebody is: the number to compare, and who vouches for the key. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { Blocking } from './blocked-people.js'
 import { Certificate } from './certificate.js'
 import { Modal } from './modal.js'

@@ -1,7 +1,7 @@
 /** What somebody calls himself, and how he looks: by his own word. */
-import type { HiddenDisplayName } from '../../../messaging/talk/events.js'
+import type { HiddenDisplayName } from '../../../messaging/events.js'
+import { profileWords } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'
-import { profileWords } from '../words/profile-words.js'
 import { PersonAvatar } from './avatar.js'
 
 interface PersonProfileProps {

@@ -1,7 +1,7 @@
 /** A picture as large as the screen. */
 import { useRef } from 'preact/hooks'
+import { words } from '../i18n/words.js'
 import { saveBlob } from '../save-blob.js'
-import { words } from '../words/words.js'
 import type { ViewedPicture } from './chat-files.js'
 import { Icon } from './icon.js'
 import { useObjectUrl } from './use-object-url.js'

@@ -1,7 +1,7 @@
 /** A message that asks for votes, as a card. Until the page has fetched how to show it, its text stands there. */
 import type { RefObject } from 'preact'
-import type { Message } from '../../../messaging/talk/events.js'
-import type { OpenPoll } from '../../../messaging/talk/texts/open-poll.js'
+import type { OpenPoll } from '../../../messaging/conversations/open-poll.js'
+import type { Message } from '../../../messaging/events.js'
 import { pollLinkIn } from '../links.js'
 import { later } from './later.js'
 import { MessageText } from './message-text.js'

@@ -1,4 +1,4 @@
-import { pollWords } from '../words/poll-words.js'
+import { pollWords } from '../i18n/poll-words.js'
 
 interface PollChoiceProps {
   readonly text: string

@@ -1,7 +1,7 @@
 /** What whoever helps the user needs to know. The user reads all of it, and decides who gets it. */
 import { useState } from 'preact/hooks'
+import { reportWords } from '../i18n/report-words.js'
 import type { Session } from '../page.js'
-import { reportWords } from '../words/report-words.js'
 import { CopyButton } from './copy-button.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

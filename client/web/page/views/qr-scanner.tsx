@@ -1,6 +1,6 @@
 /** Reads a QR code with the camera. Pictures stay in the page. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 const lookEveryMs = 150
 /** Large enough for a code that fills half of the picture. */

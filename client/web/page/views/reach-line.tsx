@@ -1,5 +1,5 @@
 import type { Account } from '../account/account.js'
-import { reasonText, words } from '../words/words.js'
+import { reasonText, words } from '../i18n/words.js'
 
 /** Whether nodes can be reached; if not, why, and a way to try now. */
 export function ReachLine({ account }: { readonly account: Account }) {

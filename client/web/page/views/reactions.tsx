@@ -1,7 +1,7 @@
 /** What people think of a message: one chip for each emoji. */
 import type { RefObject } from 'preact'
-import type { Message, Reaction } from '../../../messaging/talk/events.js'
-import { words } from '../words/words.js'
+import type { Message, Reaction } from '../../../messaging/events.js'
+import { words } from '../i18n/words.js'
 import { listText } from './titles.js'
 import type { MessageActions } from './use-message-actions.js'
 

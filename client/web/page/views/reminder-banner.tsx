@@ -1,8 +1,8 @@
 /** Reminds of what brings a name back: words on paper, or a backup. Before it matters, and never before the first chat. */
 import { isDiskFull } from '../account/disk.js'
 import type { Reminder } from '../account/safe-keeping.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import type { Dialog } from './dialogs.js'
 
 interface BannerProps {

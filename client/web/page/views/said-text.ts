@@ -1,8 +1,8 @@
 /** A message in one line, where its file is not shown. */
 import type { AttachedFile } from '../../../messaging/content/attached-file.js'
-import type { Message } from '../../../messaging/talk/events.js'
+import type { Message } from '../../../messaging/events.js'
+import { words } from '../i18n/words.js'
 import { pollLinkIn } from '../links.js'
-import { words } from '../words/words.js'
 
 /** What was spoken has no name; a song has one. */
 export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): boolean {

@@ -1,7 +1,7 @@
 /** Plays a recording. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { lengthText } from './file-sizes.js'
 import { Icon } from './icon.js'
 import { useObjectUrl } from './use-object-url.js'

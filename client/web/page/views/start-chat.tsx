@@ -1,8 +1,9 @@
 /** A chat with somebody by name, a new group, and the link by which others begin one with us. */
+
+import { words } from '../i18n/words.js'
 import { linkIn, readRoute } from '../links.js'
 import type { Session } from '../page.js'
 import { expectPerson, isElsewhere, nameIn } from '../typed-names.js'
-import { words } from '../words/words.js'
 import { submitted } from './form.js'
 import { JoiningList } from './join-group.js'
 import { later } from './later.js'

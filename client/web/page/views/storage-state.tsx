@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 /** Whether the browser promises to keep what the page saves, and a way to ask for that. */
 export function StorageState() {

@@ -1,10 +1,10 @@
 /** Moments and notes in words. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { durationOf } from '../../../library/chats/titles.js'
-import type { Message } from '../../../messaging/talk/events.js'
-import type { KeyChange } from '../../../messaging/talk/storage/message-store.js'
+import type { Message } from '../../../messaging/events.js'
+import type { KeyChange } from '../../../messaging/store/message-store.js'
+import { locale, words } from '../i18n/words.js'
 import { isSameDay, today } from '../today.js'
-import { locale, words } from '../words/words.js'
 
 /** To make one takes longer than to draw a message. */
 const formatOf = (options: Intl.DateTimeFormatOptions): ReadonlySignal<Intl.DateTimeFormat> =>

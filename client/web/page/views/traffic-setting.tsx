@@ -2,7 +2,7 @@
 import { trafficModes } from '../../../mixnet/traffic-modes.js'
 import { changeSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'
-import { trafficWords } from '../words/traffic-words.js'
+import { trafficWords } from '../i18n/traffic-words.js'
 import { sizeText } from './file-sizes.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'

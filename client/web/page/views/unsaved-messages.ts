@@ -1,8 +1,8 @@
 /** Texts that were sent and are not saved yet, as the messages that they become. */
-import type { Message } from '../../../messaging/talk/events.js'
+import type { Message } from '../../../messaging/events.js'
 import type { UnsentText } from '../account/unsent-texts.js'
+import { ownReason } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { ownReason } from '../words/words.js'
 
 export interface UnsavedMessage {
   readonly text: UnsentText

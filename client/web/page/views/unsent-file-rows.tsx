@@ -1,9 +1,9 @@
 /** Files that were sent and are not saved in the home yet, below the messages. */
 import { useEffect, useRef } from 'preact/hooks'
-import type { Message } from '../../../messaging/talk/events.js'
+import type { Message } from '../../../messaging/events.js'
 import { isSentAs, type UnsentFile } from '../account/unsent-files.js'
+import { problemText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { problemText, words } from '../words/words.js'
 import { FileName } from './file-name.js'
 import { Icon } from './icon.js'
 import { MessageText } from './message-text.js'

@@ -2,9 +2,9 @@
 import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { Message } from '../../../messaging/talk/events.js'
+import type { Message } from '../../../messaging/events.js'
 import type { FileParts, MessageFiles } from '../account/message-files.js'
-import { problemText } from '../words/words.js'
+import { problemText } from '../i18n/words.js'
 
 /** By then the Rookery has fetched it: a node must not see who takes a file just when a letter has come to him. */
 const byItselfMs = 65_000

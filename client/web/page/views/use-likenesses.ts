@@ -1,8 +1,8 @@
 /** Names that somebody invites, and could take for those of contacts. */
 import { useState } from 'preact/hooks'
-import { type Acquaintances, lookAlikesOf } from '../../../messaging/talk/look-alikes.js'
+import { type Acquaintances, lookAlikesOf } from '../../../messaging/contacts/look-alikes.js'
 import type { Chats } from '../account/chats.js'
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 
 export function acquaintancesIn(chats: Chats): Acquaintances {
   return {

@@ -3,7 +3,7 @@ import { type Signal, signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { CountedPoll, Poll } from '../../../library/polls/polls.js'
 import type { Account } from '../account/account.js'
-import { explained, pollWords } from '../words/poll-words.js'
+import { explained, pollWords } from '../i18n/poll-words.js'
 import { type Task, useTask } from './use-task.js'
 
 export interface SecretPoll {

@@ -1,6 +1,6 @@
 /** Something that a button starts, and that may fail. */
 import { useCallback, useState } from 'preact/hooks'
-import { problemText } from '../words/words.js'
+import { problemText } from '../i18n/words.js'
 
 export interface Task {
   readonly isRunning: boolean

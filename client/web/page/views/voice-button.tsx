@@ -1,4 +1,4 @@
-import { words } from '../words/words.js'
+import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import type { Writing } from './writing.js'
 

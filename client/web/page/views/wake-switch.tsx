@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks'
 import { type Waking, WakingError } from '../account/waking.js'
+import { wakingWords } from '../i18n/waking.js'
+import { language } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { wakingWords } from '../words/waking.js'
-import { language } from '../words/words.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 

@@ -1,5 +1,5 @@
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { words } from '../words/words.js'
 import { Certificate } from './certificate.js'
 import { OwnLink } from './own-link.js'
 

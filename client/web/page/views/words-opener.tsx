@@ -1,9 +1,9 @@
 /** Brings a name back from the words on a paper, and makes this browser its only device. */
 import { useSignal } from '@preact/signals'
 import { ClientError } from '../../../core/errors.js'
+import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { expectPerson, nameIn } from '../typed-names.js'
-import { words } from '../words/words.js'
 import { submitted } from './form.js'
 import { NameField } from './name-field.js'
 import { Problem } from './problem.js'

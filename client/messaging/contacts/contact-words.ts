@@ -1,0 +1,122 @@
+/**
+ * Words by which home nodes know letters of contacts. Ours is left at our home nodes and goes along with texts; those of
+ * others go into the ids of letters to them. docs/protocol/messages.md, "Room for contacts"
+ */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { contactWordBytes, messageIdBytes } from '../../../proto/limits.js'
+import {
+  areSameWords,
+  type ContactWord,
+  compareLatestFirst,
+  contactMessageId,
+  newestWords,
+} from '../../../proto/requests/contact-words.js'
+import { sha256 } from '../../../proto/signatures/sha256.js'
+import type { OwnWords } from '../mail/mail.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { WordsRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+
+/** Contacts have to hear of a new word before the next one makes the one before useless. */
+const renewedMs = 7 * 86_400_000
+/** Then a home node is given them again: it may have lost them. */
+const leftMs = 7 * 86_400_000
+const numberMax = 2 ** 32 - 1
+
+/** The id of a letter: anything, or what shows the recipient's home node that it comes from a contact. */
+export function letterId(
+  { transactions, random }: MessengerParts,
+  recipient: string,
+  receiptKey: Uint8Array,
+): Uint8Array {
+  const [known] = transactions.find('words', recipient)?.words ?? []
+  if (known === undefined) return random(messageIdBytes)
+  return contactMessageId(known.word, recipient, sha256(receiptKey))
+}
+
+/** Somebody has told us the word for letters to him, or another device of ours the one that we tell others. */
+export function learnWord(
+  parts: MessengerParts,
+  transaction: Transaction,
+  name: string,
+  told: ContactWord,
+): void {
+  if (name === parts.name) {
+    keepOwn(parts, transaction, [told])
+    return
+  }
+  const ownerKey = transaction.find('contacts', name)?.ownerKey
+  if (ownerKey === undefined) return
+  const before = transaction.find('words', name)
+  const [known] = before?.words ?? []
+  // Whoever holds the name now may count from the beginning.
+  const isSameOwner = before?.ownerKey !== undefined && equalBytes(before.ownerKey, ownerKey)
+  if (known && isSameOwner && compareLatestFirst(known, told) <= 0) return
+  transaction.put('words', { key: name, words: [told], ownerKey, sinceMs: parts.timeMs() })
+}
+
+/** What our home nodes are given, and what they and our other devices know. */
+export function ownWords(parts: MessengerParts): OwnWords {
+  const { transactions, name, timeMs } = parts
+  const find = () => transactions.find('words', name)
+  return {
+    present: () => find()?.words ?? [],
+    isLeftAt(node) {
+      const row = find()
+      const left = row?.leftAt?.[bytesToHex(node)]
+      return left?.number === row?.words[0]?.number && isWithin(timeMs(), left?.atMs, leftMs)
+    },
+    take: (node, known, { isFlooded }) =>
+      transactions.step(async (transaction) => {
+        keepOwn(parts, transaction, known)
+        const [newest] = transaction.find('words', name)?.words ?? []
+        const isOld = !isWithin(timeMs(), transaction.find('words', name)?.sinceMs, renewedMs)
+        const isSpoilt = isFlooded && isOld && newest !== undefined && newest.number < numberMax
+        if (newest === undefined || isSpoilt) {
+          const word = parts.random(contactWordBytes)
+          keepOwn(parts, transaction, [{ number: (newest?.number ?? 0) + 1, word }])
+        }
+        return noteLeft(parts, transaction, node, known)
+      }),
+  }
+}
+
+function keepOwn(
+  { name, timeMs }: MessengerParts,
+  transaction: Transaction,
+  given: readonly ContactWord[],
+): void {
+  const before = transaction.find('words', name)
+  const known = before?.words ?? []
+  const words = newestWords([...known, ...given])
+  if (areSameWords(words, known)) return
+  const isNewest = areSameWords(words.slice(0, 1), known.slice(0, 1))
+  const sinceMs = isNewest ? (before?.sinceMs ?? 0) : timeMs()
+  transaction.put('words', { ...before, key: name, words, sinceMs })
+}
+
+/** @returns our words: when the node does not know all of them, it is given them */
+function noteLeft(
+  { name, timeMs, homes }: MessengerParts,
+  transaction: Transaction,
+  node: Uint8Array,
+  known: readonly ContactWord[],
+): readonly ContactWord[] {
+  const row = transaction.find('words', name)
+  if (row === undefined || !areSameWords(row.words, known)) return row?.words ?? []
+  const key = bytesToHex(node)
+  const number = known[0]?.number ?? 0
+  const before = row.leftAt?.[key]
+  if (before?.number === number && isWithin(timeMs(), before.atMs, leftMs / 2)) return row.words
+  // Former home nodes are forgotten.
+  const present = new Set(homes().map((home) => bytesToHex(home.node)))
+  const kept = Object.entries(row.leftAt ?? {}).filter(([one]) => present.has(one))
+  const leftAt = { ...Object.fromEntries(kept), [key]: { number, atMs: timeMs() } }
+  transaction.put('words', { ...row, leftAt } satisfies WordsRow)
+  return row.words
+}
+
+/** A clock that was set back makes nothing last longer. */
+function isWithin(nowMs: number, atMs: number | undefined, ageMsMax: number): boolean {
+  return atMs !== undefined && Math.abs(nowMs - atMs) < ageMsMax
+}

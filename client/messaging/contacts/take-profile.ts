@@ -1,0 +1,93 @@
+/** What others call themselves, and what our other devices say of us. */
+import type { ProfileContent } from '../content/content.js'
+import { isLaterProfile } from '../content/profile.js'
+import type { Member } from '../mls/group.js'
+import { noteCome, owe, want } from '../receive/receipts.js'
+import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
+import { queueContent } from '../send/outgoing-messages.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { isChanged } from './contacts.js'
+import { dropProfile } from './profiles.js'
+import { noteTold } from './tell-profile.js'
+
+/** Strangers whose profiles are kept: whoever is accepted has one at once. */
+const strangersMax = 200
+
+/** Keeps it unless a later one is here. */
+export function keepProfile(
+  parts: MessengerParts,
+  transaction: Transaction,
+  name: string,
+  { id, displayName, picture, setAtMs }: Omit<ProfileContent, 'kind'>,
+): void {
+  const row = transaction.find('profiles', name) ?? { key: name }
+  const { removedId: _, ...others } = row
+  const before = row.said
+  if (before !== undefined && !isLaterProfile({ id, setAtMs }, before)) return
+  const hasPicture = picture.length > 0
+  const isSameName = before?.displayName === displayName
+  const sinceMs = isSameName ? before.sinceMs : parts.timeMs()
+  const said = { id, displayName, hasPicture, setAtMs, sinceMs }
+  transaction.put('profiles', { ...others, said })
+  if (hasPicture) transaction.put('pictures', { key: name, picture })
+  else if (before?.hasPicture) transaction.remove('pictures', name)
+  transaction.tell({ kind: 'profile-changed', name })
+}
+
+/** Only what is said between two counts: nobody gets it by a group. */
+export async function takeProfile(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  sender: Member,
+  content: ProfileContent,
+): Promise<void> {
+  const { name } = sender
+  const { conversation } = group
+  if (name === parts.name) return takeFromOwnDevice(parts, transaction, group, sender, content)
+  const contact = transaction.find('contacts', name)
+  // What is not confirmed comes again, weeks later: when the key is accepted, or somebody is not blocked any more.
+  if (conversation !== pairKey(name) || !contact || contact.isBlocked || isChanged(contact)) return
+  const standing = transaction.find('conversations', conversation)?.standing
+  if (standing === undefined || (standing === 'request' && isFull(transaction, name))) return
+  const come = { conversation, sender: name, isByEarlierVersion: false }
+  const removedId = transaction.find('profiles', name)?.removedId
+  if (removedId !== undefined) noteCome(transaction, { ...come, id: removedId })
+  owe(parts, transaction, { ...come, id: content.id })
+  keepProfile(parts, transaction, name, content)
+}
+
+function isFull(transaction: Transaction, name: string): boolean {
+  const ofStrangers = transaction.list('profiles').filter(({ key, said }) => {
+    const isStranger = transaction.find('conversations', pairKey(key))?.standing === 'request'
+    return key !== name && said !== undefined && isStranger
+  })
+  return ofStrangers.length >= strangersMax
+}
+
+async function takeFromOwnDevice(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  sender: Member,
+  content: ProfileContent,
+): Promise<void> {
+  keepProfile(parts, transaction, parts.name, content)
+  noteTold(parts, transaction, sender, [content.id])
+  const receipt = { kind: 'receipt', ids: [content.id], knowsReactions: true } as const
+  await queueContent(parts, transaction, group, receipt, {
+    names: [parts.name],
+    devices: [sender.deviceKey],
+    isCopy: true,
+    isExpendable: true,
+  })
+}
+
+/** The user has blocked somebody, or deleted what a stranger began: what came from there goes. It is asked for if that changes. */
+export function removeProfile(transaction: Transaction, name: string): void {
+  const said = transaction.find('profiles', name)?.said
+  if (said === undefined) return
+  dropProfile(transaction, name, { removedId: said.id })
+  want(transaction, { conversation: pairKey(name), sender: name, id: said.id })
+}

@@ -1,0 +1,329 @@
+/** What was said: rows of history, their order, and what the user sees of them. */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { messageIdBytes, timeMsMax } from '../../../proto/limits.js'
+import type { AttachedFile } from '../content/attached-file.js'
+import { harmlessFileName } from '../content/harmless-name.js'
+import type { TextLifetime } from '../content/text-lifetime.js'
+import type { EditedText, Message } from '../events.js'
+import { historyPageMax } from '../runtime/limits.js'
+import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
+import type { Delivery, HistoryRow, NoteKind, TextVersion, Upload } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { bringBack, isLeftForGood } from './conversations-put-away.js'
+import { nextDelivery, type Reporter, stateOf } from './delivery-states.js'
+import { takeEarlyAmendments } from './early-amendments.js'
+import { applyEarlyRead, copyEndMs, putEnding, unreadEndMs } from './endings.js'
+import { shownReactions } from './reactions.js'
+import { lastEdit } from './text-versions.js'
+import { newsRowOf } from './unread-messages.js'
+
+/** Limits how long before its arrival a text was written, and how long ago it arrived: no mailbox keeps it so long. */
+const ageMaxMs = 30 * 86_400_000
+
+/** In the year 2255: places of later times would be no exact numbers. */
+const placedMsMax = 9_000_000_000_000
+
+/** When a sender's clock is further ahead than this, its times are ignored. */
+const followedMsMax = 86_400_000
+
+/** A new text is dated after so many of the last messages. */
+const heardMax = 20
+
+/** At most so many are looked at to find where a text stands. */
+const neighboursMax = 200
+
+/** @param storedAtMs by a node's clock, which may be wrong */
+export function arrivalOf(storedAtMs: number | undefined, nowMs: number): number {
+  return Math.max(nowMs - ageMaxMs, Math.min(storedAtMs ?? nowMs, nowMs))
+}
+
+/**
+ * Where a message stands by its times: by its sender's clock, but never after its arrival, and no more than 30 days
+ * before it, since nobody would look there. Messages of the same millisecond stand as they came.
+ */
+export function placeOf(sentAtMs: number, arrivedAtMs: number, number: number): number {
+  const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
+  return Math.floor(Math.min(timeMs, placedMsMax)) * 1_000 + (number % 1_000)
+}
+
+/**
+ * The time to write into a text of ours. It is later than all messages that are here, so that the text stands below them
+ * for everybody, even where clocks differ; and later than those that the user has deleted, which our other devices take for gone.
+ */
+export async function writingTimeMs(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+): Promise<number> {
+  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, heardMax)
+  const heardMs = last.map(({ sentAtMs, arrivedAtMs }) => {
+    return sentAtMs <= arrivedAtMs + followedMsMax ? sentAtMs : arrivedAtMs
+  })
+  const { deletedUntilMs = 0 } = transaction.find('conversations', conversation) ?? {}
+  const nextMs = Math.max(parts.timeMs(), deletedUntilMs + 1, ...heardMs.map((ms) => ms + 1))
+  // After a text that was written by a clock at its very end.
+  return Math.min(nextMs, timeMsMax)
+}
+
+/**
+ * Where a text stands among others: by its times, but below every message that its writer had seen. It never moves.
+ */
+async function placeAmong(
+  transaction: Transaction,
+  conversation: string,
+  byTimes: number,
+  hadWriter: (row: HistoryRow) => boolean,
+): Promise<number> {
+  const below: number[] = []
+  let place = byTimes
+  let before = Number.MAX_SAFE_INTEGER
+  for (let rows = 1; rows > 0; rows = Math.min(4 * rows, neighboursMax - below.length)) {
+    const page = await transaction.page(conversation, before, rows)
+    const end = page.findIndex((row) => (row.place ?? 0) < byTimes || hadWriter(row))
+    below.push(...page.slice(0, end === -1 ? page.length : end).map((row) => row.place ?? 0))
+    const last = page[end]
+    if (last !== undefined) place = Math.max(byTimes, (last.place ?? 0) + 1)
+    if (last !== undefined || page.length < rows) break
+    before = below.at(-1) ?? 0
+  }
+  // Each has a place of its own.
+  for (const taken of below.reverse()) if (taken === place) place += 1
+  return place
+}
+
+export interface Said {
+  readonly conversation: string
+  readonly sender: string
+  readonly id: Uint8Array
+  readonly text: string
+  readonly sentAtMs: number
+  readonly arrivedAtMs: number
+  readonly replyTo?: Uint8Array | undefined
+  readonly file?: AttachedFile | undefined
+  readonly upload?: Upload | undefined
+  readonly deliveries?: Readonly<Record<string, Delivery>>
+  readonly isDoubtful?: boolean
+  readonly isAfterRemoval?: boolean
+  /** It comes by an edit. */
+  readonly versions?: readonly TextVersion[]
+  readonly lifetime?: TextLifetime | undefined
+  /** By this device, just now. */
+  readonly isWrittenHere?: boolean
+}
+
+export async function putText(
+  parts: MessengerParts,
+  transaction: Transaction,
+  said: Said,
+): Promise<HistoryRow> {
+  const {
+    conversation,
+    sender,
+    id,
+    replyTo,
+    file,
+    upload,
+    deliveries,
+    isDoubtful,
+    lifetime,
+    isWrittenHere,
+    ...others
+  } = said
+  const { sentAtMs, arrivedAtMs } = said
+  const byTimes = placeOf(sentAtMs, arrivedAtMs, transaction.nextNumber())
+  const nowMs = parts.timeMs()
+  // Nobody reads what a group said before he came. What stands in the future got there by a wrong clock, and came before this.
+  const hadWriter = (row: HistoryRow) =>
+    isWrittenHere ||
+    row.note === 'joined' ||
+    row.note === 'unknown-members' ||
+    row.sentAtMs < sentAtMs ||
+    (row.place ?? 0) >= (nowMs + 1) * 1_000
+  const key = textKey(conversation, sender, id)
+  const { reactions } = isWrittenHere ? {} : await takeEarlyAmendments(transaction, key)
+  const row: HistoryRow = {
+    key,
+    shelf: conversation,
+    place: await placeAmong(transaction, conversation, byTimes, hadWriter),
+    kind: 'text',
+    direction: sender === parts.name ? 'out' : 'in',
+    conversation,
+    sender,
+    id,
+    ...others,
+    ...(replyTo && { replyTo }),
+    ...(file && { file: { ...file, name: harmlessFileName(file.name) } }),
+    ...(upload && { upload }),
+    ...(deliveries && { deliveries }),
+    ...(isDoubtful && { isDoubtful }),
+    ...(reactions && { reactions }),
+    ...(lifetime && { lifetime }),
+  }
+  putNew(transaction, row)
+  // Ours begin when they have left, if they are for anybody.
+  const isLeaving = isWrittenHere && Object.keys(deliveries ?? {}).length > 0
+  const endsAtMs = isLeaving
+    ? undefined
+    : (row.direction === 'in' ? unreadEndMs : copyEndMs)(parts, row)
+  if (endsAtMs !== undefined) {
+    putEnding(transaction, row, endsAtMs)
+    if (row.direction === 'in') await applyEarlyRead(transaction, { ...row, endsAtMs })
+  }
+  bringBack(transaction, conversation, parts.name)
+  return row
+}
+
+function putNew(transaction: Transaction, row: HistoryRow): void {
+  transaction.put('history', row)
+  if (row.direction === 'in') transaction.put('news', newsRowOf(row))
+  transaction.tell({ kind: 'message', message: messageOf(row) })
+}
+
+/** Puts a message that was there before, and tells that it is another one now. */
+export function putAmended(transaction: Transaction, row: HistoryRow): void {
+  transaction.put('history', row)
+  const { conversation } = row
+  transaction.tell({ kind: 'message-changed', conversation, message: messageOf(row) })
+}
+
+export interface Noted {
+  readonly conversation: string
+  readonly note: NoteKind
+  readonly sender: string
+  readonly names?: readonly string[]
+  readonly text?: string
+  /** Now, when absent. */
+  readonly atMs?: number
+}
+
+export function putNote(parts: MessengerParts, transaction: Transaction, noted: Noted): void {
+  const { conversation, note, sender, names, text = '' } = noted
+  if (isLeftForGood(transaction, conversation)) return
+  const atMs = noted.atMs ?? parts.timeMs()
+  const id = parts.random(messageIdBytes)
+  const row: HistoryRow = {
+    key: textKey(conversation, sender, id),
+    shelf: conversation,
+    place: placeOf(atMs, atMs, transaction.nextNumber()),
+    kind: 'note',
+    direction: sender === parts.name ? 'out' : 'in',
+    conversation,
+    sender,
+    id,
+    text,
+    note,
+    ...(names && { names }),
+    sentAtMs: atMs,
+    arrivedAtMs: atMs,
+  }
+  putNew(transaction, row)
+}
+
+/** Notes what somebody says of a text; `delivery-states.ts` says whose word counts. */
+export async function putDelivery(
+  transaction: Transaction,
+  key: string,
+  name: string,
+  told: Delivery,
+  reporter: Reporter = 'node',
+): Promise<void> {
+  const row = await transaction.get('history', key)
+  const before = row?.deliveries?.[name]
+  const next = before && nextDelivery(before, told, reporter)
+  if (row === undefined || next === undefined) return
+  const changed: HistoryRow = { ...row, deliveries: { ...row.deliveries, [name]: next } }
+  transaction.put('history', changed)
+  if (row.amends !== undefined) return followEdit(transaction, changed)
+  const message = messageOf(changed)
+  transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
+}
+
+/** Notes how the file of a text of ours stands. @param upload undefined: a node has all of it */
+export async function putUpload(
+  transaction: Transaction,
+  key: string,
+  upload: Upload | undefined,
+): Promise<void> {
+  const row = await transaction.get('history', key)
+  if (row?.file === undefined) return
+  const { upload: _, ...others } = row
+  const changed: HistoryRow = upload === undefined ? others : { ...others, upload }
+  transaction.put('history', changed)
+  const message = messageOf(changed)
+  transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
+}
+
+/** Shows with a text how far its last edit is. */
+async function followEdit(
+  transaction: Transaction,
+  { id, sender, conversation, amends, deliveries }: HistoryRow,
+): Promise<void> {
+  if (amends?.what !== 'edit' || deliveries === undefined) return
+  const text = await transaction.get('history', textKey(conversation, sender, amends.id))
+  const last = text && lastEdit(text)
+  if (text === undefined || last === undefined || !equalBytes(last.id, id)) return
+  const changed = { ...text, editDeliveries: deliveries }
+  transaction.put('history', changed)
+  transaction.tell({ kind: 'state-change', conversation, message: messageOf(changed) })
+}
+
+/** All that is meant, however long the conversation is; the oldest first. @param conversation or its `amendmentsShelf` */
+export async function rowsOf(
+  transaction: Transaction,
+  conversation: string,
+  isMeant: (row: HistoryRow) => boolean = () => true,
+): Promise<HistoryRow[]> {
+  const rows: HistoryRow[] = []
+  let before = Number.MAX_SAFE_INTEGER
+  for (let count = historyPageMax; count === historyPageMax; ) {
+    const page = await transaction.page(conversation, before, historyPageMax)
+    rows.push(...page.filter(isMeant))
+    before = page.at(-1)?.place ?? 0
+    count = page.length
+  }
+  return rows.reverse()
+}
+
+export function messageOf(row: HistoryRow): Message {
+  const { key, conversation, kind, direction, sender, text, note, names, deliveries } = row
+  const { sentAtMs, arrivedAtMs, place = 0, isDoubtful = false, replyTo, file, isDeleted } = row
+  const { upload, isBrought, isAfterRemoval } = row
+  const reactions = shownReactions(row.reactions)
+  const edited = editedOf(row)
+  return {
+    key,
+    id: bytesToHex(row.id),
+    conversation,
+    // A deleted text is told like something that happened.
+    kind: isDeleted ? 'note' : kind,
+    direction,
+    sender,
+    text,
+    ...(isDeleted && { note: 'deleted' }),
+    ...(note && { note }),
+    ...(names && { names }),
+    ...(replyTo && { replyTo: bytesToHex(replyTo) }),
+    ...(file && { file }),
+    ...(upload && { upload }),
+    sentAtMs,
+    arrivedAtMs,
+    place,
+    isDoubtful,
+    ...(isAfterRemoval && { isAfterRemoval }),
+    ...(isBrought && { isBrought }),
+    ...(edited && { edited }),
+    ...(reactions.length > 0 && { reactions }),
+    ...(deliveries && { state: stateOf(deliveries), deliveries }),
+  }
+}
+
+function editedOf(row: HistoryRow): EditedText | undefined {
+  const last = lastEdit(row)
+  if (last === undefined) return undefined
+  const { versions = [], editDeliveries: deliveries } = row
+  return {
+    atMs: last.atMs,
+    earlier: versions.slice(0, -1).map(({ text, atMs }) => ({ text, atMs })),
+    ...(deliveries && { state: stateOf(deliveries), deliveries }),
+  }
+}

@@ -1,0 +1,128 @@
+/** Removes messages together with every row that belongs to them. All kinds of deletion and expiry go through this file. */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { historyPageMax, textVersionsMax } from '../runtime/limits.js'
+import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
+import { amendmentsShelf, targetKeyOf } from '../store/amendment-shelf.js'
+import type { HistoryRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+
+const allPlaces = Number.MAX_SAFE_INTEGER
+const placesPerMs = 1_000
+
+/** Removes the rows that have this key. Envelopes that are encrypted already are still sent. */
+export function removeRows(transaction: Transaction, key: string): void {
+  for (const table of ['history', 'news', 'endings', 'drafts'] as const) {
+    transaction.remove(table, key)
+  }
+}
+
+/**
+ * Removes the files of some messages of one conversation, and our edits of and reactions to them. Our request to delete a message
+ * stays, because it has no content and may still have to be sent.
+ * @returns the keys of the removed edits and reactions
+ */
+export async function removeDependents(
+  { name }: MessengerParts,
+  transaction: Transaction,
+  messages: readonly HistoryRow[],
+): Promise<string[]> {
+  const keys = new Set<string>()
+  for (const { key, conversation, sender, file, versions = [] } of messages) {
+    if (file !== undefined) removeFile(transaction, key)
+    if (sender !== name) continue
+    for (const { id } of versions) keys.add(textKey(conversation, sender, id))
+    keys.delete(key)
+  }
+  // A message lists only its latest edits, and does not name the rows of our reactions.
+  const searched = messages.filter(({ sender, versions = [], reactions = {} }) => {
+    return Object.hasOwn(reactions, name) || (sender === name && versions.length >= textVersionsMax)
+  })
+  const targets = new Set(searched.map(({ key }) => key))
+  for (const row of searched[0] ? await amendmentsOf(transaction, searched[0].conversation) : []) {
+    if (targets.has(targetKeyOf(row) ?? '')) keys.add(row.key)
+  }
+  for (const key of keys) removeRows(transaction, key)
+  return [...keys]
+}
+
+/** Erases a message that was deleted for everyone, and stops sending it. The caller then stores its tombstone. */
+export async function eraseContent(
+  parts: MessengerParts,
+  transaction: Transaction,
+  row: HistoryRow,
+): Promise<void> {
+  const keys = new Set([row.key, ...(await removeDependents(parts, transaction, [row]))])
+  transaction.remove('news', row.key)
+  dropUnsent(transaction, (key) => keys.has(key))
+}
+
+export interface Clearing {
+  /** The messages and notes that the caller has read and that go. */
+  readonly gone: readonly HistoryRow[]
+  /** Those that stay, because they are newer than a deletion on another device. */
+  readonly staying: readonly HistoryRow[]
+  /** Everything below this place goes unread. */
+  readonly below: number
+  /** If something stays, so do our deletion requests and timer changes after this time. */
+  readonly untilMs: number
+}
+
+/** Removes the history of a conversation except for `staying`, and stops sending it. */
+export async function clearHistory(
+  transaction: Transaction,
+  conversation: string,
+  { gone, staying, below, untilMs }: Clearing,
+): Promise<void> {
+  const kept = new Set(staying.map(({ key }) => key))
+  const isGone = (key: string) => key.startsWith(`${conversation}/`) && !kept.has(key)
+  for (const { key } of await transaction.files()) {
+    // A file without a message is about to be sent.
+    if (isGone(key) && (await transaction.get('history', key))) removeFile(transaction, key)
+  }
+  for (const { key } of gone) removeRows(transaction, key)
+  transaction.removeBelow('history', conversation, below)
+  if (staying.length === 0) {
+    transaction.removeBelow('history', amendmentsShelf(conversation), allPlaces)
+  }
+  for (const row of staying.length === 0 ? [] : await amendmentsOf(transaction, conversation)) {
+    const target = targetKeyOf(row)
+    const isLater = (row.place ?? 0) >= Math.floor(untilMs) * placesPerMs
+    if (target === undefined ? isLater : kept.has(target)) kept.add(row.key)
+    else transaction.remove('history', row.key)
+  }
+  for (const table of ['news', 'endings'] as const) {
+    const rows = await Promise.all([...kept].map((key) => transaction.get(table, key)))
+    transaction.removeBelow(table, conversation, allPlaces)
+    for (const row of rows) if (row !== undefined) transaction.put(table, row)
+  }
+  dropUnsent(transaction, isGone)
+}
+
+export function emitRemoved(transaction: Transaction, { key, id, conversation }: HistoryRow): void {
+  transaction.tell({ kind: 'message-removed', conversation, key, id: bytesToHex(id) })
+}
+
+function removeFile(transaction: Transaction, message: string): void {
+  transaction.remove('files', message)
+  transaction.removeBelow('pieces', message, allPlaces)
+}
+
+function dropUnsent(transaction: Transaction, isGone: (message: string) => boolean): void {
+  for (const { key } of transaction.list('drafts')) {
+    if (isGone(key)) transaction.remove('drafts', key)
+  }
+  for (const { key, text = '' } of transaction.list('outbox')) {
+    if (isGone(text)) transaction.remove('outbox', key)
+  }
+}
+
+async function amendmentsOf(transaction: Transaction, conversation: string): Promise<HistoryRow[]> {
+  const rows: HistoryRow[] = []
+  for (;;) {
+    const before = rows.at(-1)?.place ?? allPlaces
+    // A page is short if this transaction has removed some of its rows, so only an empty one ends the search.
+    const page = await transaction.page(amendmentsShelf(conversation), before, historyPageMax)
+    if (page.length === 0) return rows
+    rows.push(...page)
+  }
+}

@@ -1,0 +1,48 @@
+/** Rows as their user sees them. */
+
+import type { Conversation } from '../events.js'
+import { leavesOf, namesOf, olderNames, writingGroup } from '../groups/group-states.js'
+import type { ConversationRow } from '../store/message-store.js'
+import type { Reading } from '../store/transactions.js'
+
+export function conversationOf(
+  reading: Reading,
+  row: ConversationRow,
+  ownName: string,
+): Conversation {
+  const { key, kind, title, creator, inviter, standing, successor, archived, lifetime, door } = row
+  const { isAwaited } = row
+  const group = writingGroup(reading, row)
+  const members = group === undefined ? [] : namesOf(group).filter((name) => name !== ownName)
+  const changes = reading.list('wishes').filter((change) => change.group === group?.key)
+  const isComing = (name: string) => changes.some((one) => one.want === 'add' && one.name === name)
+  const knocks = (standing === 'open' ? (door?.knocks ?? []) : [])
+    .filter(({ state, name }) => state === 'waiting' && !reading.find('contacts', name)?.isBlocked)
+    .map(({ name, atMs }) => ({ name, atMs, isComing: isComing(name) }))
+  return {
+    key,
+    kind,
+    title,
+    creator,
+    ...(inviter !== undefined && { inviter }),
+    standing,
+    ...(isAwaited && standing === 'removed' && { isAwaited }),
+    members: kind === 'pair' ? [key.slice(1)] : members,
+    ownDevices: group === undefined ? 0 : leavesOf(group, ownName).length,
+    ...(successor !== undefined && { successor }),
+    changesWaiting: changes.filter(({ want }) => want !== 'refresh').length,
+    isArchived: archived !== undefined,
+    ...(row.isMuted && { isMuted: true }),
+    ...(row.isPinned && { isPinned: true }),
+    lifetimeMs: (lifetime?.seconds ?? 0) * 1_000,
+    ...(door?.link && { entry: door.link.entry }),
+    ...(knocks.length > 0 && { knocks }),
+    ...(group?.roles && {
+      roles: {
+        admins: group.roles.admins,
+        rights: group.roles.rights,
+        olderClients: olderNames(group),
+      },
+    }),
+  }
+}

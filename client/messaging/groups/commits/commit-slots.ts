@@ -1,0 +1,74 @@
+/**
+ * The sequencer gives a slot to the first commit that asks, and cannot tell whether its sender was allowed to make it. In a
+ * group with admins, members therefore pass over a slot that holds a forbidden commit, and use the next one of that epoch.
+ */
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import type { CommitOrder } from '../../../../proto/requests/messages.js'
+import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
+import { ClientError } from '../../../core/errors.js'
+import type { Ordered } from '../../mail/mail.js'
+import { decodeGroup, describe } from '../../mls/group.js'
+import { receive } from '../../mls/messages.js'
+import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import { stepAsking } from '../../runtime/step-asking.js'
+import type { GroupRow, PendingRow, UnprovenRow } from '../../store/message-store.js'
+import { isCommitAllowed } from '../roles/permissions.js'
+import { openOrdered, placeOf } from './commit-order.js'
+import { askForPlace } from './left-sequencer.js'
+
+/** Each slot costs a request. A member who fills more of them stops all changes, until an admin recreates the group. */
+const slotsMax = 16
+const slotDomain = new TextEncoder().encode('rookery next slot\n')
+
+export type Slot = Ordered & {
+  /** Earlier slots of the epoch hold forbidden commits. That shows that the sequencer has not forgotten the epoch. */
+  readonly isLater: boolean
+}
+
+/** Asks for a slot for the commit, or for the commit that counts instead. @throws ClientError as `askForPlace` */
+export async function askForSlot(
+  parts: MessengerParts,
+  group: GroupRow,
+  commit: PendingRow | UnprovenRow,
+): Promise<Slot> {
+  let order = placeOf(commit)
+  for (let slot = 0; slot < slotsMax; slot++) {
+    const ordered = await askForPlace(parts, group, { ...commit, order })
+    const isOther =
+      ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)
+    const isPassed =
+      isOther && group.roles && (await isForbidden(parts, group, commit, ordered.envelope))
+    if (!isPassed) return { ...ordered, isLater: slot > 0 }
+    order = nextSlot(order)
+  }
+  throw new ClientError('refused', 'A member blocks all changes. An admin can recreate the group.')
+}
+
+function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
+  return { group: sha256OfParts(slotDomain, group), epoch }
+}
+
+/** Judges the commit in a slot by a copy of the state that our commit was made for. */
+function isForbidden(
+  parts: MessengerParts,
+  group: GroupRow,
+  commit: PendingRow | UnprovenRow,
+  envelope: Uint8Array,
+): Promise<boolean> {
+  return stepAsking(parts, async (transaction) => {
+    const bytes =
+      'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
+    if (bytes === undefined) return false
+    const state = decodeGroup(parts.engine, bytes)
+    const { members, roles, olderDevices } = describe(state)
+    const winner = await openOrdered(parts, state, group.creator, envelope)
+    // Another member may have offered the same commit, and it has been judged already.
+    if (roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
+      return false
+    const received = await receive(parts.engine, state, winner)
+    const before = { ...group, members, roles, olderDevices }
+    return (
+      received.kind === 'commit' && !isCommitAllowed(parts, transaction, before, received.summary)
+    )
+  })
+}

@@ -1,0 +1,113 @@
+/**
+ * Replaces this device's leaf by an empty commit, as RFC 9750 recommends. The first update follows the Welcome, because the leaf
+ * key came from a key package whose secret may still be on disk. Further updates follow within a month, if another name has sent
+ * anything since the last one. A new leaf also announces the capabilities of this client.
+ *
+ * `../resync/missed-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
+ */
+import { announcesRemovals } from '../../mls/versions.js'
+import { dueWithin, type MessengerParts } from '../../runtime/messenger-parts.js'
+import { drawnBelow, randomDelayMs } from '../../runtime/timings.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
+import type { GroupRow } from '../../store/message-store.js'
+import type { Reading, Transaction } from '../../store/transactions.js'
+import { openGroup, writingGroup } from '../group-states.js'
+import { livingGroups, putChange } from '../pending-changes.js'
+import { isUpToDate } from '../resync/absence.js'
+
+type Schedule = NonNullable<GroupRow['leafUpdate']>
+
+const minuteMs = 60_000
+const dayMs = 86_400_000
+/** The first messages of a conversation arrive in this time, so that they do not cross a commit. */
+const firstDelayMs = 5 * minuteMs
+/** Every member fetches and confirms each commit, so the members of a new group spread theirs over this time per device. */
+const spreadPerDeviceMs = 10 * minuteMs
+/** Together with the day that a short-lived program may wait, this stays below a month. */
+const intervalMsMin = 21 * dayMs
+const intervalMsMax = 28 * dayMs
+
+/** Returns the schedule for a group of so many devices that this device has just joined. */
+export function firstLeafUpdate({ clock, random }: MessengerParts, devices: number): Schedule {
+  const delayMs = firstDelayMs + drawnBelow(devices * spreadPerDeviceMs, random)
+  return { dueAtMs: clock.nowMs() + delayMs, isReady: true }
+}
+
+/** Returns the schedule for a leaf that is new. */
+export function nextLeafUpdate({ clock, random }: MessengerParts): Schedule {
+  const delayMs = intervalMsMin + drawnBelow(intervalMsMax - intervalMsMin, random)
+  return { dueAtMs: clock.nowMs() + delayMs, isReady: false }
+}
+
+/** Gives each group a schedule that has none. A leaf that an older client has made is replaced soon. */
+export async function scheduleLeafUpdates(
+  parts: MessengerParts,
+  transaction: Transaction,
+): Promise<void> {
+  const { clock, timings, random } = parts
+  for (const group of livingGroups(transaction)) {
+    if (group.leafUpdate !== undefined) continue
+    const isCurrent = announcesRemovals(
+      await openGroup(parts, transaction, group.key),
+      group.ownLeaf,
+    )
+    const leafUpdate = isCurrent
+      ? nextLeafUpdate(parts)
+      : { dueAtMs: clock.nowMs() + drawnBelow(timings.renewalSpreadMs, random), isReady: true }
+    transaction.put('groups', { ...group, leafUpdate })
+  }
+}
+
+/** Allows the next update, since another name has sent something in the group. */
+export function releaseLeafUpdate(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+): void {
+  const { clock, timings, random } = parts
+  const group = transaction.find('groups', key)
+  if (group === undefined || group.leafUpdate?.isReady) return
+  // An overdue commit waits like a receipt, so that nodes do not see one mailbox answer another.
+  const earliestMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
+  const dueAtMs = Math.max(earliestMs, (group.leafUpdate ?? nextLeafUpdate(parts)).dueAtMs)
+  transaction.put('groups', { ...group, leafUpdate: { dueAtMs, isReady: true } })
+}
+
+export function dueLeafUpdates(parts: MessengerParts): WorkQueue[] {
+  const { transactions, timings, clock } = parts
+  if (!parts.homes().some(({ state }) => state === 'live')) return []
+  // Commits of others may still wait in the mailbox.
+  const readAtMs = isUpToDate(parts) ? 0 : clock.nowMs() + timings.repeatFromMs
+  return transactions.list('groups').flatMap((group) => {
+    if (!group.leafUpdate?.isReady || !mayUpdate(transactions, group)) return []
+    const dueAtMs = dueWithin(parts, group.leafUpdate.dueAtMs, intervalMsMax)
+    return [{ queue: group.key, dueAtMs: Math.max(readAtMs, dueAtMs + timings.loginPatienceMs) }]
+  })
+}
+
+/** Hands the update to `own-commits.ts`, which schedules the next one. An update that is given up is tried again after a day. */
+export async function runLeafUpdate(parts: MessengerParts, key: string): Promise<void> {
+  await parts.transactions.step(async (transaction) => {
+    const group = transaction.find('groups', key)
+    if (group === undefined || !mayUpdate(transaction, group)) return
+    putChange(parts, transaction, key, { want: 'refresh', name: parts.name })
+    const leafUpdate = { dueAtMs: parts.clock.nowMs() + dayMs, isReady: true }
+    transaction.put('groups', { ...group, leafUpdate })
+  })
+}
+
+/** A commit shows that the device is online, so it is never made for a request or for a blocked name. */
+function mayUpdate(reading: Reading, group: GroupRow): boolean {
+  const conversation = reading.find('conversations', group.conversation)
+  if (conversation?.standing !== 'open' || conversation.continuedIn !== undefined) return false
+  // Any member can name a successor that does not exist, and must not stop updates by that.
+  if (reading.find('conversations', conversation.successor ?? '') !== undefined) return false
+  // The user may not have accepted it on the other device, and this one has not shown itself yet.
+  if (conversation.isAssumed && group.encrypted === 0) return false
+  const peer = conversation.kind === 'pair' ? conversation.key.slice(1) : undefined
+  if (peer !== undefined && reading.find('contacts', peer)?.isBlocked) return false
+  if (reading.find('doubts', group.key) !== undefined) return false
+  if (writingGroup(reading, conversation)?.key !== group.key) return false
+  // Another change goes first, and may replace the leaf too.
+  return !reading.list('wishes').some((change) => change.group === group.key)
+}

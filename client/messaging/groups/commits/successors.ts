@@ -1,0 +1,184 @@
+/**
+ * A group whose sequencer is gone for good continues in a new group, its successor. The first member who needs a change creates
+ * it, and names it in the old group. Two members may do so at once: then all members choose the successor with the lower id.
+ */
+
+import { hexToBytes } from '../../../../proto/basics/bytes.js'
+import { groupDevicesMax } from '../../../../proto/limits.js'
+import { ClientError } from '../../../core/errors.js'
+import { isChanged } from '../../contacts/contacts.js'
+import { putNote } from '../../conversations/history.js'
+import { conversationOf } from '../../conversations/views.js'
+import { changesOfGroupMax } from '../../runtime/limits.js'
+import { callDeadline, canRepeat, type MessengerParts } from '../../runtime/messenger-parts.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
+import { queueContent } from '../../send/outgoing-messages.js'
+import type { GroupRow, SuccessorOffer } from '../../store/message-store.js'
+import type { Reading, Transaction } from '../../store/transactions.js'
+import { acceptRemoval, notifyRemoved, removeName } from '../announced-removals.js'
+import { activeNames, currentGroupOf, isRemoved } from '../membership.js'
+import { type Addable, gatherPackages, packagesOfName } from '../new-group.js'
+import { followRegistration, isRemovalQueued, putChange } from '../pending-changes.js'
+import { dropChanges } from './commit-order.js'
+
+/** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
+export const sequencerGoneReason = 'its changes could no longer be confirmed'
+
+/** Returns the names that belong in a successor, including our own. */
+export function remainingNames(reading: Reading, group: GroupRow): string[] {
+  const names = [...activeNames(group), ...(group.awaited ?? [])]
+  return names.filter((name) => !isRemovalQueued(reading, group.key, name))
+}
+
+export interface SuccessorMembers {
+  readonly members: readonly Addable[]
+  /** Names that cannot be added now: their home node may be the one that is gone, or their key is not accepted. */
+  readonly absent: readonly string[]
+}
+
+/**
+ * Fetches key packages for a successor. Retired names are left out.
+ * @throws ClientError if no member can be reached, and those of `gatherPackages`
+ */
+export async function gatherSuccessorMembers(
+  parts: MessengerParts,
+  group: GroupRow,
+): Promise<SuccessorMembers> {
+  const { transactions } = parts
+  const deadline = callDeadline(parts)
+  const absent = [...(group.awaited ?? [])]
+  const failures: unknown[] = []
+  const packagesOf = async (name: string) => {
+    try {
+      const packages = await packagesOfName(parts, name, deadline)
+      const contact = transactions.find('contacts', name)
+      if (contact === undefined || !isChanged(contact)) return packages
+    } catch (error) {
+      if (error instanceof ClientError && error.code === 'unknown-name') return []
+      if (canRepeat(error)) failures.push(error)
+    }
+    absent.push(name)
+    return []
+  }
+  const others = remainingNames(transactions, group).filter(
+    (name) => name !== parts.name && !absent.includes(name),
+  )
+  const members = (await Promise.all(others.map(packagesOf))).flat()
+  if (members.length === 0 && failures.length > 0) throw failures[0]
+  members.push(...(await gatherPackages(parts, [], callDeadline(parts))))
+  if (members.length < groupDevicesMax) return { members, absent }
+  throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
+}
+
+/** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
+export function offerSuccessor(transaction: Transaction, key: string, offer: SuccessorOffer): void {
+  const row = transaction.find('conversations', key)
+  if (row?.kind !== 'group') return
+  const others = (row.successorOffers ?? []).filter(({ by }) => by !== offer.by)
+  const successorOffers = [...others, offer].slice(-groupDevicesMax)
+  transaction.put('conversations', { ...row, successorOffers })
+}
+
+export function dueSuccessors({ transactions }: MessengerParts): WorkQueue[] {
+  const isJoined = ({ key }: SuccessorOffer) => transactions.find('groups', key) !== undefined
+  return transactions
+    .list('conversations')
+    .filter(({ successorOffers }) => successorOffers?.some(isJoined))
+    .map(({ key }) => ({ queue: key, dueAtMs: 0 }))
+}
+
+export function runSuccessors(parts: MessengerParts, key: string): Promise<void> {
+  return parts.transactions.step(async (transaction) => {
+    const row = transaction.find('conversations', key)
+    if (row?.successorOffers === undefined) return
+    const joined = row.successorOffers.filter((offer) => transaction.find('groups', offer.key))
+    const successorOffers = row.successorOffers.filter((offer) => !joined.includes(offer))
+    transaction.put('conversations', { ...row, successorOffers })
+    for (const offer of joined) await acceptSuccessor(parts, transaction, key, offer)
+  })
+}
+
+/** Lets the group `key` continue in the offered one. This is the only place that accepts an automatic successor. */
+export async function acceptSuccessor(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  { key: offeredKey, by }: SuccessorOffer,
+): Promise<void> {
+  const old = transaction.find('groups', key)
+  const offered = transaction.find('groups', offeredKey)
+  if (old === undefined || offered?.creator !== by || offered.conversation !== offeredKey) return
+  if (![old, offered].every((group) => activeNames(group).includes(by))) return
+  const currentKey = currentGroupOf(transaction, key)
+  // The two would continue in each other.
+  if (currentGroupOf(transaction, offeredKey) === currentKey) return
+  if (currentKey === key) return continueIn(parts, transaction, old, offered)
+  const rival = transaction.find('groups', currentKey)
+  const { formerMembers = [] } = transaction.find('conversations', currentKey) ?? {}
+  // A name that was removed from the successor is still in the old group, and must not replace the successor from there.
+  if (rival === undefined || isRemoved(rival, by) || formerMembers.includes(by)) return
+  const [winner, loser] = offeredKey < currentKey ? [offered, rival] : [rival, offered]
+  await continueIn(parts, transaction, loser, winner)
+  // A member who never joined the old group has not seen that the two are rivals.
+  if (winner.creator === parts.name) await announceSuccessor(parts, transaction, loser, winner)
+}
+
+async function announceSuccessor(
+  parts: MessengerParts,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<void> {
+  if (transaction.find('conversations', old.key)?.standing !== 'open') return
+  const note = { kind: 'group-note', note: 'recreated', text: sequencerGoneReason } as const
+  await queueContent(parts, transaction, old, { ...note, groupId: hexToBytes(next.key) })
+}
+
+async function continueIn(
+  parts: MessengerParts,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<void> {
+  const row = transaction.find('conversations', old.key)
+  if (row === undefined || row.continuedIn !== undefined) return
+  await moveChanges(parts, transaction, old, next)
+  const replaced = { ...row, successor: next.key, continuedIn: next.key }
+  transaction.put('conversations', replaced)
+  const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
+  for (const { key } of [old, next]) putNote(parts, transaction, { ...note, conversation: key })
+  const conversation = conversationOf(transaction, replaced, parts.name)
+  transaction.tell({ kind: 'group-changed', conversation })
+}
+
+/** Makes the changes that waited for the old sequencer in the successor. */
+async function moveChanges(
+  parts: MessengerParts,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<void> {
+  const { key, epoch } = next
+  const changesOf = ({ key }: GroupRow) =>
+    transaction.list('wishes').filter(({ group }) => group === key)
+  const hasRoom = () => changesOf(next).length < changesOfGroupMax
+  for (const { name, by } of old.removals ?? []) {
+    if (by === parts.name) await notifyRemoved(parts, transaction, old.key, name)
+    if (!activeNames(next).includes(name)) continue
+    if (by === parts.name && hasRoom()) await removeName(parts, transaction, next, name)
+    else await acceptRemoval(parts, transaction, key, { name, by, epoch, atMs: parts.timeMs() })
+  }
+  // Only its creator can turn admins on in the successor.
+  const mayChangeRoles = next.roles !== undefined || next.creator === parts.name
+  const roleChanges = ['promote', 'demote', 'allow', 'restrict']
+  for (const { want, name, deviceKey } of changesOf(old)) {
+    const contact = transaction.find('contacts', name)
+    if (!hasRoom()) break
+    if (want === 'add' && deviceKey === undefined)
+      putChange(parts, transaction, key, { want, name })
+    else if (mayChangeRoles && roleChanges.includes(want))
+      putChange(parts, transaction, key, { want, name })
+    else if (deviceKey !== undefined && contact) followRegistration(parts, transaction, contact)
+  }
+  dropChanges(transaction, old.key)
+}

@@ -1,0 +1,120 @@
+/**
+ * Names that lose their last device in a commit. After `recover`, members remove the old devices of a name before they trust its
+ * new one. That is no removal of the person, who is added again once a member accepts the new key.
+ *
+ * A receiver cannot infer this from the registration alone: somebody who was really removed could replace her devices before a
+ * slow member reads the commit. So the committer marks the leaves that it removes only because they are no longer listed.
+ */
+
+import { groupDevicesMax } from '../../../proto/limits.js'
+import { putNote } from '../conversations/history.js'
+import type { Received } from '../mls/messages.js'
+import { announcesRemovals } from '../mls/versions.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { GroupRow, LeafRow } from '../store/message-store.js'
+import type { Reading, Transaction } from '../store/transactions.js'
+import { hasKey, leavesOf, namesOf } from './group-states.js'
+import { followRegistration, isRemovalQueued, unseenSequence } from './pending-changes.js'
+import { removedAtMs } from './removed-senders.js'
+
+/** Why a commit removed devices. */
+export interface Departure {
+  /** Indices of the removed leaves that their names no longer list. */
+  readonly unlisted: readonly number[]
+  /** Whether their names remain members. False after a commit of an older client, which gives no reason. */
+  readonly mayReturn: boolean
+}
+
+/** Whether we remove a leaf only because its name no longer lists the device. */
+export function isOnlyUnlisted(reading: Reading, group: GroupRow, leaf: LeafRow): boolean {
+  const contact = reading.find('contacts', leaf.name)
+  if (contact === undefined || contact.sequence === unseenSequence) return false
+  return !hasKey(contact.devices, leaf.deviceKey) && !isLeaving(reading, group, leaf.name)
+}
+
+function isLeaving(reading: Reading, group: GroupRow, name: string): boolean {
+  return isAnnounced(reading, group, name) || isRemovalQueued(reading, group.key, name)
+}
+
+/** Whether the chat already shows that the name has left or was removed. */
+function isAnnounced(reading: Reading, group: GroupRow, name: string): boolean {
+  return group.members.some(
+    (leaf) => leaf.name === name && removedAtMs(reading, group, leaf) !== undefined,
+  )
+}
+
+/**
+ * Checks the committer's marks against the registrations, so that a member cannot disguise a removal.
+ * @throws NotAsked
+ */
+export function departureOf(
+  { nameCache }: MessengerParts,
+  reading: Reading,
+  before: GroupRow,
+  after: GroupRow,
+  { group, committer, removed, unlistedLeaves }: Extract<Received, { kind: 'commit' }>,
+): Departure {
+  const isMarking = announcesRemovals(group, committer.leafIndex)
+  const unlisted = removed
+    .filter(({ name }) => leavesOf(after, name).length === 0 && !isLeaving(reading, before, name))
+    .filter(({ leafIndex }) => !isMarking || unlistedLeaves.includes(leafIndex))
+    .filter(({ name, deviceKey }) => nameCache.isUnlisted(name, deviceKey))
+  // While our leaf lacks the capability, we would not hear if a member removed the name afterwards.
+  const mayReturn = isMarking && announcesRemovals(group, after.ownLeaf)
+  return { unlisted: unlisted.map(({ leafIndex }) => leafIndex), mayReturn }
+}
+
+/**
+ * Decides what becomes of each name that has no device left after a commit.
+ * @returns the names whose departure the chat must not attribute to the committer
+ */
+export function followDepartures(
+  parts: MessengerParts,
+  transaction: Transaction,
+  before: GroupRow,
+  after: GroupRow,
+  { unlisted, mayReturn }: Departure,
+): string[] {
+  const explained: string[] = []
+  for (const name of namesOf(before).filter((one) => leavesOf(after, one).length === 0)) {
+    const leaves = before.members.filter((leaf) => leaf.name === name)
+    const isUnlisted = leaves.every(({ leafIndex }) => unlisted.includes(leafIndex))
+    if (!isUnlisted || isLeaving(transaction, before, name)) {
+      forgetNewDevices(transaction, after.key, name)
+      if (isAnnounced(transaction, before, name)) explained.push(name)
+      continue
+    }
+    explained.push(name)
+    const { conversation } = after
+    if (conversation.startsWith('@')) continue
+    const note = { conversation, note: 'left', sender: name, text: 'no-device' } as const
+    putNote(parts, transaction, { ...note, names: [name] })
+    // Anybody can add a leaf under a foreign name. Such a leaf proves no membership.
+    const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
+    if (mayReturn && wasMember) awaitReturn(parts, transaction, after.key, name)
+  }
+  return explained
+}
+
+/** A name that was removed does not come back with a new device. */
+function forgetNewDevices(transaction: Transaction, group: string, name: string): void {
+  for (const change of transaction.list('wishes')) {
+    const isMeant = change.group === group && change.want === 'add' && change.name === name
+    if (isMeant && change.deviceKey !== undefined) transaction.remove('wishes', change.key)
+  }
+}
+
+/** Keeps the membership of a name that has no device in the group. `followRegistration` adds its devices when it may. */
+export function awaitReturn(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  name: string,
+): void {
+  const group = transaction.find('groups', key)
+  if (group === undefined) return
+  const awaited = [...(group.awaited ?? []), name].slice(-groupDevicesMax)
+  transaction.put('groups', { ...group, awaited })
+  const contact = transaction.find('contacts', name)
+  if (contact !== undefined) followRegistration(parts, transaction, contact)
+}

@@ -1,0 +1,39 @@
+/** Membership of a group where it differs from the MLS tree. docs/protocol/messages.md, "Removals". */
+import type { ContactRow, GroupRow } from '../store/message-store.js'
+import type { Reading } from '../store/transactions.js'
+
+/** Whether a member has announced the removal of `name`, and no commit has made it yet. */
+export function isRemoved({ removals = [] }: GroupRow, name: string): boolean {
+  return removals.some((removal) => removal.name === name)
+}
+
+/** Whether `name` is a member that has no device in the group for now. */
+export function isAwaited({ awaited = [] }: GroupRow, name: string): boolean {
+  return awaited.includes(name)
+}
+
+/**
+ * Whether this device adds a name again by itself, once it trusts the key. This is the only place that decides it. A name that
+ * was retired and claimed again may belong to somebody else, who needs an invitation.
+ */
+export function mayReadmit(group: GroupRow, contact: ContactRow): boolean {
+  return isAwaited(group, contact.key) && contact.keyChange !== 'claimed-again'
+}
+
+/** Returns the sorted names that messages are sent to, including our own. */
+export function activeNames(group: GroupRow): string[] {
+  const names = new Set(group.members.map(({ name }) => name))
+  return [...names].filter((name) => !isRemoved(group, name)).sort()
+}
+
+/** Returns the key of the group that has automatically taken over from `key`, or `key` itself. */
+export function currentGroupOf(reading: Reading, key: string): string {
+  const visited = new Set([key])
+  for (let current = key; ; ) {
+    const next = reading.find('conversations', current)?.continuedIn
+    if (next === undefined || visited.has(next) || !reading.find('conversations', next))
+      return current
+    visited.add(next)
+    current = next
+  }
+}

@@ -1,0 +1,217 @@
+/** New MLS groups: key packages gathered, the group made and its Welcomes put, all of it in one step. */
+
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../proto/errors.js'
+import { groupDevicesMax, groupIdBytes } from '../../../proto/limits.js'
+import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
+import { ClientError } from '../../core/errors.js'
+import { type Deadline, expectGoingOn } from '../../core/waiting.js'
+import { pinContact } from '../contacts/contacts.js'
+import { textForEarlierVersions } from '../content/earlier-text.js'
+import type { Addressee } from '../mail/mail.js'
+import { commit } from '../mls/committing.js'
+import { createGroup, forget } from '../mls/group.js'
+import { type OpenedKeyPackage, openKeyPackage } from '../mls/key-packages.js'
+import type { RoleClaim } from '../mls/roles.js'
+import { allTakeWholeTexts } from '../mls/versions.js'
+import { type MessengerParts, sentenceOf } from '../runtime/messenger-parts.js'
+import { putLetters } from '../send/letters.js'
+import { expectMailbox } from '../send/unreachable-names.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { hasKey, keepGroup, leavesOf } from './group-states.js'
+import { putChange } from './pending-changes.js'
+
+/** More than a device publishes at once. */
+const staleMax = 32
+
+/** A device that can be added, and with what. */
+export interface Addable {
+  readonly name: string
+  readonly deviceKey: Uint8Array
+  readonly package: Uint8Array
+}
+
+/**
+ * One key package of each device of the names, and of the other devices of our own.
+ * @throws ClientError `unknown-name`, `no-mailbox`, `no-device` (none of a name's devices has published any);
+ *   those of asking nodes
+ */
+export async function gatherPackages(
+  parts: MessengerParts,
+  names: readonly string[],
+  deadline: Deadline,
+): Promise<Addable[]> {
+  const ofNames = names.map((name) => packagesOfName(parts, name, deadline))
+  const gathered = (await Promise.all(ofNames)).flat()
+  const own = await parts.nameCache.ask(parts.name, deadline)
+  if (own.devices.length > 1) gathered.push(...(await packagesOf(parts, own, deadline)).addable)
+  if (gathered.length < groupDevicesMax) return gathered
+  throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
+}
+
+/**
+ * Of every device of a name that has published any, or of one device of it.
+ * @throws ClientError as `gatherPackages`
+ */
+export async function packagesOfName(
+  parts: MessengerParts,
+  name: string,
+  deadline: Deadline,
+  deviceKey?: Uint8Array,
+): Promise<Addable[]> {
+  expectGoingOn(parts.signal)
+  const isFresh = deviceKey !== undefined || !parts.nameCache.wasJustAsked(name)
+  const addressee = await parts.nameCache.ask(name, deadline, { isFresh })
+  expectMailbox(addressee)
+  const { addable, fault } = await packagesOf(parts, addressee, deadline, deviceKey)
+  if (addable.length > 0) return [...addable]
+  throw new ClientError('no-device', whyNone(name, fault, deviceKey !== undefined))
+}
+
+function whyNone(name: string, fault: string | undefined, isOfDevice: boolean): string {
+  if (isOfDevice) {
+    if (fault === undefined) return `The new device of '${name}' has not logged in yet.`
+    return `A device of '${name}' cannot be added. ${fault}`
+  }
+  if (fault !== undefined) return `'${name}' cannot receive messages. ${fault}`
+  return `'${name}' cannot receive messages yet: no device of this name has logged in.`
+}
+
+interface Published {
+  readonly addable: readonly Addable[]
+  /** A sentence: why one cannot be used. */
+  readonly fault: string | undefined
+}
+
+/** Those that hold; the others are left out, as are devices that have published none. */
+async function packagesOf(
+  parts: MessengerParts,
+  addressee: Addressee,
+  deadline: Deadline,
+  deviceKey?: Uint8Array,
+): Promise<Published> {
+  const { engine, mail } = parts
+  const addable: Addable[] = []
+  let fault: string | undefined
+  for (const given of await mail.takeKeyPackages(addressee.name, deadline, deviceKey)) {
+    const opened = await openGiven(parts, addressee.name, given, deadline).catch(
+      (error: unknown) => {
+        fault = sentenceOf(error)
+      },
+    )
+    if (opened?.name !== addressee.name || !hasKey(addressee.devices, opened.deviceKey)) continue
+    const isTwice = hasKey([engine.deviceKey, ...keysOf(addable)], opened.deviceKey)
+    if (isTwice) continue
+    addable.push({ name: opened.name, deviceKey: opened.deviceKey, package: opened.bytes })
+  }
+  return { addable, fault }
+}
+
+/**
+ * A node whose clock was wrong gives out packages that are out of their time, before those that still serve.
+ * @throws RefusedError as `openKeyPackage`; those of asking nodes
+ */
+async function openGiven(
+  { engine, timeMs, mail }: MessengerParts,
+  name: string,
+  given: DeviceKeyPackage,
+  deadline: Deadline,
+): Promise<OpenedKeyPackage> {
+  let one = given
+  for (let left = staleMax; ; left--) {
+    try {
+      return await openKeyPackage(engine, one.package, timeMs())
+    } catch (error) {
+      const isStale = error instanceof RefusedError && error.code === 'stale'
+      if (!isStale || one.isLastResort || left === 0) throw error
+      const [next] = await mail.takeKeyPackages(name, deadline, one.device)
+      if (next === undefined) throw error
+      one = next
+    }
+  }
+}
+
+function keysOf(addable: readonly Addable[]): Uint8Array[] {
+  return addable.map(({ deviceKey }) => deviceKey)
+}
+
+/** @returns names with their device keys */
+export function byName(
+  devices: readonly { readonly name: string; readonly deviceKey: Uint8Array }[],
+): Map<string, Uint8Array[]> {
+  const names = new Map<string, Uint8Array[]>()
+  for (const { name, deviceKey } of devices) {
+    names.set(name, [...(names.get(name) ?? []), deviceKey])
+  }
+  return names
+}
+
+export interface Founding {
+  readonly kind: 'pair' | 'group'
+  readonly title: string
+  readonly members: readonly Addable[]
+  /** Absent: the group is its own conversation. */
+  readonly conversation?: string
+  /** Turns admins on. */
+  readonly claim?: RoleClaim | undefined
+}
+
+/** What somebody publishes cannot be used, and will not be later. @throws ClientError `invalid-input` */
+function asUnusable(cause: unknown): never {
+  if (!(cause instanceof RefusedError)) throw cause
+  throw new ClientError('invalid-input', cause.message, {}, { cause })
+}
+
+/** The first of our home nodes that answers: it orders later changes. @throws NotAsked */
+function sequencerOf({ nameCache, name, homes }: MessengerParts): Uint8Array | undefined {
+  const listed = nameCache.known(name)?.homeNodes ?? []
+  const live = homes().flatMap(({ node, state }) => (state === 'live' ? [node] : []))
+  return listed.find((node) => hasKey(live, node)) ?? listed[0]
+}
+
+/**
+ * Makes the group. Nobody else knows it yet, so that its first commit needs no place in an order.
+ * @throws ClientError `no-mailbox` when our own name has no home to order later commits, `invalid-input` when a device
+ *   cannot be added; NotAsked
+ */
+export async function foundGroup(
+  parts: MessengerParts,
+  transaction: Transaction,
+  { kind, title, members, conversation, claim }: Founding,
+): Promise<GroupRow> {
+  const { engine, name, random, clock } = parts
+  const sequencerNodeKey = sequencerOf(parts)
+  if (sequencerNodeKey === undefined) {
+    throw new ClientError('no-mailbox', `Your name '${name}' has no home node.`)
+  }
+  const add = members.map((member) => member.package)
+  const facts = {
+    kind,
+    creatorName: name,
+    sequencerNodeKey,
+    title: allTakeWholeTexts(add) ? title : textForEarlierVersions(title),
+  }
+  const groupId = random(groupIdBytes)
+  const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
+  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(asUnusable)
+  forget(current)
+  for (const member of members) pinContact(parts, transaction, member.name)
+  const key = bytesToHex(groupId)
+  const row = keepGroup(transaction, next, {
+    conversation: conversation ?? key,
+    isConfirmed: false,
+    isSuperseded: false,
+    encrypted: 0,
+  })
+  // An own device that was listed a moment ago may not have published key packages yet.
+  for (const deviceKey of parts.nameCache.known(name)?.devices ?? []) {
+    if (!hasKey(leavesOf(row, name), deviceKey))
+      putChange(parts, transaction, key, { want: 'add', name, deviceKey })
+  }
+  if (welcome === undefined) return row
+  const recipients = byName(members)
+  const mailing = { conversation: row.conversation, group: key, message: welcome, recipients }
+  await putLetters(parts, transaction, { ...mailing, isChange: true, isInvitation: true })
+  return row
+}

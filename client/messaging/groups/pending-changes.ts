@@ -1,0 +1,157 @@
+/** What groups should become: rows that are worked off, one commit after the other, by `./commits/own-commits.ts`. */
+
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { ClientError } from '../../core/errors.js'
+import { changesOfGroupMax } from '../runtime/limits.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { ContactRow, GroupChangeRow, GroupRow } from '../store/message-store.js'
+import type { Reading, Transaction } from '../store/transactions.js'
+import { hasKey, leavesOf } from './group-states.js'
+import { isRemoved, mayReadmit } from './membership.js'
+
+export interface Wanted {
+  readonly want: GroupChangeRow['want']
+  readonly name: string
+  readonly deviceKey?: Uint8Array
+  readonly request?: Uint8Array
+  /** Others may see to it before. */
+  readonly delayMs?: number
+}
+
+/** Of a contact whose registration nobody here has seen: another device of ours has told of it. The first one has the number 0. */
+export const unseenSequence = -1
+
+export function changeKey(group: string, { want, name, deviceKey }: Wanted): string {
+  return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
+}
+
+/** The same change twice is one. @throws ClientError `refused` when too many wait */
+export function putChange(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: string,
+  wanted: Wanted,
+): void {
+  const { want, name, deviceKey, request, delayMs = 0 } = wanted
+  const key = changeKey(group, wanted)
+  if (transaction.find('wishes', key) !== undefined) return
+  if (
+    transaction.list('wishes').filter((change) => change.group === group).length >=
+    changesOfGroupMax
+  ) {
+    throw new ClientError('refused', 'Too many changes of this group are waiting. Try again later.')
+  }
+  transaction.put('wishes', {
+    key,
+    shelf: group,
+    group,
+    want,
+    name,
+    ...(deviceKey && { deviceKey }),
+    ...(request && { request }),
+    attempts: 0,
+    dueAtMs: parts.clock.nowMs() + delayMs,
+  })
+}
+
+/** Whether this device is going to commit the removal of a whole name, which was removed or has left. */
+export function isRemovalQueued(reading: Reading, group: string, name: string): boolean {
+  return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
+}
+
+/** Whether no change but a leaf update waits in the group. The user has not asked for that, and nothing else depends on it. */
+export function isOnlyUpdating(reading: Reading, key: string): boolean {
+  return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
+}
+
+/** Removes a change that cannot be made, and says so. @param reason a sentence */
+export function giveUpChange(
+  parts: MessengerParts,
+  transaction: Transaction,
+  change: GroupChangeRow,
+  reason: string,
+): void {
+  const { key, group, want, name, deviceKey } = change
+  transaction.remove('wishes', key)
+  // Nobody asked for it: a device that others list and do not use.
+  if (want === 'renew') return
+  if (want === 'add' && deviceKey !== undefined && name !== parts.name) return
+  const conversation = transaction.find('groups', group)?.conversation
+  const what: Partial<Record<typeof want, string>> = {
+    add: `'${name}' could not be added`,
+    remove: `'${name}' could not be removed`,
+    refresh: 'The keys of this device could not be renewed',
+  }
+  transaction.tell({
+    kind: 'warning',
+    code: 'not-changed',
+    sentence: `${what[want] ?? 'The roles could not be changed'}: ${reason}`,
+    ...(conversation !== undefined && { conversation }),
+  })
+}
+
+/** Groups that we are in and write in. */
+export function livingGroups(reading: Reading): GroupRow[] {
+  return reading.list('groups').filter(({ conversation, isSuperseded }) => {
+    const { standing, continuedIn } = reading.find('conversations', conversation) ?? {}
+    const isReplaced = continuedIn !== undefined
+    return !isSuperseded && !isReplaced && (standing === 'open' || standing === 'request')
+  })
+}
+
+/**
+ * Lets every group follow a registration: removes devices that it no longer lists, and adds new ones if the key of the
+ * name is trusted. Every member sees the registration. The name's own devices act first, the others one after the
+ * other, so that few commits are made in vain.
+ */
+export function followRegistration(
+  parts: MessengerParts,
+  transaction: Transaction,
+  contact: ContactRow,
+): void {
+  if (contact.sequence === unseenSequence) return
+  const isTrusted = equalBytes(contact.pinnedKey, contact.ownerKey)
+  for (const { key, want, name, deviceKey } of transaction.list('wishes')) {
+    const isUnlisted = deviceKey && contact.unlistedAtMs?.[bytesToHex(deviceKey)] !== undefined
+    if (want === 'add' && name === contact.key && isUnlisted) transaction.remove('wishes', key)
+  }
+  for (const group of livingGroups(transaction)) {
+    const leaves = leavesOf(group, contact.key)
+    const gone = leaves.filter((key) => !hasKey(contact.devices, key))
+    const delayMs = othersBefore(group, contact.key, gone) * parts.timings.turnMs
+    for (const deviceKey of gone) {
+      if (hasKey([parts.engine.deviceKey], deviceKey)) continue
+      putChange(parts, transaction, group.key, {
+        want: 'remove',
+        name: contact.key,
+        deviceKey,
+        delayMs,
+      })
+    }
+    const isMember = contact.key === parts.name || leaves.length > 0 || mayReadmit(group, contact)
+    if (!isMember || !isTrusted || isRemoved(group, contact.key)) continue
+    for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
+      putChange(parts, transaction, group.key, {
+        want: 'add',
+        name: contact.key,
+        deviceKey,
+        delayMs,
+      })
+    }
+  }
+}
+
+export function forgetAdditionsOf(transaction: Transaction, group: string, name: string): void {
+  for (const change of transaction.list('wishes')) {
+    const isMeant = change.group === group && change.want === 'add' && change.name === name
+    if (isMeant) transaction.remove('wishes', change.key)
+  }
+}
+
+/** How many other members act before us. */
+export function othersBefore(group: GroupRow, name: string, gone: readonly Uint8Array[]): number {
+  const staying = group.members.filter(({ deviceKey }) => !hasKey(gone, deviceKey))
+  const own = staying.filter((leaf) => leaf.name === name)
+  const others = staying.filter((leaf) => leaf.name !== name)
+  return [...own, ...others].findIndex(({ leafIndex }) => leafIndex === group.ownLeaf)
+}

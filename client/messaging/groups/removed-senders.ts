@@ -1,0 +1,146 @@
+/**
+ * Tracks when devices lost the right to send. MLS keeps the keys of recent epochs for late messages, so a removed device can
+ * still produce messages that decrypt. Its messages are judged by the time at which they reached our mailbox, which the sender
+ * cannot choose.
+ */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import type { Member } from '../mls/group.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { ContactRow, GroupRow } from '../store/message-store.js'
+import type { Reading, Transaction } from '../store/transactions.js'
+import { hasKey, leavesOf } from './group-states.js'
+import { unseenSequence } from './pending-changes.js'
+
+type Device = Pick<Member, 'deviceKey'>
+
+/** A text that arrives up to this long after its sender's removal may have been sent before it. */
+export const removalGraceMs = 15 * 60_000
+
+/** No mailbox keeps a message this long. A removed sender without a record counts as removed long ago. */
+const recordMs = 30 * 86_400_000
+const longAgo = Number.NEGATIVE_INFINITY
+
+// The records are rows of the table `returns`, which are deleted with their group.
+const prefixOf = (group: string): string => `${group}/removed/`
+const keyOf = (group: string, { deviceKey }: Device): string =>
+  prefixOf(group) + bytesToHex(deviceKey)
+
+/** Records that devices were removed from a group, or have left it. An earlier record of the same device stays. */
+export function recordRemoval(
+  transaction: Transaction,
+  group: string,
+  devices: readonly Device[],
+  atMs: number,
+): void {
+  for (const device of devices) {
+    const key = keyOf(group, device)
+    const earlierMs = transaction.find('returns', key)?.atMs ?? atMs
+    transaction.put('returns', { key, shelf: group, atMs: Math.min(atMs, earlierMs) })
+  }
+}
+
+/** Updates the records after a commit. */
+export function recordCommit(
+  parts: MessengerParts,
+  transaction: Transaction,
+  before: GroupRow,
+  after: GroupRow,
+): void {
+  const nowMs = parts.timeMs()
+  const missingFrom = ({ members }: GroupRow) => {
+    const keys = members.map(({ deviceKey }) => deviceKey)
+    return ({ deviceKey }: Device): boolean => !hasKey(keys, deviceKey)
+  }
+  const current = new Set(after.members.map((member) => keyOf(after.key, member)))
+  for (const { key, atMs } of transaction.list('returns')) {
+    const isExpired = nowMs - atMs > recordMs && !current.has(key)
+    if (isExpired && key.startsWith(prefixOf(after.key))) transaction.remove('returns', key)
+  }
+  for (const removed of before.members.filter(missingFrom(after))) {
+    const announcedMs = before.removals?.find(({ name }) => name === removed.name)?.atMs
+    recordRemoval(transaction, after.key, [removed], announcedMs ?? nowMs)
+  }
+  for (const added of after.members.filter(missingFrom(before))) {
+    transaction.remove('returns', keyOf(after.key, added))
+  }
+}
+
+/** A Welcome replaces a group state that has missed commits. Its members may have been removed and added again meanwhile. */
+export function forgetRemovals(transaction: Transaction, { key, members }: GroupRow): void {
+  for (const member of members) {
+    if (transaction.find('returns', keyOf(key, member)))
+      transaction.remove('returns', keyOf(key, member))
+  }
+}
+
+/** Returns the field of a contact that says when its devices were unlisted, after a registration that lists `devices`. */
+export function withUnlisted(
+  before: ContactRow,
+  devices: readonly Uint8Array[],
+  atMs: number,
+): Pick<ContactRow, 'unlistedAtMs'> {
+  const listed = devices.map(bytesToHex)
+  const earlier = Object.entries(before.unlistedAtMs ?? {}).filter(
+    ([, ms]) => atMs - ms <= recordMs,
+  )
+  const all = [...earlier, ...before.devices.map((key) => [bytesToHex(key), atMs] as const)]
+  const unlisted = all.filter(([device]) => !listed.includes(device))
+  if (unlisted.length === 0 && before.unlistedAtMs === undefined) return {}
+  return { unlistedAtMs: Object.fromEntries(unlisted) }
+}
+
+/**
+ * Returns the field of a contact that lists the devices which were lost at an unknown time. That is so if the owner key was
+ * replaced, as `devices lost` does, and we have missed a registration: only the time of the newest one is known.
+ */
+export function withLostEarlier(
+  before: ContactRow,
+  after: Pick<ContactRow, 'ownerKey' | 'sequence' | 'devices'>,
+): Pick<ContactRow, 'lostEarlier'> {
+  const hasMissed =
+    after.sequence > before.sequence + 1 && !equalBytes(after.ownerKey, before.ownerKey)
+  const known = (before.lostEarlier ?? []).filter((key) => before.unlistedAtMs?.[bytesToHex(key)])
+  const lostEarlier = [...known, ...(hasMissed ? before.devices : [])].filter(
+    (key) => !hasKey(after.devices, key),
+  )
+  return lostEarlier.length > 0 || before.lostEarlier ? { lostEarlier } : {}
+}
+
+/**
+ * Returns the time at which the name's registration stopped listing the device, if it has.
+ * @throws NotAsked
+ */
+export function unlistedAtMs(
+  parts: MessengerParts,
+  reading: Reading,
+  { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
+): number | undefined {
+  const contact = reading.find('contacts', name)
+  if (contact === undefined || contact.sequence === unseenSequence) return undefined
+  if (hasKey(contact.devices, deviceKey)) return undefined
+  const atMs = contact.unlistedAtMs?.[bytesToHex(deviceKey)]
+  if (atMs !== undefined) return atMs
+  // The device may be newer than the registration that we have.
+  return parts.nameCache.isListed(name, deviceKey) ? undefined : longAgo
+}
+
+/** Returns the time at which the device left the group or was removed, if it was. */
+export function removedAtMs(reading: Reading, group: GroupRow, sender: Member): number | undefined {
+  const recordedMs = reading.find('returns', keyOf(group.key, sender))?.atMs
+  const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs
+  if (recordedMs !== undefined || announcedMs !== undefined) return recordedMs ?? announcedMs
+  if (!hasKey(leavesOf(group, sender.name), sender.deviceKey)) return longAgo
+  // A group that was recreated is still read, but later removals are made in its successors only.
+  const visited = new Set<string>()
+  let key = reading.find('conversations', group.conversation)?.successor
+  while (key !== undefined && !visited.has(key)) {
+    visited.add(key)
+    const successor = reading.find('conversations', key)
+    const isOut = leavesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
+    if (isOut && successor?.formerMembers?.includes(sender.name)) {
+      return reading.find('returns', keyOf(key, sender))?.atMs ?? longAgo
+    }
+    key = successor?.successor
+  }
+  return undefined
+}

@@ -1,0 +1,102 @@
+/**
+ * Other members' devices that were away, and ask whether they still follow a group. If not, one of us takes the old leaf
+ * out and adds the device with a fresh key package, in one commit. Nobody comes in by it who is no member: a name that was
+ * removed stays out, and a device that its name does not list is not added.
+ */
+import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../../proto/errors.js'
+import { isChanged } from '../../contacts/contacts.js'
+import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-request.js'
+import { epochAuthenticator } from '../../mls/epoch-key.js'
+import type { Member } from '../../mls/group.js'
+import { owe } from '../../receive/receipts.js'
+import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import type { GroupRow } from '../../store/message-store.js'
+import type { Transaction } from '../../store/transactions.js'
+import { hasKey, leavesOf, openGroup } from '../group-states.js'
+import { tellLink } from '../join-links/group-link.js'
+import { livingGroups, putChange } from '../pending-changes.js'
+import { queueRemovalNotice } from '../removals.js'
+import { returnKey } from './doubts.js'
+import { sendMissedUpdates } from './missed-updates.js'
+
+/** As long as a letter can be on its way: at its sender, and then in a mailbox. */
+const ageMsMax = 28 * 86_400_000
+
+export async function takeRejoinRequest(parts: MessengerParts, message: Uint8Array): Promise<void> {
+  const { transactions, federationId, engine } = parts
+  let request: RejoinRequest
+  try {
+    request = decodeRejoinRequest(federationId, engine.signatures, message)
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error
+    const sentence = `A message cannot be used: ${error.message}`
+    return transactions.step(async (transaction) =>
+      transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
+    )
+  }
+  await transactions.step((transaction) => answer(parts, transaction, request, message))
+}
+
+async function answer(
+  parts: MessengerParts,
+  transaction: Transaction,
+  request: RejoinRequest,
+  signed: Uint8Array,
+): Promise<void> {
+  const { name, deviceKey, sentAtMs } = request
+  const key = bytesToHex(request.groupId)
+  const row = livingGroups(transaction).find((one) => one.key === key)
+  if (row === undefined || equalBytes(deviceKey, parts.engine.deviceKey)) return
+  const isOut = leavesOf(row, name).length === 0
+  // A device that its name has listed since is added without being asked for.
+  if (!isOut && !hasKey(leavesOf(row, name), deviceKey)) return
+  const known = transaction.find('returns', returnKey(key, deviceKey))
+  const isOver = known !== undefined && sentAtMs <= known.atMs
+  if (isOver || Math.abs(parts.timeMs() - sentAtMs) > ageMsMax) return
+  if (isOut) {
+    if (transaction.find('doubts', key) !== undefined) return
+    transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    return queueRemovalNotice(parts, transaction, row, request)
+  }
+  const group = await openGroup(parts, transaction, key)
+  const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
+  // We may be behind ourselves, unless there is nobody else whom both of us could have missed.
+  const isDoubted = transaction.find('doubts', key) !== undefined
+  if (isDoubted && !(isSame && row.members.length === 2)) return
+  transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+  if (isSame) {
+    const { conversation } = row
+    // The link may have changed while it was away, and the word of that is lost.
+    await tellLink(parts, transaction, row, [{ name, deviceKey }])
+    // Soon: changes wait for it.
+    const come = { conversation, sender: name, id: request.id, isByEarlierVersion: true }
+    return owe(parts, transaction, come)
+  }
+  const contact = transaction.find('contacts', name)
+  if (contact !== undefined && isChanged(contact)) return
+  if (await sendMissedUpdates(parts, transaction, row, request)) return
+  // Its state may be newer than ours: what leads there is on its way then.
+  const aheadMs = request.epoch > row.epoch ? parts.timings.catchUpMs : 0
+  const delayMs = request.turn * parts.timings.turnMs + aheadMs
+  putChange(parts, transaction, key, { want: 'renew', name, deviceKey, request: signed, delayMs })
+}
+
+/** Devices that a commit has added to a group: if they were in it, whatever they asked before is done. */
+export function noteReturns(
+  parts: MessengerParts,
+  transaction: Transaction,
+  { key: group, members: before }: GroupRow,
+  added: readonly Pick<Member, 'deviceKey'>[],
+): void {
+  for (const { deviceKey } of added) {
+    if (!before.some((leaf) => equalBytes(leaf.deviceKey, deviceKey))) continue
+    const key = returnKey(group, deviceKey)
+    transaction.put('returns', { key, shelf: group, atMs: parts.timeMs() })
+    for (const change of transaction.list('wishes')) {
+      const isDone = change.group === group && change.want === 'renew'
+      if (isDone && change.deviceKey && equalBytes(change.deviceKey, deviceKey))
+        transaction.remove('wishes', change.key)
+    }
+  }
+}

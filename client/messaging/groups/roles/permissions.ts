@@ -1,0 +1,164 @@
+/**
+ * Checks permissions in a group with admins. All members must judge a commit alike, or the group would split. So the rules
+ * for commits use only the group's agreed state and the commit itself. The one exception is the succession of admins, which
+ * also depends on who has left and on registrations, and happens only when no admin is there any more.
+ */
+import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../../proto/errors.js'
+import { ClientError } from '../../../core/errors.js'
+import { decodeRejoinRequest } from '../../content/rejoin-request.js'
+import {
+  areSameSettings,
+  type CommitSummary,
+  type Device,
+  type MemberRight,
+  type Roles,
+} from '../../mls/roles.js'
+import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import type { GroupRow } from '../../store/message-store.js'
+import type { Reading, Transaction } from '../../store/transactions.js'
+import { hasKey } from '../group-states.js'
+import { removedAtMs } from '../removed-senders.js'
+
+/** `manage` is never open to other members: to remove people, change roles, change the link, or recreate the group. */
+export type Action = MemberRight | 'manage'
+
+export function isAdmin(
+  group: { readonly roles?: Roles | undefined } | undefined,
+  name: string,
+): boolean {
+  return group?.roles?.admins.includes(name) ?? false
+}
+
+/** In a group without admins, every member may do everything. */
+export function may(group: Pick<GroupRow, 'roles'>, name: string, action: Action): boolean {
+  if (group.roles === undefined || isAdmin(group, name)) return true
+  return action !== 'manage' && group.roles.rights.includes(action)
+}
+
+/** @param what completes the sentence "Only admins of this group can …" @throws ClientError `refused` */
+export function expectAllowed(group: GroupRow, name: string, action: Action, what: string): void {
+  if (!may(group, name, action)) {
+    throw new ClientError('refused', `Only admins of this group can ${what}.`)
+  }
+}
+
+/** Whether we have asked the members for a day whether our state is current. */
+export function isLongInDoubt(parts: MessengerParts, reading: Reading, key: string): boolean {
+  const doubt = reading.find('doubts', key)
+  return doubt !== undefined && parts.timeMs() - doubt.sinceMs > parts.timings.doubtMs / 2
+}
+
+/** Whether no member has answered for a day since our long absence. All members whom we knew may have left meanwhile. */
+export function isUnansweredAfterAbsence(
+  parts: MessengerParts,
+  reading: Reading,
+  key: string,
+): boolean {
+  return reading.find('doubts', key)?.isAfterAbsence === true && isLongInDoubt(parts, reading, key)
+}
+
+const adminsSinceKey = (group: string): string => `${group}/admins-since`
+
+/** The roles in a Welcome are only the inviter's word. Admins that it introduces cannot delete the messages that we already have. */
+export function recordNewAdmins(
+  transaction: Transaction,
+  before: GroupRow | undefined,
+  { key, roles }: GroupRow,
+  atMs: number,
+): void {
+  if (roles === undefined || roles.admins.every((name) => isAdmin(before, name))) return
+  transaction.put('returns', { key: adminsSinceKey(key), shelf: key, atMs })
+}
+
+export function mayAdminsDelete(reading: Reading, group: string, arrivedAtMs: number): boolean {
+  return arrivedAtMs >= (reading.find('returns', adminsSinceKey(group))?.atMs ?? 0)
+}
+
+/** @param group before the commit @throws NotAsked */
+export function isCommitAllowed(
+  parts: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  { sender, added, removed, claim }: CommitSummary,
+): boolean {
+  const { roles, members } = group
+  if (roles === undefined) return true
+  if (claim === 'malformed') return false
+  const staying = [...members.filter((leaf) => !includes(removed, leaf)), ...added]
+  const admins = claim?.admins ?? roles.admins
+  if (!staying.some(({ name }) => admins.includes(name))) return false
+  if (isAdmin(group, sender)) return true
+  if (claim !== undefined && !areSameSettings(claim, roles)) {
+    const isTakeover = areSameSettings(claim, { admins: [sender], rights: roles.rights })
+    if (!isTakeover || added.length + removed.length > 0) return false
+    return isSuccessor(parts, reading, group, sender)
+  }
+  // Without its request, a member could lock a device out by adding it again and withholding the Welcome.
+  const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(parts, group, bytes))
+  const isRenewed = (device: Device): boolean =>
+    [added, removed, requesters].every((devices) => includes(devices, device))
+  // A device under the name of another member could be a fake, and would have that member's role.
+  const isInvited = ({ name }: Device): boolean =>
+    may(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
+  return (
+    removed.every((device) => device.name === sender || isRenewed(device)) &&
+    added.every((device) => device.name === sender || isRenewed(device) || isInvited(device))
+  )
+}
+
+/** The successor may recreate a group too: the sequencer that would confirm her takeover may be gone. @throws NotAsked */
+export function mayRecreate(
+  parts: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  name: string,
+): boolean {
+  return may(group, name, 'manage') || isSuccessor(parts, reading, group, name)
+}
+
+/** @throws NotAsked */
+function isSuccessor(
+  { nameCache, name: ownName }: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  name: string,
+): boolean {
+  // A device records that others have left, but not that its own name has.
+  const hasLeft = reading.find('conversations', group.conversation)?.standing === 'left'
+  const isGone = (leaf: Device): boolean =>
+    (hasLeft && leaf.name === ownName) || !nameCache.isListed(leaf.name, leaf.deviceKey)
+  return successorOf(reading, group, isGone) === name
+}
+
+/**
+ * Returns the member who takes over, if every admin has left or has no listed device in the group. That is the longest-standing
+ * member who has a listed device whose client knows roles.
+ */
+export function successorOf(
+  reading: Reading,
+  group: GroupRow,
+  isUnlisted: (device: Device) => boolean,
+): string | undefined {
+  const present = group.members.filter((leaf) => removedAtMs(reading, group, leaf) === undefined)
+  if (present.some((leaf) => isAdmin(group, leaf.name) && !isUnlisted(leaf))) return undefined
+  const able = present.filter(({ deviceKey }) => !hasKey(group.olderDevices ?? [], deviceKey))
+  return group.roles?.seniority.find(
+    (name) => !isAdmin(group, name) && able.some((leaf) => leaf.name === name && !isUnlisted(leaf)),
+  )
+}
+
+function includes(devices: readonly Device[], { name, deviceKey }: Device): boolean {
+  return devices.some((one) => one.name === name && equalBytes(one.deviceKey, deviceKey))
+}
+
+/** Returns the device that has signed this request to be added to the group again, or nothing. */
+function requesterOf(parts: MessengerParts, group: GroupRow, bytes: Uint8Array): Device[] {
+  try {
+    const request = decodeRejoinRequest(parts.federationId, parts.engine.signatures, bytes)
+    return bytesToHex(request.groupId) === group.key ? [request] : []
+  } catch (error) {
+    if (error instanceof RefusedError) return []
+    throw error
+  }
+}

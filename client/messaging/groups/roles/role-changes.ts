@@ -1,0 +1,228 @@
+/** Our own changes of roles, and the limits that roles put on our other changes. Both end in commits (`../commits/own-commits.ts`). */
+import { ClientError } from '../../../core/errors.js'
+import { expectTrusted } from '../../contacts/contacts.js'
+import {
+  areSameSettings,
+  type Device,
+  type MemberRight,
+  memberRights,
+  type RoleClaim,
+  type RoleSettings,
+} from '../../mls/roles.js'
+import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import { stepAsking } from '../../runtime/step-asking.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
+import { expectWriting } from '../../send/outgoing-messages.js'
+import type { GroupChangeRow, GroupRow } from '../../store/message-store.js'
+import type { Reading, Transaction } from '../../store/transactions.js'
+import { expectGroup, hasKey, namesOf } from '../group-states.js'
+import {
+  changeKey,
+  giveUpChange,
+  livingGroups,
+  putChange,
+  type Wanted,
+} from '../pending-changes.js'
+import { expectAllowed, isAdmin, isCommitAllowed, may, successorOf } from './permissions.js'
+
+/** A change of a group's roles. Whatever is absent stays as it is. */
+export interface RoleChange {
+  /** Members who become admins. In a group without admins, any change turns them on, with the creator as the first. */
+  readonly promote?: readonly string[] | undefined
+  /** Admins who become ordinary members. One admin must remain. */
+  readonly demote?: readonly string[] | undefined
+  /** Rights that the other members get. When admins are turned on, they have all three. */
+  readonly allow?: readonly MemberRight[] | undefined
+  /** Rights that only admins keep. */
+  readonly restrict?: readonly MemberRight[] | undefined
+}
+
+/**
+ * A successor waits this long. By then the last admin's note has reached all mailboxes, and no member relies on a cached
+ * registration that still lists her devices.
+ */
+const successionMs = 20 * 60_000
+
+const opposites = {
+  promote: 'demote',
+  demote: 'promote',
+  allow: 'restrict',
+  restrict: 'allow',
+} as const
+
+export function isRoleChange({ want }: Pick<GroupChangeRow, 'want'>): boolean {
+  return want === 'succeed' || want in opposites
+}
+
+/** Returns the claim with which the creator turns admins on. */
+export function firstClaim(creator: string): RoleClaim {
+  return { admins: [creator], rights: memberRights, isFirst: true, requests: [] }
+}
+
+/** @throws ClientError `refused`, `unknown-name`, `invalid-input`, `key-changed`, and those of asking nodes */
+export async function changeRoles(
+  parts: MessengerParts,
+  key: string,
+  change: RoleChange,
+): Promise<void> {
+  const { promote = [], demote = [], allow = [], restrict = [] } = change
+  await stepAsking(parts, async (transaction) => {
+    const group = expectWriting(transaction, expectGroup(transaction, key))
+    expectAllowed(group, parts.name, 'manage', 'change roles')
+    if (group.roles === undefined && group.creator !== parts.name) {
+      throw new ClientError(
+        'refused',
+        `Only '${group.creator}', who created this group, can turn admins on.`,
+      )
+    }
+    expectValid(group, { promote, demote, allow, restrict })
+    expectTrusted(transaction, promote)
+    // Any member can invite a name with a device that it does not list. That device must not get an admin's powers.
+    const newAdmins = group.roles === undefined ? [parts.name, ...promote] : promote
+    for (const { name, deviceKey } of group.members) {
+      if (!newAdmins.includes(name) || parts.nameCache.isListed(name, deviceKey)) continue
+      throw new ClientError(
+        'refused',
+        `A device of '${name}' is being removed. Try again in a few minutes.`,
+      )
+    }
+    const wanted = Object.entries({ promote: newAdmins, demote, allow, restrict }).flatMap(
+      ([want, names]) => names.map((name) => ({ want: want as keyof typeof opposites, name })),
+    )
+    for (const one of wanted) {
+      transaction.remove('wishes', changeKey(group.key, { ...one, want: opposites[one.want] }))
+      putChange(parts, transaction, group.key, one)
+    }
+    const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
+    if (settingsAfter(group, parts.name, waiting).admins.length === 0) {
+      throw new ClientError(
+        'refused',
+        'A group needs at least one admin. Appoint another one first.',
+      )
+    }
+  })
+}
+
+function expectValid(group: GroupRow, change: Record<keyof RoleChange, readonly string[]>): void {
+  const { promote, demote, allow, restrict } = change
+  const stranger = [...promote, ...demote].find((name) => !namesOf(group).includes(name))
+  if (stranger !== undefined) {
+    throw new ClientError('unknown-name', `'${stranger}' is not in this group.`)
+  }
+  const unknown = [...allow, ...restrict].find(
+    (one) => !memberRights.some((right) => right === one),
+  )
+  if (unknown !== undefined) {
+    throw new ClientError(
+      'invalid-input',
+      `'${unknown}' is not a right. The rights are ${memberRights.join(', ')}.`,
+    )
+  }
+  const twice =
+    promote.find((one) => demote.includes(one)) ?? allow.find((one) => restrict.includes(one))
+  if (twice !== undefined) {
+    throw new ClientError('invalid-input', `'${twice}' is named in two opposite changes.`)
+  }
+}
+
+function settingsAfter(group: GroupRow, ownName: string, changes: readonly Wanted[]): RoleSettings {
+  const before = group.roles ?? firstClaim(ownName)
+  const has = (want: Wanted['want'], name: string): boolean =>
+    changes.some((change) => change.want === want && change.name === name)
+  if (has('succeed', ownName)) return { admins: [ownName], rights: before.rights }
+  return {
+    admins: namesOf(group).filter(
+      (name) => has('promote', name) || (before.admins.includes(name) && !has('demote', name)),
+    ),
+    rights: memberRights.filter(
+      (right) => has('allow', right) || (before.rights.includes(right) && !has('restrict', right)),
+    ),
+  }
+}
+
+/** Whether the roles already are as a change wants them. */
+export function isRoleChangeDone(group: GroupRow, ownName: string, change: Wanted): boolean {
+  if (group.roles === undefined) return false
+  return areSameSettings(settingsAfter(group, ownName, [change]), group.roles)
+}
+
+/** Returns the claim of our next commit. Every commit in a group with admins has one, which shows that we know the roles. */
+export function claimOf(
+  group: GroupRow,
+  ownName: string,
+  changes: readonly GroupChangeRow[],
+): RoleClaim | undefined {
+  if (group.roles === undefined && !changes.some(isRoleChange)) return undefined
+  const requests = isAdmin(group, ownName) ? [] : changes.flatMap(({ request }) => request ?? [])
+  return { ...settingsAfter(group, ownName, changes), isFirst: group.roles === undefined, requests }
+}
+
+/**
+ * Gives up the changes that our role does not allow, and returns the others. Automatic ones are dropped without a warning: an
+ * admin's device makes them.
+ * @throws NotAsked
+ */
+export function keepAllowed(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  changes: readonly GroupChangeRow[],
+): GroupChangeRow[] {
+  const allowed = changes.filter((change) => isAllowed(parts, transaction, group, change))
+  for (const change of changes.filter((one) => !allowed.includes(one))) {
+    if (isByUser(group, parts.name, change)) {
+      giveUpChange(parts, transaction, change, 'Only admins of this group can do that.')
+    } else transaction.remove('wishes', change.key)
+  }
+  // A successor's commit may change nothing else.
+  const succession = allowed.filter(({ want }) => want === 'succeed')
+  return succession.length > 0 ? succession : allowed
+}
+
+function isByUser(group: GroupRow, ownName: string, change: GroupChangeRow): boolean {
+  const { want, name, deviceKey } = change
+  if (want === 'add') return deviceKey === undefined
+  if (want !== 'remove') return want in opposites
+  return group.removals?.some((one) => one.name === name && one.by === ownName) ?? false
+}
+
+function isAllowed(
+  parts: MessengerParts,
+  reading: Reading,
+  group: GroupRow,
+  change: GroupChangeRow,
+): boolean {
+  const { name: sender } = parts
+  const { want, name, request } = change
+  if (want === 'succeed') {
+    const commit = { sender, added: [], removed: [], claim: claimOf(group, sender, [change]) }
+    return !may(group, sender, 'manage') && isCommitAllowed(parts, reading, group, commit)
+  }
+  if (may(group, sender, 'manage')) return true
+  if (isRoleChange(change)) return false
+  if (name === sender) return true
+  if (want === 'renew') return request !== undefined
+  return want === 'add' && may(group, sender, 'invite') && !namesOf(group).includes(name)
+}
+
+/** Returns the groups in which we appear to be the successor of the admins. The commit looks their registrations up again. */
+export function dueSuccessions({ transactions, mail, name: ownName }: MessengerParts): WorkQueue[] {
+  const isUnlisted = ({ name, deviceKey }: Device): boolean => {
+    const answer = mail.remembered(name)
+    return answer !== undefined && !hasKey(answer.addressee?.devices ?? [], deviceKey)
+  }
+  return livingGroups(transactions)
+    .filter((group) => !may(group, ownName, 'manage'))
+    .filter(
+      ({ key }) =>
+        transactions.find('wishes', changeKey(key, { want: 'succeed', name: ownName })) ===
+        undefined,
+    )
+    .filter((group) => successorOf(transactions, group, isUnlisted) === ownName)
+    .map(({ key }) => ({ queue: key, dueAtMs: 0 }))
+}
+
+export function runSuccessions(parts: MessengerParts, key: string): Promise<void> {
+  const wanted = { want: 'succeed', name: parts.name, delayMs: successionMs } as const
+  return parts.transactions.step(async (transaction) => putChange(parts, transaction, key, wanted))
+}

@@ -1,0 +1,128 @@
+/**
+ * Decides whether the sender of a content had the right to send it. A receiver cannot rely on the sender's client, so every
+ * content passes this check before it changes anything. docs/protocol/messages.md has the same table.
+ */
+
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { Content } from '../content/content.js'
+import { isTitle } from '../content/group-title.js'
+import { hasKey, leavesOf } from '../groups/group-states.js'
+import { removalGraceMs, removedAtMs, unlistedAtMs } from '../groups/removed-senders.js'
+import { type Action, isAdmin, may, mayRecreate } from '../groups/roles/permissions.js'
+import type { Member } from '../mls/group.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Reading } from '../store/transactions.js'
+
+/** `after-removal`: a text that is shown with a mark, and changes nothing else. */
+export type Verdict = 'accepted' | 'after-removal' | 'refused'
+
+interface Rule {
+  /** `unblocked` matters in direct conversations only. Other content of a blocked sender is answered with `held` later. */
+  readonly from: 'member' | 'unblocked' | 'own-device'
+  readonly in: 'any' | 'pair' | 'group'
+}
+
+const rules: Readonly<Record<Content['kind'], Rule>> = {
+  text: { from: 'member', in: 'any' },
+  edit: { from: 'member', in: 'any' },
+  deletion: { from: 'member', in: 'any' },
+  reaction: { from: 'member', in: 'any' },
+  lifetime: { from: 'member', in: 'any' },
+  receipt: { from: 'member', in: 'any' },
+  'text-state': { from: 'member', in: 'any' },
+  profile: { from: 'member', in: 'any' },
+  'history-note': { from: 'unblocked', in: 'any' },
+  'direct-address': { from: 'unblocked', in: 'pair' },
+  'group-note': { from: 'member', in: 'group' },
+  'group-link': { from: 'member', in: 'group' },
+  knock: { from: 'member', in: 'group' },
+  decision: { from: 'own-device', in: 'any' },
+  history: { from: 'own-device', in: 'any' },
+}
+
+export interface Arrival {
+  readonly group: GroupRow
+  readonly sender: Member
+  readonly content: Content
+  /** By the clock of our home node. */
+  readonly arrivedAtMs: number
+}
+
+/** @throws NotAsked */
+export function checkAuthority(parts: MessengerParts, reading: Reading, arrival: Arrival): Verdict {
+  if (!followsRule(parts, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
+  const endMs = isOpenToFormerMembers(arrival)
+    ? (unlistedAtMs(parts, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
+    : authorityEndMs(parts, reading, arrival)
+  const lateMs = arrival.arrivedAtMs - endMs
+  const { name, deviceKey } = arrival.sender
+  const mayBeLost = hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
+  if (lateMs < 0 && !mayBeLost) return 'accepted'
+  return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
+}
+
+/** Checks a content that cannot be decoded. A removed sender must not be able to cause warnings. @throws NotAsked */
+export function checkUnreadable(
+  parts: MessengerParts,
+  reading: Reading,
+  arrival: Omit<Arrival, 'content'>,
+): Verdict {
+  return arrival.arrivedAtMs < authorityEndMs(parts, reading, arrival) ? 'accepted' : 'refused'
+}
+
+function authorityEndMs(
+  parts: MessengerParts,
+  reading: Reading,
+  { group, sender }: Omit<Arrival, 'content'>,
+): number {
+  return Math.min(
+    unlistedAtMs(parts, reading, sender) ?? Number.POSITIVE_INFINITY,
+    removedAtMs(reading, group, sender) ?? Number.POSITIVE_INFINITY,
+  )
+}
+
+function followsRule(
+  parts: MessengerParts,
+  reading: Reading,
+  { group, sender, content }: Arrival,
+): boolean {
+  const rule = rules[content.kind]
+  const isPair = group.conversation.startsWith('@')
+  if (rule.in === (isPair ? 'group' : 'pair')) return false
+  if (content.kind === 'group-note' && content.note === 'recreated') {
+    return mayRecreate(parts, reading, group, sender.name)
+  }
+  const action = actionOf(content)
+  if (action !== undefined && !may(group, sender.name, action)) return false
+  if (content.kind === 'deletion' && content.writer !== undefined)
+    return isAdmin(group, sender.name)
+  if (rule.from === 'own-device') return sender.name === parts.name
+  return !(rule.from === 'unblocked' && isPair && reading.find('contacts', sender.name)?.isBlocked)
+}
+
+/** Returns the right that a content needs in a group with admins, if any. */
+function actionOf(content: Content): Action | undefined {
+  if (content.kind === 'lifetime') return 'timer'
+  if (content.kind === 'group-link') return 'manage'
+  if (content.kind !== 'group-note' || content.note === 'left') return undefined
+  return content.note === 'renamed' ? 'rename' : 'manage'
+}
+
+/** Checks the values that `decodeContent` cannot judge, or that it has to accept from older clients. */
+function isInRange(reading: Reading, { sender, content }: Arrival): boolean {
+  if (content.kind !== 'group-note') return true
+  if (content.note === 'renamed') return isTitle(content.text)
+  if (content.note !== 'recreated') return true
+  // Otherwise a member could close a group by naming any other group as its successor.
+  const successor = reading.find('conversations', bytesToHex(content.groupId))
+  return successor === undefined || successor.creator === sender.name
+}
+
+/** A former member can still report what became of messages, and repeat that it is leaving until its devices are removed. */
+function isOpenToFormerMembers({ group, sender, content }: Arrival): boolean {
+  if (content.kind === 'group-note' && content.note === 'left') {
+    return hasKey(leavesOf(group, sender.name), sender.deviceKey)
+  }
+  return content.kind === 'receipt' || (content.kind === 'text-state' && content.state !== 'wanted')
+}

@@ -1,0 +1,282 @@
+/**
+ * People whom the user has not accepted: how much of what they write is kept, and what the user says of them. They learn one
+ * thing only, that a text is held, whether they write too much or are blocked. Our other devices learn what the user decides.
+ */
+import { ClientError } from '../../core/errors.js'
+import { contactOf, pinContact } from '../contacts/contacts.js'
+import { removeProfile } from '../contacts/take-profile.js'
+import type { DecisionContent } from '../content/content.js'
+import { rememberDeleted } from '../conversations/early-amendments.js'
+import { rowsOf } from '../conversations/history.js'
+import { clearHistory, emitRemoved } from '../conversations/message-removal.js'
+import { conversationOf } from '../conversations/views.js'
+import type { Contact } from '../events.js'
+import { decline } from '../groups/declining.js'
+import { groupsOf } from '../groups/group-states.js'
+import {
+  firstCharactersMax,
+  requestCharactersMax,
+  requestsCharactersMax,
+  requestTextsMax,
+} from '../runtime/limits.js'
+import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
+import { stepAsking } from '../runtime/step-asking.js'
+import { tellOwnDevices } from '../send/own-devices.js'
+import type { ConversationRow, HistoryRow } from '../store/message-store.js'
+import type { Reading, Transaction } from '../store/transactions.js'
+import { forgetHeld, isHolding, wantHeld, wantLater } from './receipts.js'
+
+/** Counts a text of a conversation that the user has not accepted. @returns undefined: there is no room for it */
+export function withText(
+  reading: Reading,
+  conversation: ConversationRow,
+  sender: string,
+  { length }: { readonly length: number },
+): ConversationRow | undefined {
+  const { key, requestCharacters: before = 0 } = conversation
+  const requestTexts = conversation.requestTexts + 1
+  const requestCharacters = before + length
+  const isOver = requestTexts > requestTextsMax || requestCharacters > requestCharactersMax
+  if (isOver || isHolding(reading, key, sender)) return undefined
+  if (requestCharacters > firstCharactersMax) {
+    const all = reading.list('conversations').filter(({ standing }) => standing === 'request')
+    const sum = all.reduce((so, row) => so + (row.requestCharacters ?? 0), length)
+    if (sum > requestsCharactersMax) return undefined
+  }
+  return { ...conversation, requestTexts, requestCharacters }
+}
+
+/** Takes up what a stranger began. */
+export async function openRequest(parts: MessengerParts, key: string): Promise<void> {
+  await parts.transactions.step(async (transaction) => {
+    if (!takeUp(parts, transaction, key)) return
+    const name = key.startsWith('@') ? key.slice(1) : ''
+    await tell(parts, transaction, key, 'accepted', name)
+  })
+}
+
+/** @returns false: there was nothing to accept */
+export function takeUp(parts: MessengerParts, transaction: Transaction, key: string): boolean {
+  const before = transaction.find('conversations', key)
+  if (before?.standing !== 'request') return false
+  const after = opened(parts, transaction, before)
+  transaction.put('conversations', after)
+  const conversation = conversationOf(transaction, after, parts.name)
+  transaction.tell({ kind: 'group-changed', conversation })
+  return true
+}
+
+function tell(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+  decision: DecisionContent['decision'],
+  name: string,
+  atMs = parts.timeMs(),
+): Promise<void> {
+  const content = { kind: 'decision', decision, name, atMs } as const
+  return tellOwnDevices(parts, transaction, conversation, content)
+}
+
+/** The conversation once the user has accepted it; texts that were held are asked for. */
+export function opened(
+  parts: MessengerParts,
+  transaction: Transaction,
+  { requestCharacters: _, ...before }: ConversationRow,
+): ConversationRow {
+  wantHeld(parts, transaction, before.key)
+  const name = before.key.slice(1)
+  // What a stranger calls himself is shown from now on.
+  if (transaction.find('profiles', name)?.said) transaction.tell({ kind: 'profile-changed', name })
+  return { ...before, standing: 'open', requestTexts: 0 }
+}
+
+/**
+ * Forgets what was said, and not the keys: whoever writes again can be read, and is a new request. Whoever brought us into a
+ * group is told that we do not come.
+ */
+export async function dismiss(parts: MessengerParts, key: string): Promise<void> {
+  await parts.transactions.step(async (transaction) => {
+    if (transaction.find('conversations', key)?.standing !== 'request') return
+    const texts = await rowsOf(transaction, key)
+    await forget(parts, transaction, key)
+    if (!key.startsWith('@')) return
+    const lastAtMs = texts.reduce((last, { arrivedAtMs }) => Math.max(last, arrivedAtMs), 0)
+    await tell(parts, transaction, key, 'deleted', key.slice(1), lastAtMs)
+  })
+}
+
+async function forget(parts: MessengerParts, transaction: Transaction, key: string): Promise<void> {
+  const row = transaction.find('conversations', key)
+  if (row?.standing !== 'request') return
+  if (row.kind === 'group') {
+    // The note that we leave does not tell our other devices whether the user wants to keep the messages.
+    const content = {
+      kind: 'decision',
+      decision: 'cleared',
+      name: '',
+      atMs: parts.timeMs(),
+    } as const
+    await tellOwnDevices(parts, transaction, key, content, { isUrgent: true })
+  }
+  await removeRequest(transaction, key)
+  if (row.kind === 'pair') return removeProfile(transaction, key.slice(1))
+  for (const group of groupsOf(transaction, key)) await decline(parts, transaction, group)
+}
+
+/** Removes a group request that the user has declined or deleted on another device. */
+export async function takeDeclining(transaction: Transaction, key: string): Promise<void> {
+  await removeRequest(transaction, key)
+  transaction.tell({ kind: 'conversation-deleted', conversation: key })
+}
+
+async function removeRequest(transaction: Transaction, key: string): Promise<void> {
+  transaction.remove('conversations', key)
+  await clearRequest(transaction, key, await rowsOf(transaction, key), Number.POSITIVE_INFINITY)
+  forgetHeld(transaction, key)
+}
+
+/** Removes the messages that arrived until `untilMs`. @param rows all of the request, the oldest first */
+async function clearRequest(
+  transaction: Transaction,
+  key: string,
+  rows: readonly HistoryRow[],
+  untilMs: number,
+): Promise<void> {
+  const gone = rows.filter(({ arrivedAtMs }) => arrivedAtMs <= untilMs).reverse()
+  const staying = rows.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
+  const below = staying.length === 0 ? Number.MAX_SAFE_INTEGER : 0
+  rememberDeleted(transaction, gone)
+  await clearHistory(transaction, key, { gone, staying, below, untilMs })
+  // This stops downloads, which would otherwise store further chunks.
+  for (const row of gone) if (row.file !== undefined) emitRemoved(transaction, row)
+}
+
+/**
+ * Nothing that the name writes to us alone is shown from now on, and no group that it brings us into. What we share with it
+ * already stays.
+ * @throws ClientError `unknown-name` for who is no contact
+ */
+export function block(parts: MessengerParts, name: string): Promise<Contact> {
+  return stepAsking(parts, async (transaction) => {
+    if (isInOurGroups(transaction, name)) pinContact(parts, transaction, name)
+    const atMs = parts.timeMs()
+    const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
+    await tell(parts, transaction, pairKey(name), 'blocked', name, atMs)
+    wantLater(transaction, pairKey(name))
+    const requests = transaction.list('conversations').filter(({ key, inviter }) => {
+      return key === pairKey(name) || inviter === name
+    })
+    for (const { key } of requests) await forget(parts, transaction, key)
+    return contact
+  })
+}
+
+/** Whether the name is a member of one of our groups, or asks to join one. Such a name may never have been looked up. */
+function isInOurGroups(reading: Reading, name: string): boolean {
+  const members = reading.list('groups').flatMap((group) => group.members)
+  const requesters = reading.list('conversations').flatMap(({ door }) => door?.knocks ?? [])
+  return [...members, ...requesters].some((one) => one.name === name)
+}
+
+/** What was held is asked for. @throws ClientError as `block` */
+export function unblock(parts: MessengerParts, name: string): Promise<Contact> {
+  return parts.transactions.step(async (transaction) => {
+    const atMs = parts.timeMs()
+    const contact = setBlocked(transaction, name, { isBlocked: false, blockedAtMs: atMs })
+    await tell(parts, transaction, pairKey(name), 'unblocked', name, atMs)
+    wantHeld(parts, transaction, pairKey(name))
+    return contact
+  })
+}
+
+/** What the user has decided on another device of ours. @throws NotAsked */
+export async function takeDecision(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+  { decision, name, atMs }: DecisionContent,
+): Promise<void> {
+  const key = name === '' ? conversation : pairKey(name)
+  if (decision === 'accepted') {
+    takeUp(parts, transaction, key)
+    return
+  }
+  if (decision === 'undecided') return ask(parts, transaction, key)
+  if (decision === 'deleted') return forgetUntil(parts, transaction, key, atMs)
+  pinContact(parts, transaction, name)
+  const contact = transaction.find('contacts', name)
+  // The last word counts, in whichever order they come.
+  if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return
+  const isBlocked = decision === 'blocked'
+  setBlocked(transaction, name, { isBlocked, blockedAtMs: atMs })
+  if (!isBlocked) return wantHeld(parts, transaction, key)
+  wantLater(transaction, key)
+  await forget(parts, transaction, key)
+}
+
+/** The user has not answered anywhere: this device asks, too. */
+async function ask(parts: MessengerParts, transaction: Transaction, key: string): Promise<void> {
+  const row = transaction.find('conversations', key)
+  if (row?.standing !== 'open' || !row.isAssumed) return
+  const texts = await rowsOf(transaction, key, ({ kind }) => kind === 'text')
+  if (texts.some(({ sender }) => sender === parts.name)) return
+  const { isAssumed: _, ...others } = row
+  const requestCharacters = texts.reduce((sum, { text }) => sum + text.length, 0)
+  const inviter = row.kind === 'group' && { inviter: row.creator }
+  const standing = 'request' as const
+  const after = { ...others, standing, requestTexts: texts.length, requestCharacters, ...inviter }
+  transaction.put('conversations', after)
+  const conversation = conversationOf(transaction, after, parts.name)
+  transaction.tell({ kind: 'group-changed', conversation })
+}
+
+/** Forgets the texts that the other device had, and not what has come since: that is a new request. */
+async function forgetUntil(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  untilMs: number,
+): Promise<void> {
+  const row = transaction.find('conversations', key)
+  if (row?.standing !== 'request') return
+  const texts = await rowsOf(transaction, key)
+  const later = texts.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
+  if (later.length === 0) {
+    await forget(parts, transaction, key)
+  } else {
+    await clearRequest(transaction, key, texts, untilMs)
+    const requestCharacters = later.reduce((sum, { text }) => sum + text.length, 0)
+    const requestTexts = later.length
+    transaction.put('conversations', { ...row, requestTexts, requestCharacters })
+    forgetHeld(transaction, key)
+  }
+  const contact = transaction.find('contacts', key.slice(1))
+  if (contact) transaction.tell({ kind: 'contact-changed', contact: contactOf(contact) })
+}
+
+function setBlocked(
+  transaction: Transaction,
+  name: string,
+  { isBlocked, blockedAtMs }: { readonly isBlocked: boolean; readonly blockedAtMs: number },
+): Contact {
+  const contact = transaction.find('contacts', name)
+  if (contact === undefined)
+    throw new ClientError('unknown-name', `'${name}' is not a contact yet.`)
+  const { isBlocked: before = false, ...others } = contact
+  const after = { ...others, blockedAtMs, ...(isBlocked && { isBlocked }) }
+  transaction.put('contacts', after)
+  if (isBlocked) removeProfile(transaction, name)
+  const shown = contactOf(after)
+  if (before !== isBlocked) transaction.tell({ kind: 'contact-changed', contact: shown })
+  return shown
+}
+
+/** @throws ClientError `refused` */
+export function expectNotBlocked(reading: Reading, name: string): void {
+  if (!reading.find('contacts', name)?.isBlocked) return
+  throw new ClientError(
+    'refused',
+    `You have blocked '${name}'. Unblock this contact to send a message.`,
+  )
+}

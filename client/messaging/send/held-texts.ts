@@ -1,0 +1,113 @@
+/**
+ * Texts of ours that a recipient's program holds back, since its user has not accepted us. They are said again once it asks for
+ * them, or shows otherwise that it holds nothing back any more.
+ */
+
+import { deliveryBy } from '../conversations/early-answers.js'
+import { putDelivery, rowsOf } from '../conversations/history.js'
+import { answeringGroup } from '../groups/group-states.js'
+import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
+import { amendmentsShelf } from '../store/amendment-shelf.js'
+import type { HistoryRow } from '../store/message-store.js'
+import type { Reading, Transaction } from '../store/transactions.js'
+import { putDraft } from './drafts.js'
+import { letterKey } from './letters.js'
+import { queueRow } from './outgoing-messages.js'
+
+/** Its program says that it does not show a text. @returns false: the text has not left yet, or anew, so that it cannot be meant */
+export async function takeNotShown(
+  transaction: Transaction,
+  conversation: string,
+  text: string,
+  name: string,
+  answer: 'held' | 'refused',
+): Promise<boolean> {
+  if (isLeaving(transaction, text, name)) return false
+  await putDelivery(transaction, text, name, deliveryBy(answer, name), 'recipient')
+  if (answer === 'held') markHeld(transaction, conversation, name)
+  const letter = letterKey(text, name)
+  if (transaction.find('outbox', letter) !== undefined) transaction.remove('outbox', letter)
+  return true
+}
+
+/** Notes that a name holds texts of ours, so that nobody has to look for them each time it says something. */
+export function markHeld(transaction: Transaction, conversation: string, name: string): void {
+  const row = transaction.find('conversations', conversation)
+  if (row === undefined || row.heldBy?.includes(name)) return
+  transaction.put('conversations', { ...row, heldBy: [...(row.heldBy ?? []), name] })
+}
+
+/** Whether a text is about to be said to a name. */
+function isLeaving(reading: Reading, text: string, name: string): boolean {
+  const isDraft = reading.find('drafts', text) !== undefined
+  return isDraft || reading.find('outbox', letterKey(text, name))?.stage === 'waiting'
+}
+
+/**
+ * A name asks for the texts that it held.
+ * @param ids of texts that the device which asks does not have, although another one may have confirmed them
+ */
+export async function resendWanted(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+  name: string,
+  ids: readonly Uint8Array[],
+): Promise<void> {
+  await resendHeld(parts, transaction, conversation, name)
+  for (const id of ids) {
+    const text = await transaction.get('history', textKey(conversation, parts.name, id))
+    // Nobody gets what was said before he came.
+    const before = text?.deliveries?.[name]
+    const group = answeringGroup(transaction, conversation)
+    if (text === undefined || before === undefined || group === undefined) continue
+    if (before.state === 'held' || isLeaving(transaction, text.key, name)) continue
+    await queueRow(parts, transaction, group, text, { names: [name], isExpendable: true })
+  }
+}
+
+/**
+ * A name has confirmed texts. Whoever holds one holds the later ones as well: so those before them are no longer held, and the
+ * request for them has not reached us, or its device is gone.
+ */
+export async function resendHeldBefore(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+  name: string,
+  confirmed: readonly string[],
+): Promise<void> {
+  if (!transaction.find('conversations', conversation)?.heldBy?.includes(name)) return
+  let last = 0
+  for (const key of confirmed)
+    last = Math.max(last, (await transaction.get('history', key))?.place ?? 0)
+  await resendHeld(parts, transaction, conversation, name, last)
+}
+
+/** @param before only texts with a lower place */
+async function resendHeld(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+  name: string,
+  before = Number.MAX_SAFE_INTEGER,
+): Promise<void> {
+  const isHeld = ({ deliveries }: HistoryRow) => deliveries?.[name]?.state === 'held'
+  const all = await rowsOf(transaction, conversation, isHeld)
+  all.push(...(await rowsOf(transaction, amendmentsShelf(conversation), isHeld)))
+  const row = transaction.find('conversations', conversation)
+  if (all.length === 0 && row?.heldBy !== undefined) {
+    const { heldBy, ...others } = row
+    const rest = heldBy.filter((one) => one !== name)
+    transaction.put('conversations', rest.length > 0 ? { ...others, heldBy: rest } : others)
+  }
+  const reason = `'${name}' accepts your messages now. Sending it again.`
+  for (const { key, place = 0 } of all) {
+    const isOnItsWay =
+      isLeaving(transaction, key, name) ||
+      transaction.find('outbox', letterKey(key, name)) !== undefined
+    if (place >= before || isOnItsWay) continue
+    await putDelivery(transaction, key, name, { state: 'held', reason }, 'recipient')
+    putDraft(parts, transaction, { key, conversation })
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * Invitations to groups, after they have left. Home nodes keep a Welcome for 14 days. If nobody fetched it, the device is taken
+ * out and comes in again by one commit, with a fresh key package: whoever is back after months is in the group by himself.
+ */
+import { equalBytes } from '../../../proto/basics/bytes.js'
+import { isChanged } from '../contacts/contacts.js'
+import { hasKey, leavesOf, openGroup } from '../groups/group-states.js'
+import { livingGroups, othersBefore, putChange } from '../groups/pending-changes.js'
+import { may } from '../groups/roles/permissions.js'
+import type { Member } from '../mls/group.js'
+import { knowsTextStates } from '../mls/versions.js'
+import { historyPageMax } from '../runtime/limits.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { GroupRow, OutboxRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { settleUnread } from './repeats.js'
+
+/** Nobody has fetched an invitation in time. It stays in the outbox until another one has taken its place. */
+export async function repeatInvitation(
+  parts: MessengerParts,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<void> {
+  const { clock, earliestTimeMs, timings } = parts
+  const { recipient: name, invited = [], invitedAtMs = row.madeAtMs } = row
+  const group = livingGroups(transaction).find(({ key }) => key === row.group)
+  const leaves = group === undefined ? [] : leavesOf(group, name)
+  const lost = invited.filter((key) => hasKey(leaves, key))
+  if (group === undefined || lost.length === 0) return transaction.remove('outbox', row.key)
+  if (earliestTimeMs() - invitedAtMs > timings.invitedMs) {
+    return takeBack(parts, transaction, group, row)
+  }
+  const dueAtMs = clock.nowMs() + timings.inviteAgainMs
+  transaction.put('outbox', { ...row, stage: 'unfetched', envelope: new Uint8Array(), dueAtMs })
+  const contact = transaction.find('contacts', name)
+  // Its key may be somebody else's: the user has to accept it first.
+  if (contact !== undefined && isChanged(contact)) return
+  for (const deviceKey of lost)
+    putChange(parts, transaction, group.key, { want: 'renew', name, deviceKey })
+}
+
+/** Takes devices out again that cannot be invited, and says so. */
+export async function takeBack(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  { key, recipient: name, invited = [] }: OutboxRow,
+): Promise<void> {
+  transaction.remove('outbox', key)
+  const leaves = leavesOf(group, name)
+  const lost = invited.filter((one) => hasKey(leaves, one))
+  for (const deviceKey of lost) {
+    putChange(parts, transaction, group.key, { want: 'remove', name, deviceKey })
+  }
+  if (lost.length === 0 || lost.length < leaves.length) return
+  for (const letter of transaction.list('outbox')) {
+    const isUnread = letter.group === group.key && letter.recipient === name
+    if (isUnread) await settleUnread(transaction, letter)
+  }
+  const sentence = may(group, parts.name, 'manage')
+    ? `'${name}' could not be added: the invitation expired. You can invite '${name}' again.`
+    : `'${name}' could not be added: the invitation expired. An admin can remove '${name}' and invite them again.`
+  transaction.tell({
+    kind: 'warning',
+    code: 'not-changed',
+    sentence,
+    conversation: group.conversation,
+  })
+}
+
+/**
+ * A member has fetched a text long ago and confirms nothing. If we have never heard of her in this group, she has probably never
+ * been in it: her invitation expired, and whoever made it is no longer there to repeat it.
+ */
+export async function inviteUnheard(
+  parts: MessengerParts,
+  transaction: Transaction,
+  { group: key, recipient: name }: OutboxRow,
+): Promise<void> {
+  const row = livingGroups(transaction).find((one) => one.key === key)
+  if (row === undefined || row.conversation.startsWith('@')) return
+  if (await isHeard(transaction, row.conversation, name)) return
+  const group = await openGroup(parts, transaction, key)
+  const delayMs = othersBefore(row, '', leavesOf(row, name)) * parts.timings.turnMs
+  for (const leaf of row.members) {
+    // Earlier versions could not tell us that they were there all the time.
+    if (leaf.name !== name || !knowsTextStates(group, leaf.leafIndex)) continue
+    const { deviceKey } = leaf
+    putChange(parts, transaction, key, { want: 'renew', name, deviceKey, delayMs })
+  }
+}
+
+/** Whether a name has lately said or confirmed anything in a conversation. */
+export async function isHeard(
+  transaction: Transaction,
+  conversation: string,
+  name: string,
+): Promise<boolean> {
+  const newest = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  return newest.some(({ kind, sender, deliveries }) => {
+    const told = deliveries?.[name]
+    const isConfirmed = told?.state === 'delivered' && told.reason === undefined
+    return isConfirmed || (kind === 'text' && sender === name)
+  })
+}
+
+/** A device that speaks in a group has had its invitation, whatever nodes say. */
+export function settleInvitations(
+  transaction: Transaction,
+  group: string,
+  { name, deviceKey }: Member,
+): void {
+  for (const { key, group: of, recipient, invited = [] } of transaction.list('outbox')) {
+    const isOf = of === group && recipient === name
+    if (isOf && hasKey(invited, deviceKey)) transaction.remove('outbox', key)
+  }
+}
+
+/**
+ * A commit has added devices: earlier invitations of theirs serve no more.
+ * @returns since when names have been invited in vain
+ */
+export function replaceInvitations(
+  transaction: Transaction,
+  group: string,
+  added: readonly Pick<Member, 'deviceKey'>[],
+): ReadonlyMap<string, number> {
+  const invitedAtMs = new Map<string, number>()
+  for (const row of transaction.list('outbox')) {
+    if (row.group !== group || row.invited === undefined) continue
+    const rest = row.invited.filter(
+      (key) => !added.some(({ deviceKey }) => equalBytes(deviceKey, key)),
+    )
+    if (rest.length === row.invited.length) continue
+    if (row.stage === 'unfetched') invitedAtMs.set(row.recipient, row.invitedAtMs ?? row.madeAtMs)
+    if (rest.length === 0) transaction.remove('outbox', row.key)
+    else transaction.put('outbox', { ...row, invited: rest })
+  }
+  return invitedAtMs
+}

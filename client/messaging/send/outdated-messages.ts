@@ -1,0 +1,73 @@
+/**
+ * Members silently drop a message whose epoch is too old. A device that writes before it has read the commits in its mailbox sends
+ * such messages, and encrypts them again when it finds out. A message that was posted before a commit reaches its recipients
+ * before that commit, and is not repeated.
+ */
+import { decodeContent } from '../content/content.js'
+import { namesOf } from '../groups/group-states.js'
+import { sentSettings } from '../groups/sent-settings.js'
+import { pastEpochsMax } from '../runtime/limits.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Reading, Transaction } from '../store/transactions.js'
+import { queueContent, queueRow } from './outgoing-messages.js'
+
+/** A device notices that it was away only when it has read its mailbox, and the user may have written before that. */
+const beforeDoubtMs = 86_400_000
+
+/**
+ * Returns the time from which our messages may have been posted after a commit. After a long absence the commit may be a repeat.
+ * @param arrivedAtMs when the commit reached our mailbox
+ */
+export function behindSinceMs(reading: Reading, group: string, arrivedAtMs: number): number {
+  const doubt = reading.find('doubts', group)
+  return doubt ? Math.min(arrivedAtMs, doubt.sinceMs - beforeDoubtMs) : arrivedAtMs
+}
+
+export async function resendOutdatedSettings(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  sinceMs: number,
+): Promise<void> {
+  for (const row of sentSettings(transaction, key)) {
+    const group = transaction.find('groups', key)
+    if (row.setting === undefined || group === undefined || !isOutdated(group, row)) continue
+    transaction.remove('returns', row.key)
+    if (row.atMs < sinceMs) continue
+    const names = row.setting.names.filter((name) => namesOf(group).includes(name))
+    await queueContent(parts, transaction, group, decodeContent(row.setting.content), { names })
+  }
+}
+
+export async function resendOutdatedTexts(
+  parts: MessengerParts,
+  transaction: Transaction,
+  current: GroupRow,
+  sinceMs: number,
+): Promise<void> {
+  const rows = transaction
+    .list('outbox')
+    .filter((row) => row.group === current.key && isOutdated(current, row))
+    .filter(({ stage, postedAtMs = sinceMs }) => stage === 'waiting' || postedAtMs >= sinceMs)
+    .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
+  for (const textKey of new Set(rows.map(({ text }) => text))) {
+    const text = await transaction.get('history', textKey ?? '')
+    const group = transaction.find('groups', current.key)
+    if (text === undefined || group === undefined) continue
+    const letters = rows.filter((row) => row.text === textKey)
+    const names = letters
+      .map(({ recipient }) => recipient)
+      .filter((name) => namesOf(group).includes(name))
+    const timesAgain = letters[0]?.timesAgain
+    await queueRow(parts, transaction, group, text, { names, text: text.key, timesAgain })
+  }
+}
+
+/** Whether the members have deleted the keys of the epoch in which we sent something. */
+export function isOutdated(
+  group: GroupRow,
+  { epoch = group.epoch }: { readonly epoch?: number | undefined },
+): boolean {
+  return group.epoch - epoch > pastEpochsMax
+}

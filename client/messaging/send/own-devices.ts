@@ -1,0 +1,178 @@
+/** What only our own other devices are to know: it waits and leaves with the copies of texts. */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { tellOwnDevice } from '../contacts/tell-profile.js'
+import type { DecisionContent, HistoryContent } from '../content/content.js'
+import { answeringGroup, hasKey, openGroup } from '../groups/group-states.js'
+import type { Member } from '../mls/group.js'
+import { announcesReactions, knowsTextStates } from '../mls/versions.js'
+import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { GroupRow } from '../store/message-store.js'
+import type { Transaction } from '../store/transactions.js'
+import { queueContent } from './outgoing-messages.js'
+
+/**
+ * A device of ours that one of ours brings in takes a conversation for accepted, and none knows whom the user has blocked.
+ * It learns that at once.
+ */
+export async function tellNewOwnDevices(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
+): Promise<void> {
+  const devices = added.filter(({ name }) => name === parts.name).map((one) => one.deviceKey)
+  const group = transaction.find('groups', key)
+  if (group === undefined || devices.length === 0) return
+  await tellOwnDevice(parts, transaction, group)
+  const name = group.conversation.startsWith('@') ? group.conversation.slice(1) : ''
+  const standing = transaction.find('conversations', group.conversation)?.standing ?? 'request'
+  const { isBlocked, blockedAtMs } = transaction.find('contacts', name) ?? {}
+  const decisions: DecisionContent[] = []
+  const atMs = parts.timeMs()
+  if (standing === 'request') {
+    decisions.push({ kind: 'decision', decision: 'undecided', name, atMs })
+  }
+  if (isBlocked) {
+    decisions.push({ kind: 'decision', decision: 'blocked', name, atMs: blockedAtMs ?? atMs })
+  }
+  if (decisions.length === 0) return
+  const knowing = await knowingOf(parts, transaction, group, devices)
+  if (knowing.length === 0) return
+  for (const content of decisions) {
+    const current = transaction.find('groups', key) ?? group
+    await queueContent(parts, transaction, current, content, {
+      names: [parts.name],
+      devices: knowing,
+    })
+  }
+}
+
+/** Groups that are looked at for devices which are not in the conversation itself. */
+const groupsAskedMax = 3
+
+/**
+ * Tells each device whose program knows this: where it is in the conversation there, otherwise in another group.
+ * @param conversation whom or what the user has decided about
+ * @param options `isUrgent`: it does not wait for copies, since we are about to leave the group
+ */
+export async function tellOwnDevices(
+  parts: MessengerParts,
+  transaction: Transaction,
+  conversation: string,
+  content: DecisionContent,
+  { isUrgent = false } = {},
+): Promise<void> {
+  const { name, engine } = parts
+  const own = transaction.find('contacts', name)?.devices ?? []
+  let others = own.filter((key) => !hasKey([engine.deviceKey], key))
+  if (others.length === 0) return
+  const itself = answeringGroup(transaction, conversation)
+  const isShared = ({ key, members, isSuperseded }: GroupRow) =>
+    key !== itself?.key && !isSuperseded && members.some((leaf) => hasKey(others, leaf.deviceKey))
+  // Elsewhere nothing would say which group is meant.
+  const elsewhere = content.name === '' ? [] : transaction.list('groups').filter(isShared)
+  for (const group of [...(itself ? [itself] : []), ...elsewhere.slice(-groupsAskedMax)]) {
+    const devices = await knowingOf(parts, transaction, group, others)
+    if (devices.length === 0) continue
+    await queueContent(parts, transaction, group, content, {
+      names: [name],
+      devices,
+      isCopy: !isUrgent,
+    })
+    others = others.filter((key) => !hasKey(devices, key))
+  }
+}
+
+/**
+ * Another device of ours has written a text, and no receipt of ours goes to it. Where our leaf does not say what our program
+ * knows, a receipt for it alone does, now and then: it may be lost.
+ */
+export async function tellProgram(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  { deviceKey }: Member,
+  text: Uint8Array,
+): Promise<void> {
+  const { name, timings, timeMs } = parts
+  const own = transaction.find('contacts', name)
+  const device = bytesToHex(deviceKey)
+  const toldMs = own?.toldDevices?.[device] ?? 0
+  if (own === undefined || Math.abs(timeMs() - toldMs) < timings.wantedMaxMs) return
+  const toldDevices = { ...own.toldDevices, [device]: timeMs() }
+  transaction.put('contacts', { ...own, toldDevices })
+  const content = { kind: 'receipt', ids: [text], knowsReactions: true } as const
+  const addressing = { names: [name], devices: [deviceKey], isCopy: true, isExpendable: true }
+  await queueContent(parts, transaction, group, content, addressing)
+}
+
+/** absent: it is in no conversation with this one yet; earlier: its program does not know such a content. */
+export type Reached = 'told' | 'absent' | 'earlier'
+
+/**
+ * Tells one other device of ours something about old messages, in any conversation that both are in.
+ * @param attempt each goes by another conversation, if there are several: one may be broken
+ */
+export async function tellDevice(
+  parts: MessengerParts,
+  transaction: Transaction,
+  device: Uint8Array,
+  content: HistoryContent,
+  attempt = 0,
+): Promise<Reached> {
+  const groups = await groupsToTellIn(parts, transaction, device)
+  if (typeof groups === 'string') return groups
+  const group = groups[attempt % groups.length]
+  if (group === undefined) return 'absent'
+  await queueContent(parts, transaction, group, content, { names: [parts.name], devices: [device] })
+  return 'told'
+}
+
+/** Whether that is possible now. */
+export async function reachDevice(
+  parts: MessengerParts,
+  transaction: Transaction,
+  device: Uint8Array,
+): Promise<Reached> {
+  const groups = await groupsToTellIn(parts, transaction, device)
+  return typeof groups === 'string' ? groups : 'told'
+}
+
+/** @returns at least one, or why there is none */
+async function groupsToTellIn(
+  parts: MessengerParts,
+  transaction: Transaction,
+  device: Uint8Array,
+): Promise<readonly GroupRow[] | 'absent' | 'earlier'> {
+  const leafIn = ({ members }: GroupRow) =>
+    members.find(({ deviceKey }) => equalBytes(deviceKey, device))
+  const shared = transaction.list('groups').filter((group) => {
+    const isSure = !group.isSuperseded && transaction.find('doubts', group.key) === undefined
+    return isSure && leafIn(group) !== undefined
+  })
+  if (shared.length === 0) return 'absent'
+  const heard = transaction.find('contacts', parts.name)?.reactingDevices ?? []
+  const knowing: GroupRow[] = []
+  for (const group of shared.slice(-groupsAskedMax)) {
+    const leafIndex = leafIn(group)?.leafIndex ?? 0
+    const isKnowing =
+      hasKey(heard, device) ||
+      announcesReactions(await openGroup(parts, transaction, group.key), leafIndex)
+    if (isKnowing) knowing.push(group)
+  }
+  return knowing.length === 0 ? 'earlier' : knowing
+}
+
+/** Those of the devices that are in a group with a program that knows decisions. */
+async function knowingOf(
+  parts: MessengerParts,
+  transaction: Transaction,
+  group: GroupRow,
+  devices: readonly Uint8Array[],
+): Promise<readonly Uint8Array[]> {
+  const opened = await openGroup(parts, transaction, group.key)
+  return group.members
+    .filter(({ deviceKey }) => hasKey(devices, deviceKey))
+    .filter(({ leafIndex }) => knowsTextStates(opened, leafIndex))
+    .map(({ deviceKey }) => deviceKey)
+}

@@ -1,0 +1,251 @@
+/**
+ * The messenger's steps run one at a time. A step reads rows and changes some; they are durable in one
+ * transaction before it ends. Events and the workers' wake-up come after that. A step that throws has changed
+ * nothing.
+ */
+import { ClientError } from '../../core/errors.js'
+import type { MessengerEvent } from '../events.js'
+import type { TextPage } from './bare-texts.js'
+import {
+  type Change,
+  type EndingRow,
+  type FileRow,
+  type HistoryRow,
+  type MessageMemory,
+  NothingSavedError,
+  type Row,
+  type Table,
+  type Tables,
+} from './message-store.js'
+import { textPage } from './text-pages.js'
+
+/** Kept in memory whole; the others are large, and read one row at a time. */
+const mirrored = [
+  ...(['conversations', 'groups', 'pendings', 'unproven', 'wishes'] as const),
+  ...(['drafts', 'outbox', 'waiting', 'owed', 'packages', 'contacts'] as const),
+  ...(['homes', 'doubts', 'returns', 'profiles', 'transfers', 'joining', 'words'] as const),
+]
+export type MirroredTable = (typeof mirrored)[number]
+
+/** Reads rows as they are after the last step. */
+export interface Reading {
+  find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined
+  list<T extends MirroredTable>(table: T): Tables[T][]
+}
+
+/** Reads rows as they are in the middle of a step, and changes them. */
+export interface Transaction extends Reading {
+  get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
+  /** Of a conversation's history, newest first. */
+  page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]>
+  /** As they were before the step, those first that go first. */
+  endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]>
+  /** Returns the stored files as they were before the step. */
+  files(): Promise<readonly FileRow[]>
+  put<T extends Table>(table: T, row: Tables[T]): void
+  remove(table: Table, key: string): void
+  removeBelow(table: Table, shelf: string, place: number): void
+  /** Told when the step is durable. */
+  tell(event: MessengerEvent): void
+  /** A number that no other row has had, rising. */
+  nextNumber(): number
+}
+
+export const seenShelf = 'seen'
+
+export class Transactions implements Reading {
+  readonly #memory: MessageMemory
+  readonly #tell: (event: MessengerEvent) => void
+  readonly #onStep: () => void
+  readonly #rows = new Map<Table, Map<string, Row>>()
+  #number = 0
+  #tail: Promise<unknown> = Promise.resolve()
+  #fault: unknown
+  #isClosed = false
+
+  /**
+   * @param tell is called with events of steps that are durable
+   * @param onStep is called after each step: there may be work
+   */
+  static async open(
+    memory: MessageMemory,
+    tell: (event: MessengerEvent) => void,
+    onStep: () => void,
+  ): Promise<Transactions> {
+    const transactions = new Transactions(memory, tell, onStep)
+    for (const table of mirrored) {
+      const rows = await memory.all(table)
+      transactions.#rows.set(table, new Map(rows.map((row) => [row.key, row])))
+    }
+    const [newest] = await memory.page('seen', seenShelf, Number.MAX_SAFE_INTEGER, 1)
+    const numbered = (['outbox', 'drafts', 'waiting', 'packages'] as const).flatMap((table) =>
+      transactions.list(table).map(({ place }: Row) => place ?? 0),
+    )
+    transactions.#number = numbered.reduce((a, b) => Math.max(a, b), newest?.place ?? 0)
+    return transactions
+  }
+
+  private constructor(
+    memory: MessageMemory,
+    tell: (event: MessengerEvent) => void,
+    onStep: () => void,
+  ) {
+    this.#memory = memory
+    this.#tell = tell
+    this.#onStep = onStep
+  }
+
+  find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined {
+    return this.#rows.get(table)?.get(key) as Tables[T] | undefined
+  }
+
+  list<T extends MirroredTable>(table: T): Tables[T][] {
+    return [...(this.#rows.get(table)?.values() ?? [])] as Tables[T][]
+  }
+
+  /** Of a conversation's history, newest first. */
+  page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]> {
+    return this.#memory.page('history', conversation, before, limit)
+  }
+
+  texts(conversation: string, before: number): Promise<TextPage> {
+    return textPage(this.#memory, conversation, before)
+  }
+
+  /**
+   * Runs after every step before it. Never call it within a step.
+   * @throws what `work` throws, with nothing changed; ClientError `closed`, or `memory` when a transaction fails. Unless it is
+   *   certain that nothing was saved, so does every later step: only a messenger that reads everything again may go on
+   */
+  step<Result>(work: (transaction: Transaction) => Promise<Result>): Promise<Result> {
+    const result = this.#tail.then(() => this.#run(work))
+    this.#tail = result.catch(() => undefined)
+    return result
+  }
+
+  /** Resolves when every step that was asked for before has ended. None begins after that: the memory is somebody else's. */
+  async close(): Promise<void> {
+    await this.#tail
+    this.#isClosed = true
+  }
+
+  async #run<Result>(work: (transaction: Transaction) => Promise<Result>): Promise<Result> {
+    if (this.#isClosed) throw new ClientError('closed', 'The messenger is closed.')
+    if (this.#fault !== undefined) throw memoryError(this.#fault)
+    const transaction = new RunningTransaction(this, this.#memory, () => ++this.#number)
+    const result = await work(transaction)
+    if (transaction.changes.length > 0) await this.#commit(transaction.changes)
+    for (const event of transaction.events) this.#tell(event)
+    if (transaction.changes.length > 0) this.#onStep()
+    return result
+  }
+
+  async #commit(changes: readonly Change[]): Promise<void> {
+    try {
+      await this.#memory.commit(changes)
+    } catch (fault) {
+      if (fault instanceof NothingSavedError) throw nothingSaved(fault)
+      this.#fault = fault
+      throw memoryError(fault)
+    }
+    for (const change of changes) {
+      const rows = this.#rows.get(change.table)
+      if (rows === undefined) continue
+      if ('put' in change) rows.set(change.put.key, change.put)
+      else if ('remove' in change) rows.delete(change.remove)
+    }
+  }
+}
+
+class RunningTransaction implements Transaction {
+  readonly changes: Change[] = []
+  readonly events: MessengerEvent[] = []
+  readonly #overlay = new Map<Table, Map<string, Row | undefined>>()
+
+  constructor(
+    readonly transactions: Reading,
+    readonly memory: MessageMemory,
+    readonly nextNumber: () => number,
+  ) {}
+
+  find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined {
+    const changed = this.#overlay.get(table)
+    return changed?.has(key)
+      ? (changed.get(key) as Tables[T] | undefined)
+      : this.transactions.find(table, key)
+  }
+
+  list<T extends MirroredTable>(table: T): Tables[T][] {
+    const changed = this.#overlay.get(table)
+    if (changed === undefined) return this.transactions.list(table)
+    const kept = this.transactions.list(table).filter(({ key }) => !changed.has(key))
+    const put = [...changed.values()].filter((row) => row !== undefined)
+    return [...kept, ...(put as Tables[T][])]
+  }
+
+  async get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined> {
+    const changed = this.#overlay.get(table)
+    return changed?.has(key)
+      ? (changed.get(key) as Tables[T] | undefined)
+      : this.memory.get(table, key)
+  }
+
+  async page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]> {
+    const changed = this.#overlay.get('history') ?? new Map<string, Row | undefined>()
+    const rows = await this.memory.page('history', conversation, before, limit)
+    const kept = rows.filter(({ key }) => !changed.has(key))
+    const put = [...changed.values()].filter((row) => {
+      return row?.shelf === conversation && (row.place ?? 0) < before
+    })
+    return [...kept, ...(put as HistoryRow[])]
+      .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
+      .slice(0, limit)
+  }
+
+  endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]> {
+    return this.memory.page('endings', conversation, before, limit)
+  }
+
+  files(): Promise<readonly FileRow[]> {
+    return this.memory.all('files')
+  }
+
+  put<T extends Table>(table: T, row: Tables[T]): void {
+    this.changes.push({ table, put: row } as Change)
+    this.#note(table, row.key, row)
+  }
+
+  remove(table: Table, key: string): void {
+    this.changes.push({ table, remove: key })
+    this.#note(table, key, undefined)
+  }
+
+  removeBelow(table: Table, shelf: string, place: number): void {
+    this.changes.push({ table, shelf, removeBelow: place })
+  }
+
+  tell(event: MessengerEvent): void {
+    this.events.push(event)
+  }
+
+  #note(table: Table, key: string, row: Row | undefined): void {
+    const changed = this.#overlay.get(table) ?? new Map<string, Row | undefined>()
+    this.#overlay.set(table, changed)
+    changed.set(key, row)
+  }
+}
+
+function nothingSaved(cause: NothingSavedError): ClientError {
+  const sentence = `Could not save: ${cause.message}`
+  return new ClientError('memory', sentence, {}, { cause })
+}
+
+/** Whether a later step may succeed, although this one found no room. */
+export function isForNow(error: unknown): boolean {
+  return error instanceof ClientError && error.cause instanceof NothingSavedError
+}
+
+function memoryError(cause: unknown): ClientError {
+  const sentence = 'Saving messages failed, and the last ones may be lost. Restart Rookery.'
+  return new ClientError('memory', sentence, {}, { cause })
+}

@@ -1,0 +1,68 @@
+/** What a user says, checked before anything is done with it. */
+import { hexToBytes } from '../../proto/basics/bytes.js'
+import { RefusedError } from '../../proto/errors.js'
+import { messageIdBytes, noteLengthMax } from '../../proto/limits.js'
+import { typedName } from '../../proto/names/names.js'
+import { ClientError } from '../core/errors.js'
+import type { AttachedFile } from './content/attached-file.js'
+import { encodeContent } from './content/content.js'
+import { isEmoji } from './content/emoji.js'
+import { harmlessFileName } from './content/harmless-name.js'
+import { expectSendable } from './content/sendable-text.js'
+import { expectShowable } from './content/showable.js'
+import type { Written } from './send/send-text.js'
+import type { Upload } from './store/message-store.js'
+
+/** @throws ClientError `invalid-name` */
+export function expectName(name: string): string {
+  return asClientError('invalid-name', () => typedName(name))
+}
+
+/** What belongs to a text, ids in hex, as programs have them. */
+interface TypedParts {
+  readonly replyTo?: string | undefined
+  readonly id?: string | undefined
+  readonly file?: AttachedFile | undefined
+  readonly upload?: Upload | undefined
+}
+
+/** @throws ClientError `invalid-input` */
+export function expectText(text: string, { replyTo, id, file, upload }: TypedParts): Written {
+  if (text !== '' || file === undefined) expectSendable(text)
+  const bytesOf = (hex: string | undefined) =>
+    hex === undefined ? undefined : asClientError('invalid-input', () => hexToBytes(hex))
+  const written: Written = { text, replyTo: bytesOf(replyTo), id: bytesOf(id), file, upload }
+  const content = {
+    kind: 'text',
+    id: written.id ?? new Uint8Array(messageIdBytes),
+    text,
+    sentAtMs: 0,
+    ...(written.replyTo && { replyTo: written.replyTo }),
+    ...(file && { file: { ...file, name: harmlessFileName(file.name) } }),
+  } as const
+  asClientError('invalid-input', () => encodeContent(content))
+  return written
+}
+
+/** @param emoji may be empty @throws ClientError `invalid-input` */
+export function expectEmoji(emoji: string): string {
+  if (emoji === '' || isEmoji(emoji)) return emoji
+  throw new ClientError('invalid-input', 'A reaction must be one emoji, or empty to remove it.')
+}
+
+/** @throws ClientError `invalid-input` */
+export function expectReason(reason: string): string {
+  return asClientError('invalid-input', () =>
+    expectShowable(reason, noteLengthMax, 'line', 'Reason'),
+  )
+}
+
+function asClientError<Result>(code: 'invalid-name' | 'invalid-input', run: () => Result): Result {
+  try {
+    return run()
+  } catch (cause) {
+    // Not hex, or not what may be said.
+    if (!(cause instanceof RefusedError || cause instanceof RangeError)) throw cause
+    throw new ClientError(code, cause.message, {}, { cause })
+  }
+}

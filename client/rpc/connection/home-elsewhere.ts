@@ -1,0 +1,89 @@
+/** A home that another process has open: a command waits until it is free, or asks that process. */
+import type { Socket } from 'node:net'
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Feedback } from '../../cli/feedback.js'
+import { ClientError } from '../../core/errors.js'
+import { writingTo } from '../../platform/files/disk.js'
+import { HomeError } from '../../store/errors.js'
+import { defaultHome } from '../../store/home.js'
+import { connectSocket, homeSocketPath } from './home-socket.js'
+import type { RemoteCalls, RemoteFacts } from './remote-calls.js'
+
+/** Another process keeps the home open, and answers at this socket. */
+export class HomeElsewhere extends Error {
+  override readonly name = 'HomeElsewhere'
+  constructor(readonly socket: Socket) {
+    super('Another process uses this home.')
+  }
+}
+
+/** What is needed of a command. */
+interface Waiting {
+  readonly options: { readonly home?: string | undefined; readonly timeoutMs: number }
+  readonly feedback: Feedback
+  readonly signal: AbortSignal
+}
+
+const lookAgainMs = 100
+
+/** Waits for a process that has the home for a moment. @throws HomeElsewhere, HomeError, ClientError `aborted` */
+export async function untilFree<Opened>(
+  { options, feedback, signal }: Waiting,
+  open: () => Promise<Opened>,
+): Promise<Opened> {
+  const folder = options.home ?? defaultHome()
+  const untilMs = performance.now() + options.timeoutMs
+  for (let isTold = false; ; isTold = true) {
+    try {
+      return await open()
+    } catch (error) {
+      if (!(error instanceof HomeError) || error.code !== 'locked') throw error
+      const socket = await connectSocket(homeSocketPath(folder))
+      if (socket !== undefined) throw new HomeElsewhere(socket)
+      if (performance.now() > untilMs) throw error
+    }
+    if (!isTold) feedback.show('Another command uses this home. Waiting for it to finish.')
+    await pause(lookAgainMs)
+    if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
+  }
+}
+
+/**
+ * Does something with the home in this process, or else through the one that has it open.
+ * @throws HomeElsewhere: that one is of an earlier version, and takes the whole command
+ */
+export async function hereOrThere<T>(
+  waiting: Waiting,
+  here: () => Promise<T>,
+  there: (remote: RemoteCalls) => Promise<T>,
+): Promise<T> {
+  const folder = waiting.options.home ?? defaultHome()
+  for (;;) {
+    try {
+      return await writingTo(folder, here)
+    } catch (error) {
+      if (!(error instanceof HomeElsewhere)) throw error
+      // Loaded by those who need it: most commands do not.
+      const { openRemoteCalls } = await import('./remote-calls.js')
+      const remote = await openRemoteCalls(error.socket, waiting)
+      if (remote !== undefined) {
+        try {
+          return await there(remote)
+        } finally {
+          remote.close()
+        }
+      }
+    }
+    const socket = await connectSocket(homeSocketPath(folder))
+    if (socket !== undefined) throw new HomeElsewhere(socket)
+  }
+}
+
+/** @param what needs the home: `rookery init` */
+export function needsHomeAlone(
+  what: string,
+  { holder, process }: Pick<RemoteFacts, 'holder' | 'process'>,
+): HomeError {
+  const sentence = `${what} needs the home to itself, and ${holder} (process ${process}) has it open. Stop that process first.`
+  return new HomeError('locked', sentence)
+}

@@ -1,0 +1,207 @@
+/**
+ * JSON-RPC 2.0 over a pair of streams, a line for each message, in both directions. `json-rpc-2.0` calls the methods and
+ * keeps the questions; what is no message of that protocol is answered here, as its specification says.
+ */
+import type { Socket } from 'node:net'
+import type { Readable, Writable } from 'node:stream'
+import {
+  createJSONRPCErrorResponse,
+  createJSONRPCNotification,
+  isJSONRPCID,
+  isJSONRPCResponse,
+  JSONRPCClient,
+  JSONRPCErrorCode,
+  type JSONRPCErrorException,
+  type JSONRPCRequest,
+  type JSONRPCResponse,
+  JSONRPCServer,
+} from 'json-rpc-2.0'
+import { plainJson } from '../../cli/plain-text.js'
+import { type ParsedLine, parseLine } from './exact-ids.js'
+import { readLines } from './lines.js'
+
+export interface RpcStreams {
+  readonly input: Readable
+  readonly output: Writable
+  /** Lets what was written leave, and closes the way. */
+  end(): void
+}
+
+export function socketStreams(socket: Socket): RpcStreams {
+  return { input: socket, output: socket, end: () => socket.end() }
+}
+
+export interface RpcOptions {
+  /** Of one message that comes in. */
+  readonly lineBytesMax: number
+  /** What the other side is told when a method throws. */
+  readonly errorOf: (error: unknown) => Pick<JSONRPCErrorException, 'code' | 'message' | 'data'>
+}
+
+/** Answers a request, or takes a notification, whose result is dropped. */
+export type RpcMethod = (params: unknown) => unknown
+
+export interface RpcConnection {
+  /** Aborted when nothing can be said any more. */
+  readonly signal: AbortSignal
+  /** Aborted when the other side says nothing more. It gets its answers, and then the connection is closed. */
+  readonly lastHeard: AbortSignal
+  method(name: string, answer: RpcMethod): void
+  /** @throws JSONRPCErrorException as the other side has answered, or when it has gone */
+  request(method: string, params?: object): Promise<unknown>
+  notify(method: string, params?: object): void
+  /** The same; resolves when it has been written. @throws Error: the connection ended before */
+  tell(method: string, params: object): Promise<void>
+  /** Lets what was written leave. Safe to call twice. */
+  close(): void
+}
+
+/** Who reads nothing for so long loses the connection, and not the memory of this process. */
+const waitingBytesMax = 64 * 1024 * 1024
+
+export function openRpc(streams: RpcStreams, options: RpcOptions): RpcConnection {
+  return new StreamConnection(streams, options)
+}
+
+class StreamConnection implements RpcConnection {
+  readonly #streams: RpcStreams
+  readonly #closing = new AbortController()
+  readonly #lastHeard = new AbortController()
+  /** Lines that are being answered. */
+  readonly #answering = new Set<Promise<void>>()
+  readonly #server = new JSONRPCServer({ errorListener: () => {} })
+  readonly #client = new JSONRPCClient((message) => this.#write(message))
+  readonly #stopReading: () => void
+
+  constructor(streams: RpcStreams, { lineBytesMax, errorOf }: RpcOptions) {
+    const { input, output } = streams
+    this.#streams = streams
+    this.#server.mapErrorToJSONRPCErrorResponse = (id, error) => {
+      const { code, message, data } = errorOf(error)
+      return createJSONRPCErrorResponse(id, code, message, data)
+    }
+    this.#stopReading = readLines(input, lineBytesMax, {
+      onLine: (line) => {
+        const taken = this.#take(line)
+        this.#answering.add(taken)
+        taken.finally(() => this.#answering.delete(taken))
+      },
+      onBadLine: (reason) => this.#answer(refusal(JSONRPCErrorCode.ParseError, reason)),
+    })
+    const close = () => this.close()
+    input.on('end', () => {
+      this.#lastHeard.abort()
+      this.#client.rejectAllPendingRequests('The connection is closed.')
+      void Promise.all(this.#answering).then(close)
+    })
+    input.on('error', close)
+    output.on('error', close)
+    output.on('close', close)
+  }
+
+  get signal(): AbortSignal {
+    return this.#closing.signal
+  }
+
+  get lastHeard(): AbortSignal {
+    return this.#lastHeard.signal
+  }
+
+  method(name: string, answer: RpcMethod): void {
+    this.#server.addMethod(name, async (params) => answer(params))
+  }
+
+  async request(method: string, params?: object): Promise<unknown> {
+    return this.#client.request(method, params)
+  }
+
+  notify(method: string, params?: object): void {
+    this.#client.notify(method, params)
+  }
+
+  tell(method: string, params: object): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const onWritten = (error?: Error | null) => (error ? reject(error) : resolve())
+      this.#write(createJSONRPCNotification(method, params), onWritten)
+    })
+  }
+
+  close(): void {
+    if (this.signal.aborted) return
+    this.#stopReading()
+    this.#lastHeard.abort()
+    this.#closing.abort()
+    this.#client.rejectAllPendingRequests('The connection is closed.')
+    this.#streams.end()
+  }
+
+  #write(message: object, onWritten: (error?: Error | null) => void = () => {}): void {
+    if (this.signal.aborted) throw new Error('The connection is closed.')
+    const { output } = this.#streams
+    output.write(`${plainJson(message)}\n`, onWritten)
+    if (output.writableLength > waitingBytesMax) this.close()
+  }
+
+  #answer(message: object | undefined): void {
+    if (message !== undefined && !this.signal.aborted) this.#write(message)
+  }
+
+  async #take(line: string): Promise<void> {
+    let parsed: ParsedLine
+    try {
+      parsed = parseLine(line)
+    } catch {
+      return this.#answer(refusal(JSONRPCErrorCode.ParseError, 'This line is not JSON.'))
+    }
+    const { content } = parsed
+    if (!Array.isArray(content)) return this.#answer(await this.#answerWithId(content, parsed))
+    if (content.length === 0) {
+      const sentence = 'A batch must have at least one request.'
+      return this.#answer(refusal(JSONRPCErrorCode.InvalidRequest, sentence))
+    }
+    const all = await Promise.all(content.map((message) => this.#answerWithId(message, parsed)))
+    const answers = all.filter((one) => one !== undefined)
+    if (answers.length > 0) this.#answer(answers)
+  }
+
+  async #answerWithId(message: unknown, { idOf }: ParsedLine): Promise<object | undefined> {
+    const answer = await this.#answerTo(message)
+    const id = answer && isObject(message) ? idOf(message) : undefined
+    return id === undefined ? answer : { ...answer, id }
+  }
+
+  async #answerTo(message: unknown): Promise<JSONRPCResponse | undefined> {
+    if (isObject(message) && isJSONRPCResponse(message)) {
+      this.#client.receive(message)
+      return undefined
+    }
+    const fault = requestFault(message)
+    if (fault === undefined) {
+      return (await this.#server.receive(message as JSONRPCRequest)) ?? undefined
+    }
+    const id = isObject(message) && isJSONRPCID(message.id) ? message.id : null
+    return createJSONRPCErrorResponse(id, JSONRPCErrorCode.InvalidRequest, fault)
+  }
+}
+
+function refusal(code: JSONRPCErrorCode, message: string): JSONRPCResponse {
+  return createJSONRPCErrorResponse(null, code, message)
+}
+
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
+/** Why this is no request, or undefined. */
+function requestFault(message: unknown): string | undefined {
+  if (!isObject(message)) return 'A request must be an object.'
+  const { jsonrpc, method, params, id } = message
+  if (jsonrpc !== '2.0') return 'A request must have "jsonrpc":"2.0".'
+  if (typeof method !== 'string') return 'A request must have a method, which is text.'
+  if (params !== undefined && !(typeof params === 'object' && params !== null)) {
+    return 'The params of a request must be an object or a list.'
+  }
+  return id === undefined || isJSONRPCID(id)
+    ? undefined
+    : 'The id of a request must be text or a number.'
+}

@@ -1,0 +1,56 @@
+/** What programs are answered and told, as types: `answer-schemas.ts` is made from them. */
+import type {
+  contactData,
+  deviceData,
+  historyData,
+  pollData,
+  settledHomeData,
+} from '../../cli/answer-data.js'
+import type { Told } from '../../cli/feedback.js'
+import type { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
+import type { NymchatAnswer, NymchatMethod, TextData } from '../../cli/nymchat/requests.js'
+import type { certificateData } from '../../cli/show.js'
+import type { placeData } from '../../cli/show-nodes.js'
+import type { backUp } from './back-up.js'
+import type { HomeEvent } from './home-events.js'
+import type { AnswerOf, Method, placedData, progressData } from './methods.js'
+import type { settingsData } from './program-service.js'
+
+type Nothing = Readonly<Record<never, never>>
+
+/** By method. */
+export type Answers = { readonly [Name in Method]: AnswerOf<Name> } & {
+  readonly [Name in NymchatMethod]: NymchatAnswer<Name>
+} & {
+  readonly settings: Awaited<ReturnType<typeof settingsData>>
+  readonly backup: Awaited<ReturnType<typeof backUp>>
+  readonly subscribe: Nothing
+  readonly unsubscribe: Nothing
+  readonly 'nymchat.subscribe': Nothing
+}
+
+/** By method. */
+export type Notifications = {
+  readonly [Event in HomeEvent as Event['kind']]: Event['data']
+} & {
+  readonly progress: Told
+  readonly ready: Nothing
+  readonly 'nymchat.text': TextData
+}
+
+/** That are in several answers, by the names that the manual gives them. What others are in stands first. */
+export interface Objects {
+  readonly registration: ReturnType<typeof certificateData>
+  readonly node: ReturnType<typeof placeData>
+  readonly home: ReturnType<typeof settledHomeData>
+  readonly message: ReturnType<typeof placedData>
+  readonly conversation: ReturnType<typeof conversationData>
+  readonly joining: ReturnType<typeof joiningData>
+  readonly poll: ReturnType<typeof pollData>
+  readonly contact: ReturnType<typeof contactData>
+  readonly transfer: ReturnType<typeof historyData>
+  readonly file: ReturnType<typeof progressData>
+  readonly device: ReturnType<typeof deviceData>
+  readonly 'sent-message': AnswerOf<'send'>
+  readonly 'nymchat-text': TextData
+}

@@ -1,0 +1,56 @@
+/** Requests about the roles of a group, its link, and requests to join it. */
+
+import { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
+import { groupEntries } from '../../messaging/content/group-door.js'
+import { memberRights } from '../../messaging/mls/roles.js'
+import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
+import { request } from './request.js'
+
+export const entryWords = [...groupEntries, 'nobody'] as const
+const group = text
+const names = optional(texts)
+const rights = optional(listOf(oneOf(memberRights)))
+
+export const groupRoleRequests = {
+  'groups.changeRoles': request(
+    { group, promote: names, demote: names, allow: rights, restrict: rights, timeoutMs },
+    async ({ group, promote, demote, allow, restrict, ...options }, { rookery }) => {
+      const change = { promote, demote, allow, restrict }
+      return conversationData(await rookery.groups.changeRoles(group, change, options))
+    },
+  ),
+}
+
+export const groupLinkRequests = {
+  'groups.link': request({ group }, async ({ group }, { rookery }) => ({
+    link: await rookery.groups.link(group),
+  })),
+  'groups.changeLink': request(
+    { group, entry: optional(oneOf(entryWords)), isNew: optional(yesOrNo) },
+    async ({ group, entry, isNew }, { rookery }) => ({
+      link: await rookery.groups.changeLink(group, {
+        ...(entry && { entry }),
+        ...(isNew !== undefined && { isNew }),
+      }),
+    }),
+  ),
+  'groups.join': request({ link: text }, async ({ link }, { rookery }) => {
+    const joined = await rookery.groups.join(link)
+    return {
+      group: joined.group && conversationData(joined.group),
+      joining: joined.joining && joiningData(joined.joining),
+    }
+  }),
+  'groups.forgetJoining': request({ key: text }, async ({ key }, { rookery }) => {
+    await rookery.groups.forgetJoining(key)
+    return {}
+  }),
+  'groups.letIn': request({ group, name: text, timeoutMs }, async (said, { rookery }) => {
+    const { group, name, ...options } = said
+    return conversationData(await rookery.groups.letIn(group, name, options))
+  }),
+  'groups.turnAway': request({ group, name: text }, async ({ group, name }, { rookery }) => {
+    await rookery.groups.turnAway(group, name)
+    return {}
+  }),
+}

@@ -1,0 +1,101 @@
+/** Requests about names and nodes of the federation. */
+import { newestOf } from '../../../proto/members/manifest.js'
+import { nameFault } from '../../../proto/names/names.js'
+import { settledHomeData } from '../../cli/answer-data.js'
+import { certificateData, lookupData } from '../../cli/show.js'
+import { membersWithout, missingData, placeData } from '../../cli/show-nodes.js'
+import type { CallOptions } from '../../core/connect.js'
+import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
+import { ClientError } from '../../core/errors.js'
+import { assurances, normalName } from '../../core/names/lookup.js'
+import { isPassing } from '../../library/home-nodes/homes.js'
+import { answerTo, memberIndex } from '../../library/home-nodes/nodes.js'
+import type { Rookery } from '../../library/rookery.js'
+import { oneOf, optional, text, timeoutMs, yesOrNo } from './parameters.js'
+import { clientOf } from './place-changes.js'
+import { request } from './request.js'
+
+const change = { name: text, timeoutMs }
+const noHomes: readonly ReturnType<typeof settledHomeData>[] = []
+
+export const nameRequests = {
+  register: request(
+    { ...change, invitation: optional(text), login: optional(yesOrNo) },
+    async (said, { rookery }) => {
+      const { name, login = true, ...options } = said
+      if (!login) {
+        const registered = await changeName(rookery, 'register', name, options)
+        await followHomes(rookery, name)
+        return { ...registered, homes: noHomes }
+      }
+      const { certificate, changed, homes } = await rookery.register(name, options)
+      const shown = certificateData(certificate, clientOf(rookery).manifests)
+      return { ...shown, changed, homes: homes.map(settledHomeData) }
+    },
+  ),
+  inviteFriend: request({ timeoutMs }, async (options, { rookery }) => {
+    const client = clientOf(rookery)
+    const { name } = rookery
+    if (name === undefined) throw new ClientError('no-name', 'You need a name to invite a friend.')
+    rookery.traffic?.noteActivity()
+    return client.inviteFriends(name, options)
+  }),
+  rotate: request(change, ({ name, ...options }, { rookery }) =>
+    changeName(rookery, 'rotate', name, options),
+  ),
+  retire: request(change, ({ name, ...options }, { rookery }) =>
+    changeName(rookery, 'retire', name, options),
+  ),
+  lookup: request(
+    { ...change, assurance: optional(oneOf(assurances)) },
+    async ({ name, ...options }, { rookery }) => {
+      const found = await rookery.lookup(name, options)
+      const { manifests } = clientOf(rookery)
+      const { names } = newestOf(manifests).manifest.policy
+      const fault = found.status === 'absent' ? nameFault(found.name, names) : undefined
+      return { ...lookupData(found, manifests), nameFault: fault }
+    },
+  ),
+  nodes: request({ ask: optional(yesOrNo), timeoutMs }, async (said, { rookery }) => {
+    const { ask = false, ...options } = said
+    const client = clientOf(rookery)
+    rookery.traffic?.noteActivity()
+    const found = await client.nodes(options)
+    const within = Math.min(options.timeoutMs ?? timeoutMsDefault, nodeShareMsDefault)
+    const answerOf = (node: string) =>
+      answerTo(async () => (await client.ping({ ...options, timeoutMs: within, node })).roundTripMs)
+    const places = found.map(async (presence) => ({
+      presence,
+      member: memberIndex(presence.nodeKey, client.manifests),
+      answer: ask ? await answerOf(presence.mixnetAddress) : undefined,
+    }))
+    return {
+      nodes: (await Promise.all(places)).map(placeData),
+      missing: membersWithout(found, client.manifests).map(missingData),
+    }
+  }),
+}
+
+async function changeName(
+  rookery: Rookery,
+  action: 'register' | 'rotate' | 'retire',
+  name: string,
+  options: CallOptions & { readonly invitation?: string },
+) {
+  const client = clientOf(rookery)
+  rookery.traffic?.noteActivity()
+  const { certificate, changed, regained } = await client[action](name, options)
+  const back: { regained?: boolean } = regained ? { regained } : {}
+  return { ...certificateData(certificate, client.manifests), changed, ...back }
+}
+
+/** A name that speaks already knows the home nodes that it had before. */
+async function followHomes(rookery: Rookery, asked: string): Promise<void> {
+  if (rookery.name !== normalName(asked) || rookery.homes.length === 0) return
+  try {
+    await (await rookery.messenger()).syncHomes()
+  } catch (error) {
+    // The name is registered all the same, and logging in tells what is wrong.
+    if (!isPassing(error)) throw error
+  }
+}

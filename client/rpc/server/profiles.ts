@@ -1,0 +1,56 @@
+/** Display names and pictures, as programs ask for them. */
+import { equalBytes } from '../../../proto/basics/bytes.js'
+import { smallPicture } from '../../library/chats/small-picture.js'
+import type { Rookery } from '../../library/rookery.js'
+import type { Contact, OwnProfile, Profile } from '../../messaging/events.js'
+import { fileAt } from './files.js'
+
+export interface ChangeWanted {
+  readonly displayName?: string | undefined
+  /** Where it is; empty: none any more. */
+  readonly picture?: string | undefined
+}
+
+export async function changeProfile(
+  rookery: Rookery,
+  { displayName, picture: path }: ChangeWanted,
+) {
+  const picture = path === '' ? new Uint8Array() : path && (await smallPicture(fileAt(path)))
+  const before = await rookery.profiles.own()
+  const after = await rookery.profiles.set({
+    ...(displayName !== undefined && { displayName }),
+    ...(picture && { picture }),
+  })
+  const isSamePicture = equalBytes(pictureIn(before), pictureIn(after))
+  const changed = before.displayName !== after.displayName || !isSamePicture
+  return { changed, ...ownProfileData(rookery, after) }
+}
+
+function pictureIn({ picture = new Uint8Array() }: OwnProfile): Uint8Array {
+  return picture
+}
+
+export function ownProfileData({ name = '' }: Rookery, profile: OwnProfile) {
+  const { displayName } = profile
+  return { name, displayName, pictureBytes: pictureIn(profile).length }
+}
+
+export async function pictureData(rookery: Rookery, name: string) {
+  const picture = await rookery.profiles.picture(name)
+  return { name, picture: picture === undefined ? '' : Buffer.from(picture).toString('base64') }
+}
+
+/** @returns what contacts call themselves, for objects that are about them */
+export async function profileDataOf(
+  rookery: Rookery,
+): Promise<(contact: Pick<Contact, 'name'>) => Partial<Profile>> {
+  const all = new Map((await rookery.profiles.list()).map((one) => [one.name, one]))
+  return ({ name }) => {
+    const { displayName, hidden, picture } = all.get(name) ?? {}
+    return {
+      ...(displayName !== undefined && { displayName }),
+      ...(hidden !== undefined && { hidden }),
+      ...(picture !== undefined && { picture }),
+    }
+  }
+}

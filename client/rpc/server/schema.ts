@@ -1,0 +1,74 @@
+/** What `rookery serve` answers, for programs: an OpenRPC document, from the same table by which it checks requests. */
+
+import { type ExitCode, exitCodes } from '../../cli/exit-codes.js'
+import { nymchatRequests } from '../../cli/nymchat/requests.js'
+import type { Running } from '../../cli/running.js'
+import { version } from '../../library/report/version.js'
+import { failedCode } from '../connection/rpc-errors.js'
+import { answerSchemas, notificationSchemas, objectSchemas } from './answer-schemas.js'
+import {
+  activeNameParameters,
+  nymchatParameters,
+  processRequests,
+  progressParameters,
+} from './common-parameters.js'
+import { requests } from './methods.js'
+import type { Kinds } from './parameters.js'
+
+/** @returns JSON, by https://spec.open-rpc.org */
+export function serviceSchema() {
+  const common = { ...activeNameParameters, ...progressParameters }
+  const ofServer = { ...nymchatParameters, ...progressParameters }
+  const kindsOf = (table: Readonly<Record<string, { readonly kinds: Kinds }>>, more: Kinds) =>
+    Object.entries(table).map(([name, { kinds }]) => [name, { ...kinds, ...more }] as const)
+  const methods: readonly (readonly [string, Kinds])[] = [
+    ...kindsOf(requests, common),
+    ...Object.entries({
+      ...processRequests,
+      backup: { ...processRequests.backup, ...progressParameters },
+    }),
+    ...kindsOf(nymchatRequests, ofServer),
+    ['nymchat.subscribe', nymchatParameters],
+  ]
+  return {
+    openrpc: '1.3.2',
+    info: { title: 'rookery serve', version },
+    methods: methods.map(([name, kinds]) => methodSchema(name, kinds)),
+    components: { schemas: objectSchemas },
+    // OpenRPC has no word for them.
+    'x-notifications': Object.entries(notificationSchemas).map(([name, params]) => ({
+      name,
+      params,
+    })),
+  }
+}
+
+const errors = [
+  { code: -32_602, message: 'A parameter is missing, unknown or of the wrong type.' },
+  {
+    code: failedCode,
+    message: 'The request failed. `data.code` says why, and stays the same in later versions.',
+  },
+]
+
+function methodSchema(name: string, kinds: Kinds) {
+  return {
+    name,
+    paramStructure: 'by-name',
+    params: Object.entries(kinds).map(([parameter, { schema, what, isOptional = false }]) => ({
+      name: parameter,
+      description: what,
+      required: !isOptional,
+      schema,
+    })),
+    result: { name: 'result', schema: answerSchemas[name] ?? {} },
+    errors,
+  }
+}
+
+/** Opens no home. */
+export async function printSchema({ print }: Pick<Running, 'print'>): Promise<ExitCode> {
+  const schema = serviceSchema()
+  print(schema, JSON.stringify(schema, undefined, 2).split('\n'))
+  return exitCodes.ok
+}

@@ -1,0 +1,88 @@
+/** Tells programs what happens, once they have asked for that. */
+import type { MessagesOptions, Rookery, RookeryEvent } from '../../library/rookery.js'
+import type { Message } from '../../messaging/events.js'
+import type { RpcConnection } from '../connection/rpc-connection.js'
+import { homeEventOf } from './home-events.js'
+import { placedData } from './methods.js'
+
+export interface Subscriptions {
+  add(connection: RpcConnection): void
+  remove(connection: RpcConnection): void
+}
+
+/** What they hear. */
+interface ActiveName extends Pick<Rookery, 'messenger' | 'onEvent'> {
+  readonly messages: (options: MessagesOptions) => AsyncIterable<Message>
+}
+
+/**
+ * All that are subscribed hear the same. A message that came while nobody was is told to the next one. Once it has been
+ * written to one of them it counts as shown: `rookery inbox` is another way to read it.
+ */
+export function createSubscriptions(rookery: ActiveName): Subscriptions {
+  const subscribed = new Set<RpcConnection>()
+  let listening: AbortController | undefined
+
+  function tell(event: string, data: object): void {
+    for (const connection of subscribed) connection.notify(event, data)
+  }
+
+  async function tellMessages(signal: AbortSignal): Promise<void> {
+    for await (const message of rookery.messages({ notes: true, signal })) {
+      // It is not dealt with, and stays for the next one.
+      if (signal.aborted || !(await isHeard(placedData(message)))) return
+    }
+  }
+
+  /** Tells a message. @returns false: nobody has got it, and nobody is left */
+  async function isHeard(message: object): Promise<boolean> {
+    const told = new Set<RpcConnection>()
+    for (;;) {
+      const others = [...subscribed].filter((one) => !told.has(one))
+      if (others.length === 0) return false
+      for (const one of others) told.add(one)
+      try {
+        await Promise.any(others.map((one) => one.tell('message', message)))
+        return true
+      } catch {
+        // Their connections have ended.
+        for (const one of others) remove(one)
+      }
+    }
+  }
+
+  function begin(): void {
+    const ending = new AbortController()
+    listening = ending
+    const stop = rookery.onEvent((event) => void tellEvent(event))
+    ending.signal.addEventListener('abort', stop)
+    tellMessages(ending.signal).catch((error: unknown) => {
+      const sentence = error instanceof Error ? error.message : String(error)
+      tell('warning', { code: 'trouble', sentence })
+    })
+  }
+
+  async function tellEvent(event: RookeryEvent): Promise<void> {
+    // Messages come from above, each until somebody has got it.
+    const told =
+      event.kind === 'message' ? undefined : homeEventOf(event, await rookery.messenger())
+    if (told !== undefined) tell(told.kind, told.data)
+  }
+
+  function remove(connection: RpcConnection): void {
+    subscribed.delete(connection)
+    if (subscribed.size > 0) return
+    listening?.abort()
+    listening = undefined
+  }
+
+  return {
+    remove,
+    add(connection) {
+      if (subscribed.has(connection) || connection.signal.aborted) return
+      subscribed.add(connection)
+      connection.signal.addEventListener('abort', () => remove(connection))
+      if (listening === undefined) begin()
+    },
+  }
+}

@@ -1,0 +1,65 @@
+/** What one does in a chat with the whole conversation: block, mute, pin, archive, delete, and let people into a group. */
+
+import { UsageError } from '../cli/exit-codes.js'
+import type { HomeCalls } from '../cli/home-calls.js'
+import { normalName } from '../core/names/lookup.js'
+import type { Command } from './message-tools.js'
+import type { Wish } from './terminal/view.js'
+
+export const conversationHelp = `/mute, /unmute, /pin, /unpin, /archive, /delete-chat  for this conversation; /block, /unblock  a person
+/let-in NAME, /turn-away NAME  somebody who asks to join this group`
+
+/** What the user reads afterwards; `quit`: there is nothing to look at any more. */
+type Done = string | { readonly wish: Wish }
+
+/** @returns undefined: it is none of these @throws whatever stopped it */
+export function runConversationCommand(
+  { ask }: HomeCalls,
+  conversation: string,
+  { word, argument }: Command,
+): Promise<Done> | undefined {
+  const isPair = conversation.startsWith('@')
+  const named = () => {
+    if (argument !== undefined) return normalName(argument)
+    if (isPair) return conversation.slice(1)
+    throw new UsageError(`Add a name, for example: ${word} bob`)
+  }
+  const knocking = () => {
+    if (isPair) throw new UsageError(`${word} works in groups.`)
+    return { group: conversation, name: named() }
+  }
+  const commands: Readonly<Record<string, () => Promise<Done>>> = {
+    async '/block'() {
+      const { name } = await ask('contacts.block', { name: named() })
+      return `You blocked '${name}'. To undo this, type /unblock ${name}`
+    },
+    async '/unblock'() {
+      const { name } = await ask('contacts.unblock', { name: named() })
+      return `You unblocked '${name}'.`
+    },
+    '/mute': () => ask('mark', { conversation, isMuted: true }).then(() => 'Muted.'),
+    '/unmute': () => ask('mark', { conversation, isMuted: false }).then(() => 'Unmuted.'),
+    '/pin': () => ask('mark', { conversation, isPinned: true }).then(() => 'Pinned.'),
+    '/unpin': () => ask('mark', { conversation, isPinned: false }).then(() => 'Unpinned.'),
+    '/archive': () => ask('archive', { conversation }).then(() => ({ wish: 'quit' })),
+    async '/delete-chat'() {
+      if (argument !== 'yes') {
+        const leaving = isPair ? '' : ' You will leave the group.'
+        return `This deletes all messages and files of this conversation, here and on your other devices.${leaving} To confirm, type /delete-chat yes`
+      }
+      await ask('deleteConversation', { conversation })
+      return { wish: 'quit' }
+    },
+    async '/let-in'() {
+      const who = knocking()
+      await ask('groups.letIn', who)
+      return `You added ${who.name}.`
+    },
+    async '/turn-away'() {
+      const who = knocking()
+      await ask('groups.turnAway', who)
+      return `You declined the request from ${who.name}.`
+    },
+  }
+  return commands[word]?.()
+}

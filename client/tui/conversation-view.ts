@@ -1,0 +1,525 @@
+/** A conversation of a messenger, as the chat's screen sees it. */
+import { counted } from '../../proto/basics/count-with-noun.js'
+import { UsageError } from '../cli/exit-codes.js'
+import { type HomeCalls, untilDone } from '../cli/home-calls.js'
+import { halvesOf } from '../cli/messaging/contacts.js'
+import { pollWords, reactionWords, saidWords } from '../cli/messaging/message-words.js'
+import { noteText, remarkText } from '../cli/messaging/show-messages.js'
+import { lifetimeText, typedLifetimeMs } from '../cli/messaging/typed-lifetime.js'
+import { ClientError } from '../core/errors.js'
+import { normalName } from '../core/names/lookup.js'
+import { isAdminOf, isAllowedTo } from '../library/chats/roles.js'
+import { shownAtMs, titleOf } from '../library/chats/titles.js'
+import type { HomeEvent } from '../rpc/server/home-events.js'
+import type { AnswerOf } from '../rpc/server/methods.js'
+import { conversationHelp, runConversationCommand } from './conversation-tools.js'
+import {
+  actionsOf,
+  type Command,
+  type MessageTools,
+  type ToolUser,
+  toolsHelp,
+} from './message-tools.js'
+import { readTyped } from './terminal/typed.js'
+import type { About, ChatItem, ChatPort, Wish } from './terminal/view.js'
+
+export interface ConversationView {
+  readonly port: ChatPort
+  /** Something that only this screen says. */
+  notice(sentence: string): void
+  /** The same, so that it catches the eye. */
+  warn(sentence: string): void
+  close(): Promise<void>
+}
+
+const pageRows = 100
+
+const help = `Enter sends; Ctrl-J or Alt-Enter starts a new line. Scroll with PageUp, PageDown and the arrows; Esc jumps to the newest message.
+${toolsHelp}
+${conversationHelp}
+/safety  show the safety number, /accept  a changed key or a message request, /dismiss  a message request
+/lifetime 1d  messages disappear a day after they are read, for everybody; also off, 1h, 1w, 4w
+/members  list members, /contacts  list contacts, /retry  send failed messages again, /quit  or Ctrl-C: close the chat
+To send a text that starts with a slash, type two slashes.`
+
+type Message = AnswerOf<'history'>['messages'][number]
+type Conversation = AnswerOf<'groups.list'>['groups'][number]
+
+export async function openConversationView(
+  calls: HomeCalls,
+  conversation: string,
+  openTools?: (user: ToolUser) => MessageTools,
+): Promise<ConversationView> {
+  const view = new OpenView(calls, conversation, openTools)
+  await calls.follow((event) => view.hear(event))
+  await view.begin()
+  // What cannot be asked now is asked later.
+  calls.ask('checkDeliveries', { conversation }).catch(() => {})
+  calls.ask('attend', {}).catch(() => {})
+  return view
+}
+
+class OpenView implements ConversationView {
+  readonly port: ChatPort
+  readonly #calls: HomeCalls
+  readonly #conversation: string
+  readonly #conversations = new Map<string, Conversation>()
+  #homes: readonly { readonly state: string }[] = []
+  readonly #listeners = new Set<() => void>()
+  readonly #messages = new Map<string, Message>()
+  #items = new WeakMap<Message, ChatItem>()
+  #notices: readonly ChatItem[] = []
+  #noticed = 0
+  /** Signals for the messages that a notice or a picture on the screen depends on, by key. */
+  readonly #watched = new Map<string, AbortController>()
+  /** Who asks to join, and was told of. */
+  #knocking: readonly string[] = []
+  /** What the other one of two calls himself. */
+  #displayName: string | undefined
+  /** What came in other conversations: one notice for each, however much it is. */
+  readonly #elsewhere = new Map<string, { readonly notice: ChatItem; readonly texts: number }>()
+  readonly #tools: MessageTools | undefined
+  /** Undefined: something has changed since it was last looked at. */
+  #shown: readonly ChatItem[] | undefined
+  #hasOlder = true
+  /** Place of the oldest message that was read from history. */
+  #oldest = Number.MAX_SAFE_INTEGER
+  #loading: Promise<void> | undefined
+  #marking: Promise<void> = Promise.resolve()
+
+  constructor(
+    calls: HomeCalls,
+    conversation: string,
+    openTools?: (user: ToolUser) => MessageTools,
+  ) {
+    this.#calls = calls
+    this.#conversation = conversation
+    this.#tools = openTools?.({
+      messages: () => this.#inOrder(),
+      notice: (sentence, quoted) => {
+        const notice = this.notice(sentence)
+        if (quoted === undefined) return
+        this.#whenGone(quoted).addEventListener('abort', () => {
+          this.#notices = this.#notices.filter((one) => one !== notice)
+        })
+      },
+      whenGone: (key) => this.#whenGone(key),
+      warn: (sentence) => this.warn(sentence),
+      onProgress: (key) => this.#moved(key),
+    })
+    this.port = {
+      view: () => ({
+        title: this.#title(),
+        status: this.#status(),
+        items: this.#all(),
+        hasOlder: this.#hasOlder,
+      }),
+      onChange: (listener) => {
+        this.#listeners.add(listener)
+        return () => this.#listeners.delete(listener)
+      },
+      submit: (text, about) => this.#submit(text, about),
+      older: () => this.older(),
+    }
+  }
+
+  async begin(): Promise<void> {
+    await this.#current()
+    await this.older()
+    await this.#readDisplayName()
+    this.#tellKnocks()
+  }
+
+  async #readDisplayName(): Promise<void> {
+    const { contacts } = await this.#calls.ask('contacts.list', {})
+    this.#displayName = contacts.find(({ name }) => `@${name}` === this.#conversation)?.displayName
+    this.#changed()
+  }
+
+  #tellKnocks(): void {
+    const group = this.#conversations.get(this.#conversation)
+    const knocks = isAllowedTo(group, this.#calls.name, 'invite') ? (group?.knocks ?? []) : []
+    const names = knocks.filter(({ isComing }) => !isComing).map(({ name }) => name)
+    for (const name of names.filter((one) => !this.#knocking.includes(one))) {
+      this.notice(
+        `${name} wants to join with the group link. Type /let-in ${name} or /turn-away ${name}`,
+      )
+    }
+    this.#knocking = names
+  }
+
+  /** As it stands now; undefined: nothing was said in it yet. */
+  async #current(): Promise<Conversation | undefined> {
+    const { conversations } = await this.#calls.ask('conversations', {})
+    for (const one of conversations) this.#conversations.set(one.key, one)
+    return this.#conversations.get(this.#conversation)
+  }
+
+  older(): Promise<void> {
+    this.#loading ??= this.#older().finally(() => {
+      this.#loading = undefined
+    })
+    return this.#loading
+  }
+
+  async #older(): Promise<void> {
+    const wanted = { conversation: this.#conversation, before: this.#oldest, limit: pageRows }
+    const { messages: page } = await this.#calls.ask('history', wanted)
+    this.#oldest = page[0]?.place ?? this.#oldest
+    for (const message of page) {
+      // What came in the meantime is newer than what was read.
+      if (!this.#messages.has(message.key)) this.#messages.set(message.key, message)
+    }
+    this.#hasOlder = page.length === pageRows
+    this.#mark(page)
+    this.#changed()
+  }
+
+  warn(sentence: string): void {
+    this.notice(sentence, { isAlarming: true })
+  }
+
+  notice(sentence: string, { isAlarming = false } = {}): ChatItem {
+    this.#noticed += 1
+    const notice: ChatItem = {
+      key: `notice ${this.#noticed}`,
+      kind: 'notice',
+      isOwn: false,
+      sender: '',
+      text: sentence,
+      atMs: Math.max(Date.now(), this.#lastMs()),
+      isAlarming,
+    }
+    this.#notices = [...this.#notices, notice]
+    this.#changed()
+    return notice
+  }
+
+  async close(): Promise<void> {
+    await this.#tools?.close()
+    await untilDone(this.#marking)
+  }
+
+  #inOrder(): readonly Message[] {
+    return [...this.#messages.values()].sort((a, b) => a.place - b.place)
+  }
+
+  #whenGone(key: string): AbortSignal {
+    const watch = this.#watched.get(key) ?? new AbortController()
+    this.#watched.set(key, watch)
+    return watch.signal
+  }
+
+  /** Takes whatever shows the content of a message off the screen. */
+  #dropContent(key: string): void {
+    this.#watched.get(key)?.abort()
+    this.#watched.delete(key)
+  }
+
+  /** Its file has. */
+  #moved(key: string): void {
+    const message = this.#messages.get(key)
+    if (message === undefined) return
+    this.#items.delete(message)
+    this.#changed()
+  }
+
+  hear({ kind, data }: HomeEvent): void {
+    if (kind === 'home-state') this.#homes = data.homes
+    if (kind === 'group-changed') {
+      this.#conversations.set(data.key, data)
+      // The actions that a message offers depend on our role.
+      if (data.key === this.#conversation) this.#items = new WeakMap()
+      this.#tellKnocks()
+    }
+    // Otherwise the title stays as it is.
+    if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
+    if (kind === 'file-progress') this.#tools?.hear(data)
+    if (kind === 'message-removed') {
+      this.#dropContent(data.key)
+      this.#messages.delete(data.key)
+      this.#changed()
+    }
+    if (kind === 'conversation-deleted' && data.conversation === this.#conversation) {
+      for (const key of this.#watched.keys()) this.#dropContent(key)
+      this.#messages.clear()
+      this.#changed()
+    }
+    if (kind === 'home-state' || kind === 'group-changed') this.#changed()
+    if (kind === 'message' || kind === 'state-change' || kind === 'message-changed') {
+      this.#take(kind, data)
+    }
+  }
+
+  #take(kind: 'message' | 'state-change' | 'message-changed', message: Message): void {
+    if (message.conversation !== this.#conversation) {
+      if (kind === 'message') this.#tellOf(message)
+      return
+    }
+    if (message.note === 'deleted') this.#dropContent(message.key)
+    // Further up, the next page brings it as it is then.
+    const isInSight = this.#messages.has(message.key) || message.place > this.#oldest
+    if (kind !== 'message' && !isInSight) return
+    this.#messages.set(message.key, message)
+    if (kind === 'message') this.#mark([message])
+    this.#changed()
+  }
+
+  /** Of a text in another conversation. */
+  #tellOf({ kind, direction, conversation, sender }: Message): void {
+    if (kind !== 'text' || direction !== 'in') return
+    const group = this.#conversations.get(conversation)
+    if (group?.isMuted) return
+    const before = this.#elsewhere.get(conversation)
+    this.#notices = this.#notices.filter((one) => one !== before?.notice)
+    const texts = (before?.texts ?? 0) + 1
+    const isPair = group === undefined || group.kind === 'pair'
+    const [one, several] = isPair
+      ? [`${sender} sent you a message.`, `${sender} sent you ${texts} messages.`]
+      : [`${sender} wrote in ${titleOf(group)}.`, `${texts} new messages in ${titleOf(group)}.`]
+    const sentence = texts === 1 ? one : several
+    this.#elsewhere.set(conversation, { notice: this.notice(sentence), texts })
+  }
+
+  /** What is on the screen is not new any more. */
+  #mark(messages: readonly Message[]): void {
+    const keys = messages.filter(({ direction }) => direction === 'in').map(({ key }) => key)
+    if (keys.length === 0) return
+    this.#marking = this.#marking.then(
+      async () => void (await this.#calls.ask('markRead', { keys })),
+    )
+    // Told by `close`.
+    this.#marking.catch(() => {})
+  }
+
+  #changed(): void {
+    this.#shown = undefined
+    for (const listener of this.#listeners) listener()
+  }
+
+  #all(): readonly ChatItem[] {
+    if (this.#shown !== undefined) return this.#shown
+    const isAdmin = isAdminOf(this.#conversations.get(this.#conversation), this.#calls.name)
+    const items = this.#inOrder().map((message) => {
+      const item =
+        this.#items.get(message) ??
+        itemOf(message, this.#tools?.progressOf(message.key), { isAdmin })
+      this.#items.set(message, item)
+      return item
+    })
+    // Messages stay in their order, whatever they are dated, and notices come after what was there.
+    let lastMs = 0
+    const ordered = items.map((item) => {
+      lastMs = Math.max(lastMs, item.atMs)
+      return { item, orderMs: lastMs }
+    })
+    const notices = this.#notices.map((item) => ({ item, orderMs: item.atMs }))
+    const all = [...ordered, ...notices].sort((a, b) => a.orderMs - b.orderMs)
+    this.#shown = all.map(({ item }) => item)
+    return this.#shown
+  }
+
+  /** Of what is there, the latest date. */
+  #lastMs(): number {
+    return this.#all().reduce((last, { atMs }) => Math.max(last, atMs), 0)
+  }
+
+  #title(): string {
+    const conversation = this.#conversations.get(this.#conversation)
+    const called = this.#displayName === undefined ? '' : ` (${this.#displayName})`
+    if (conversation === undefined) return this.#conversation.slice(1) + called
+    const { kind, members, standing, isAwaited, lifetimeMs } = conversation
+    const standings = {
+      open: '',
+      request: ' (message request: /accept, /dismiss or /block)',
+      left: ' (you left)',
+      removed: isAwaited ? ' (this device is not in it yet)' : ' (you were removed)',
+    }
+    const who = kind === 'pair' ? called : ` (${members.join(', ')})`
+    const ends = lifetimeMs > 0 ? ` (messages disappear after ${lifetimeText(lifetimeMs)})` : ''
+    return titleOf(conversation) + who + standings[standing] + ends
+  }
+
+  #status(): string {
+    if (!this.#calls.isOnline) return 'offline: messages will be sent later'
+    const homes = this.#homes
+    const live = homes.filter(({ state }) => state === 'live').length
+    if (live === homes.length) return 'online'
+    if (live > 0) return `online at ${live} of ${homes.length} home nodes`
+    return homes.some(({ state }) => state === 'connecting') ? 'connecting' : 'no home node answers'
+  }
+
+  async #submit(typed: string, about: About = {}): Promise<Wish> {
+    if (about.edited !== undefined) {
+      await this.#tools?.edit(about.edited, typed.trimEnd())
+      return 'stay'
+    }
+    const read = readTyped(typed)
+    if (read.kind === 'command') return this.#tools?.run(read, about) ?? this.#command(read)
+    const { text } = read
+    const { ask } = this.#calls
+    const key = this.#conversation
+    if (key.startsWith('@')) await ask('send', { to: key.slice(1), text, wait: 'written' })
+    else await ask('groups.send', { group: key, text, wait: 'written' })
+    return 'stay'
+  }
+
+  async #command(command: Command): Promise<Wish> {
+    const done = await runConversationCommand(this.#calls, this.#conversation, command)
+    if (typeof done === 'object') return done.wish
+    if (done !== undefined) {
+      this.notice(done)
+      return 'stay'
+    }
+    const { word, argument } = command
+    switch (word) {
+      case '/help':
+        this.notice(help)
+        return 'stay'
+      case '/quit':
+        return 'quit'
+      case '/safety':
+        await this.#safety(this.#peer(argument))
+        return 'stay'
+      case '/accept':
+        await this.#accept(argument)
+        return 'stay'
+      case '/dismiss':
+        return this.#dismiss()
+      case '/contacts':
+        await this.#contacts()
+        return 'stay'
+      case '/members':
+        await this.#members()
+        return 'stay'
+      case '/lifetime':
+        await this.#setLifetime(argument)
+        return 'stay'
+      case '/retry':
+        await this.#retry()
+        return 'stay'
+      default:
+        throw new UsageError(
+          `Unknown command: ${word}. See /help. To send a text that starts with a slash, type //.`,
+        )
+    }
+  }
+
+  /** @throws UsageError in a group, when none is named */
+  #peer(argument: string | undefined): string {
+    if (argument !== undefined) return normalName(argument)
+    if (this.#conversation.startsWith('@')) return this.#conversation.slice(1)
+    throw new UsageError('Add a name, for example: /safety bob')
+  }
+
+  async #safety(name: string): Promise<void> {
+    const { safetyNumber } = await this.#calls.ask('contacts.show', { name })
+    const sentence = `Compare this number with '${name}' in person or in a call. It must be the same for both of you.`
+    this.notice([sentence, ...halvesOf(safetyNumber)].join('\n'))
+  }
+
+  async #accept(argument: string | undefined): Promise<void> {
+    const { ask } = this.#calls
+    if (argument === undefined && (await this.#isRequest())) {
+      await this.#answerStranger('accept')
+      this.notice('Message request accepted.')
+      return
+    }
+    const name = this.#peer(argument)
+    const { contacts } = await ask('contacts.list', {})
+    const contact = contacts.find((one) => one.name === name)
+    if (contact?.state !== 'changed') {
+      this.notice(`There is nothing to accept from '${name}'.`)
+      return
+    }
+    await ask('contacts.accept', { name })
+    this.notice(`You now trust the new key of '${name}'.`)
+  }
+
+  async #dismiss(): Promise<'quit'> {
+    if (!(await this.#isRequest())) {
+      throw new UsageError('This is not a message request. To close the chat, type /quit.')
+    }
+    await this.#answerStranger('dismiss')
+    return 'quit'
+  }
+
+  async #isRequest(): Promise<boolean> {
+    return (await this.#current())?.standing === 'request'
+  }
+
+  async #answerStranger(answer: 'accept' | 'dismiss'): Promise<void> {
+    const key = this.#conversation
+    if (key.startsWith('@')) await this.#calls.ask(`contacts.${answer}`, { name: key.slice(1) })
+    else await this.#calls.ask(`groups.${answer}`, { group: key })
+  }
+
+  async #contacts(): Promise<void> {
+    const { contacts } = await this.#calls.ask('contacts.list', {})
+    const names = contacts.map(({ name, state }) => {
+      return state === 'changed' ? `${name} (key changed)` : name
+    })
+    this.notice(names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`)
+  }
+
+  async #members(): Promise<void> {
+    const { members = [], creator = '', roles } = (await this.#current()) ?? {}
+    const admins = roles === undefined ? '' : ` Admins: ${roles.admins.join(', ')}.`
+    this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`)
+  }
+
+  /** The conversation shows what has changed. */
+  async #setLifetime(argument = ''): Promise<void> {
+    const lifetimeMs = typedLifetimeMs(argument)
+    await this.#calls.ask('setLifetime', { conversation: this.#conversation, lifetimeMs })
+    if (lifetimeMs > 0) {
+      this.notice('Messages do not disappear for people with an older version of Rookery.')
+    }
+  }
+
+  async #retry(): Promise<void> {
+    const failed = [...this.#messages.values()].filter(
+      ({ state }) => state === 'failed' || state === 'expired',
+    )
+    const files = (await this.#tools?.retryFiles()) ?? 0
+    if (failed.length + files === 0)
+      throw new ClientError('invalid-input', 'There are no failed messages.')
+    for (const { key } of failed) await this.#calls.ask('retry', { key })
+    this.notice(`Sending ${counted(failed.length + files, 'message')} again.`)
+  }
+}
+
+/** @param progress of its file; undefined: that does not move */
+function itemOf(
+  message: Message,
+  progress: string | undefined,
+  role: { readonly isAdmin: boolean },
+): ChatItem {
+  const { key, kind, direction, sender, note, state, isDoubtful, upload, reactions } = message
+  const said = kind === 'note' ? noteText(message) : saidWords(message)
+  const moving = progress && `file: ${progress}`
+  const remarks = [
+    moving,
+    remarkText(moving === undefined ? message : { ...message, upload: undefined }),
+    reactionWords(reactions),
+    pollWords(message),
+  ]
+  const shownState = remarks.filter(Boolean).join('  ')
+  const hasFailed = state === 'failed' || state === 'expired' || upload?.state === 'failed'
+  return {
+    key,
+    kind,
+    sender,
+    text: said,
+    isOwn: direction === 'out',
+    atMs: shownAtMs({ place: message.place, arrivedAtMs: Date.parse(message.arrivedAt) }),
+    ...(shownState !== '' && { state: shownState }),
+    ...(kind === 'text' && { actions: actionsOf(message, role) }),
+    isAlarming:
+      isDoubtful ||
+      message.isAfterRemoval === true ||
+      hasFailed ||
+      note === 'key-changed' ||
+      note === 'messages-lost',
+  }
+}

@@ -1,0 +1,63 @@
+/** A chat on a real terminal: its other screen, keys one by one, and everything as it was afterwards. */
+import type { Screen } from '../../cli/terminal.js'
+import { readKeyboard } from './keyboard.js'
+import { enterScreen, leaveScreen } from './other-screen.js'
+import { createPainter } from './painter.js'
+import { showPicture } from './picture-screen.js'
+import { type ScreenProps, showChat } from './screen.js'
+
+export interface OpenChatOptions
+  extends Screen,
+    Pick<ScreenProps, 'port' | 'firstText' | 'sentenceOf' | 'signal'> {
+  /** Reports that the user is pressing keys. A failure is ignored: an older process that holds the home lacks the request. */
+  readonly noteActivity: () => Promise<unknown>
+}
+
+/** Keys are reported at most this often, since each report may be a request to another process. */
+const activityMs = 1_000
+
+/** @returns what was still in the editor */
+export async function openChat(options: OpenChatOptions): Promise<string> {
+  const { input, output, colourDepth, signal, port, sentenceOf, firstText } = options
+  const terminal = {
+    size: () => ({ columns: output.columns || 80, rows: output.rows || 24 }),
+    onResize(listener: () => void) {
+      output.on('resize', listener)
+      return () => output.off('resize', listener)
+    },
+  }
+  let activeAtMs = Number.NEGATIVE_INFINITY
+  const onKeypress = (): void => {
+    if (performance.now() - activeAtMs < activityMs) return
+    activeAtMs = performance.now()
+    options.noteActivity().catch(() => {})
+  }
+  output.write(enterScreen)
+  input.setRawMode(true)
+  try {
+    return await new Promise<string>((resolve, reject) => {
+      const onEnd = (text: string, bug?: unknown) => {
+        if (bug === undefined) resolve(text)
+        else reject(bug)
+      }
+      showChat({
+        port,
+        terminal,
+        sentenceOf,
+        signal,
+        onEnd,
+        showPicture: (picture, gone) => showPicture({ input, output }, picture, gone),
+        keyboard: readKeyboard(input),
+        painter: createPainter((text) => output.write(text), colourDepth),
+        ...(firstText !== undefined && { firstText }),
+      })
+      input.on('keypress', onKeypress)
+      input.resume()
+    })
+  } finally {
+    input.off('keypress', onKeypress)
+    input.setRawMode(false)
+    input.pause()
+    output.write(leaveScreen)
+  }
+}

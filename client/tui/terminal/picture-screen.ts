@@ -1,0 +1,112 @@
+/**
+ * Shows a picture on the whole terminal, by the protocols of iTerm2 and Kitty. Which one a terminal knows is asked when somebody
+ * wants to see one, by questions that every terminal answers or leaves out; the screen is drawn anew afterwards.
+ */
+import { base64 } from '@scure/base'
+import type { Screen } from '../../cli/terminal.js'
+import { ClientError } from '../../core/errors.js'
+import { mediaTypeOf } from '../../messaging/files/media-type.js'
+import { pictureSize } from '../../platform/files/picture-size.js'
+
+const esc = '\u001b'
+/** XTVERSION: what it is called. DA1: every terminal answers that, and answers in turn. */
+const questions = `${esc}[>0q${esc}[c`
+const lastAnswer = new RegExp(`${esc}\\[\\?[\\d;]*c`)
+const answerMsMax = 2_000
+
+type Protocol = 'iterm2' | 'kitty'
+
+/** Several know both; that of iTerm2 takes pictures of more kinds. */
+const protocols: readonly (readonly [terminal: RegExp, protocol: Protocol])[] = [
+  [/>\|(?:iTerm2|WezTerm|Konsole|mintty)/i, 'iterm2'],
+  [/>\|(?:kitty|ghostty)/i, 'kitty'],
+]
+
+/** What one write to Kitty's protocol may hold. */
+const kittyChunk = 4_096
+
+type Ends = Pick<Screen, 'input' | 'output'>
+
+/** Resolves when a key was pressed, or `gone` fires. @throws ClientError `refused`: this terminal cannot show it */
+export async function showPicture(
+  { input, output }: Ends,
+  content: Uint8Array,
+  gone?: AbortSignal,
+): Promise<void> {
+  const answer = heard(input, (all) => lastAnswer.test(all), { timeoutMs: answerMsMax })
+  output.write(questions)
+  const said = await answer
+  if (gone?.aborted) return
+  const protocol = protocols.find(([terminal]) => terminal.test(said))?.[1]
+  if (protocol === undefined) {
+    throw new ClientError('refused', 'This terminal cannot show pictures. Save it with /save.')
+  }
+  if (protocol === 'kitty' && mediaTypeOf(content) !== 'image/png') {
+    throw new ClientError(
+      'refused',
+      'This terminal can only show PNG pictures. Save it with /save.',
+    )
+  }
+  const size = { columns: output.columns || 80, rows: Math.max(1, (output.rows || 24) - 2) }
+  const key = heard(input, (all) => all !== '', { signal: gone })
+  output.write(`${esc}[2J${esc}[H${drawing[protocol](content, size)}`)
+  output.write(`${esc}[${size.rows + 2};1HPress any key to go back.`)
+  await key
+  // Kitty keeps pictures apart from the text that it clears.
+  if (protocol === 'kitty') output.write(`${esc}_Ga=d,q=2${esc}\\`)
+}
+
+interface Size {
+  readonly columns: number
+  readonly rows: number
+}
+
+const drawing: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => string>> = {
+  iterm2(content, { columns, rows }) {
+    const facts = `inline=1;size=${content.length};width=${columns};height=${rows};preserveAspectRatio=1`
+    return `${esc}]1337;File=${facts}:${base64.encode(content)}\u0007`
+  },
+  kitty(content, size) {
+    const data = base64.encode(content)
+    const chunks = Array.from({ length: Math.ceil(data.length / kittyChunk) }, (_, i) =>
+      data.slice(i * kittyChunk, (i + 1) * kittyChunk),
+    )
+    return chunks
+      .map((chunk, i) => {
+        const isLast = i === chunks.length - 1
+        const facts = i === 0 ? `a=T,f=100,q=2,${fitting(content, size)},` : ''
+        return `${esc}_G${facts}m=${isLast ? 0 : 1};${chunk}${esc}\\`
+      })
+      .join('')
+  },
+}
+
+/** A cell is about twice as high as it is wide; the other side follows. */
+function fitting(png: Uint8Array, { columns, rows }: Size): string {
+  const { width, height } = pictureSize(png) ?? { width: 1, height: 1 }
+  return width * rows * 2 > height * columns ? `c=${columns}` : `r=${rows}`
+}
+
+/** Reads terminal input until it is complete, the timeout passes, or the signal aborts. */
+function heard(
+  input: Ends['input'],
+  isEnough: (all: string) => boolean,
+  { timeoutMs, signal }: { readonly timeoutMs?: number; readonly signal?: AbortSignal | undefined },
+): Promise<string> {
+  return new Promise((resolve) => {
+    let all = ''
+    const end = () => {
+      clearTimeout(timer)
+      input.off('data', onData)
+      signal?.removeEventListener('abort', end)
+      resolve(all)
+    }
+    const onData = (chunk: Buffer | string) => {
+      all += chunk.toString()
+      if (isEnough(all)) end()
+    }
+    const timer = timeoutMs === undefined ? undefined : setTimeout(end, timeoutMs)
+    input.on('data', onData)
+    signal?.addEventListener('abort', end)
+  })
+}

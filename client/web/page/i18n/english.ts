@@ -1,0 +1,691 @@
+import type { NameFault, NameGrammar } from '../../../../proto/names/names.js'
+import type { WordsFault } from '../../../library/devices/owner-words.js'
+import type { HistoryTrouble } from '../../../messaging/events.js'
+import {
+  type UndeliveredReason,
+  undeliveredReasons,
+} from '../../../messaging/mail/undelivered-reasons.js'
+import type { KeyChange } from '../../../messaging/store/message-store.js'
+import type { Reminder } from '../account/safe-keeping.js'
+import type { Sentences } from './library-sentences.js'
+
+/** A name, or undefined for the reader. */
+export type Who = string | undefined
+
+const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
+
+/** Names have no quotes on this page. */
+const undelivered = Object.entries(undeliveredReasons).map(([code, say]) => {
+  return [code, (name: string) => say(name).replace(`'${name}'`, name)]
+})
+
+/**
+ * What the page says. `german.ts` has the same in German: a further language is one more such file, and a line in `words.ts`.
+ * Parts that few people open have their words in the other files here, in all languages.
+ */
+export const english = {
+  about: 'Private, end-to-end encrypted chats. A mixnet also hides who talks to whom.',
+  close: 'Close',
+  opening: 'Loading …',
+  elsewhere: {
+    title: 'Rookery is open in another tab',
+    text: 'You can use it in one tab at a time.',
+    here: 'Use here',
+  },
+  broken: {
+    title: 'Something went wrong',
+    again: 'Try again',
+    server: 'The server is not responding. Check your connection.',
+    status: (status: number) => `The server answered with error ${status}. Try again later.`,
+    insecure: 'Rookery needs a secure connection. Open this page with https:// in its address.',
+  },
+  uninvited: {
+    title: 'Welcome to Rookery',
+    text: 'Paste the invite from your community. It starts with rookery:',
+    invite: 'Invite',
+    join: 'Continue',
+    wrong: 'This is not a complete invite. Copy all of it, and paste it again.',
+  },
+  locked: {
+    title: 'Your messages are locked',
+    passphrase: 'Passphrase',
+    open: 'Unlock',
+    wrong: 'Wrong passphrase.',
+    forgot: 'Forgot passphrase?',
+    forgotText:
+      'No one can recover it. You can delete your data in this browser and start again. Then restore a backup, or use your 24 words to get your name back.',
+    anew: 'Delete and start again',
+  },
+  locking: {
+    title: 'Locking your messages …',
+    text: 'This takes a few seconds, or longer if you have many messages.',
+  },
+  lost: {
+    title: (name: string) => `Your browser deleted ${name}’s data`,
+    text: 'This happens when storage runs out, or when someone clears the browser’s data. The name is still yours. A backup brings everything back. Your 24 words bring back just the name.',
+    words: 'Use my 24 words',
+    anew: 'Start over with another name',
+  },
+
+  begin: {
+    title: 'Choose your name',
+    text: 'People find you by this name. No phone number or email address needed.',
+    name: 'Name',
+    looking: 'Checking …',
+    free: (name: string) => `${name} is available.`,
+    taken: (name: string) => `${name} is taken.`,
+    unknown: 'Could not check whether this name is available.',
+    register: 'Claim this name',
+    dataCost: {
+      balanced: 'Chatting uses up to 1.2 MB a minute. You can lower this in the settings.',
+      'save-data': 'Chatting uses about 1 MB an hour.',
+      maximum: 'Chatting uses about 850 MB an hour. You can lower this in the settings.',
+    },
+    invitation: {
+      cut: 'This invitation link is incomplete. Ask for the whole link.',
+      foreign: 'This invitation is for another community.',
+    },
+    others: 'Already have a name?',
+    gone: 'Some browsers delete a page’s data. Safari does this after a week without a visit. Your name is still yours, and you can get it back here.',
+  },
+  /** Why something can be no name. */
+  nameFault(fault: NameFault, { separators }: NameGrammar): string {
+    const inner = [...separators].join(' ').replace(/ (?=\S+$)/, ' or ')
+    switch (fault.kind) {
+      case 'short':
+        return `Use at least ${fault.limit} characters.`
+      case 'long':
+        return `Use at most ${fault.limit} characters. This name has ${fault.length}.`
+      case 'character': {
+        const allowed = `Use a to z${inner ? `, digits, and ${inner} between them` : ' and digits'}.`
+        if (fault.character.trim() === '') return `Names cannot contain spaces. ${allowed}`
+        return `Names cannot contain “${fault.character}”. ${allowed}`
+      }
+      case 'begin':
+        return `Names cannot start with “${fault.character}”.`
+      case 'end':
+        return `Names cannot end with “${fault.character}”.`
+      case 'pair':
+        return `Use only one ${inner} in a row.`
+    }
+  },
+  registering: {
+    title: (name: string) => `Claiming ${name} …`,
+    connecting: 'Connecting to the mixnet',
+    working: 'Solving a small puzzle that keeps bots out',
+    sending: 'Sending your request',
+    deciding: 'Waiting for the nodes to agree',
+    homes: 'Setting up your mailbox',
+  },
+
+  welcome: {
+    title: (name: string) => `${name} is yours`,
+    text: 'Share your link: anyone who opens it can message you.',
+  },
+
+  reach: {
+    connecting: 'Connecting …',
+    online: 'Online',
+    offline: 'Offline. Your messages will be sent later.',
+    /** Before there is a name. */
+    offlineFirst: 'Offline. Check your connection.',
+    retry: 'Try now',
+  },
+
+  chats: {
+    title: 'Chats',
+    none: 'No chats yet. Start a new chat, or share your link.',
+    requests: 'Message requests',
+    begin: 'New chat',
+    search: 'Search',
+    you: 'You',
+    unread: (count: number) => (count === 1 ? '1 new message' : `${count} new messages`),
+    back: 'Back to chats',
+    pick: 'Choose a chat, or start a new one.',
+    draft: 'Draft:',
+    secretVote: 'Secret vote',
+    knocks: (name: string) => `${name} wants to join`,
+    menu: (title: string) => `Options for ${title}`,
+    pin: 'Pin',
+    unpin: 'Unpin',
+    pinned: 'Pinned',
+    mute: 'Mute',
+    unmute: 'Unmute',
+    muted: 'Muted',
+    archive: 'Archive',
+    unarchive: 'Unarchive',
+    archived: 'Archived',
+    delete: 'Delete chat',
+    marksText:
+      'Muted chats send no notifications. Archived chats come back when a new message arrives, unless they are muted. This applies to this device only.',
+  },
+  deleting: {
+    title: (name: string) => `Delete the chat with ${name}?`,
+    groupTitle: (title: string) => `Delete the group “${title}”?`,
+    leaving: 'You will leave the group.',
+    text: 'All its messages and files will be deleted, here and on your other devices. Messages that are still waiting will not be sent. This cannot be undone.',
+    later: (name: string) =>
+      `${name} will still have the messages. If ${name} messages you again, a new chat starts.`,
+    groupLater: 'The other members will still have the messages.',
+  },
+  lifetime: {
+    title: 'Disappearing messages',
+    text: 'New messages in this chat will disappear for everyone this long after they are read.',
+    off: 'Off',
+    kept: 'People can copy a message before it disappears. Older versions of Rookery keep all messages.',
+  },
+  search: {
+    title: (count: number) => (count === 1 ? '1 message found' : `${count} messages found`),
+    none: 'No messages found.',
+    running: 'Searching …',
+    more: 'There may be more. Try adding a word.',
+  },
+
+  start: {
+    title: 'New chat',
+    name: 'Name or link',
+    open: 'Start chat',
+    group: 'New group',
+    nobody: (name: string) => `No one has the name ${name}.`,
+    noGroup: 'You are not in this group. Ask a member to add you.',
+    elsewhere: 'This link belongs to another community. Open it in a new tab.',
+    link: 'Your link',
+    copy: 'Copy',
+    copied: 'Copied',
+  },
+
+  talk: {
+    log: (title: string) => `Messages with ${title}`,
+    write: (title: string) => `Message to ${title}`,
+    send: 'Send',
+    emoji: 'Emoji',
+    earlier: 'Earlier messages',
+    newest: 'Newest messages',
+    news: (count: number) => (count === 1 ? '1 new message' : `${count} new messages`),
+    begun: (name: string) => `This is the beginning of your chat with ${name}.`,
+    begunGroup: 'You cannot see messages from before you joined.',
+    more: 'Show more',
+    less: 'Show less',
+    reply: 'Reply',
+    replying: (who: Who) => (who === undefined ? 'Replying to yourself' : `Replying to ${who}`),
+    noReply: 'Cancel reply',
+    copy: 'Copy',
+    react: 'React',
+    reactions: 'Reactions',
+    otherEmoji: 'More emoji',
+    /** What one can do with a message. */
+    tools: 'Message options',
+    moreTools: 'More',
+    saving: 'Saving …',
+    again: 'Send again',
+    edit: 'Edit',
+    editing: 'Edit message',
+    stopEditing: 'Cancel editing',
+    save: 'Save',
+    unsavedEdit: 'You have unsaved changes to a message.',
+    goOnEditing: 'Continue',
+    discardEdit: 'Discard',
+    edited: 'edited',
+    earlierTexts: 'Edit history',
+    noEarlierTexts: 'Earlier versions are not on this device.',
+    delete: 'Delete',
+    deleteTitle: 'Delete for everyone?',
+    deleteText:
+      'The chat will show that you deleted a message. Others may have read or saved it already, and older versions of Rookery still show it.',
+    deleteAsAdminText: (name: string) =>
+      `The chat will show that you deleted a message from ${name}. Others may have read or saved it already, and older versions of Rookery still show it.`,
+    deleteForAll: 'Delete for everyone',
+    cancel: 'Cancel',
+    left: 'You left this group.',
+    removed: 'You are no longer in this group.',
+    awaited:
+      'This device is not in this group yet. It joins as soon as a member’s device has added it.',
+    successor: 'This group was replaced by a new one.',
+    toSuccessor: 'Open the new group',
+    tooLong: (length: number, most: number) =>
+      `Too long: ${length} characters, the limit is ${most}. Send it in parts.`,
+    doubtful: 'This may be from someone else: the sender’s key had changed.',
+    afterRemoval: 'This came from a device that had just been removed.',
+  },
+  files: {
+    attach: 'Attach',
+    drop: 'Drop here to send',
+    sendPicture: 'Send a picture',
+    sendFile: 'Send a file',
+    words: 'Add a message',
+    original: (size: string) => `Send the original, ${size}`,
+    originalText: 'Full quality. Location, time and camera details are removed.',
+    mayTell:
+      'This picture may reveal where it was taken, and that could not be removed. Save a copy as JPEG and send that.',
+    tooLarge: (size: string, most: string) => `Too large: ${size}, the limit is ${most}.`,
+    unreadable: 'Could not read this file. To send a folder, put it into a ZIP file.',
+    noRoom: 'Not enough space on this device. Free up some space first.',
+    picture: 'Picture',
+    /** One that has no name. */
+    other: 'File',
+    open: 'Open the picture',
+    load: (size: string) => `Download the picture, ${size}`,
+    waiting: 'Waiting',
+    stopLoading: 'Stop downloading',
+    stopSending: 'Stop sending',
+    save: 'Save',
+    record: 'Record a voice message',
+    voice: 'Voice message',
+    stop: 'Stop',
+    play: 'Play',
+    pause: 'Pause',
+    position: 'Position',
+    sendVoice: 'Send the voice message',
+    deleteVoice: 'Delete the recording',
+    noMicrophone: 'Could not use the microphone. Allow it in your browser.',
+    discard: 'Discard',
+  },
+  states: {
+    waiting: 'Not sent yet',
+    sent: 'On its way',
+    queued: 'On its way: a node is delivering it',
+    stored: 'In the mailbox',
+    held: 'Not accepted yet',
+    delivered: 'Delivered',
+    expired: 'Delivery not confirmed',
+    failed: 'Failed',
+  },
+  /** Behind some of them: why. */
+  undelivered: Object.fromEntries(undelivered) as Readonly<
+    Record<UndeliveredReason, (name: string) => string>
+  >,
+  deliveredTo: (arrived: number, all: number) => `Delivered to ${arrived} of ${all}`,
+  /** Of states that depend on somebody. */
+  heldBy: (name: string) => `${name} has not accepted your message request yet`,
+  heldLater: (name: string) =>
+    `${name} has not accepted your message request yet. Your message will be delivered once ${name} accepts.`,
+  toldByNode: (name: string) => `Delivered, according to ${name}’s home node`,
+
+  request: {
+    text: (name: string) => `${name} wants to message you. ${name} is not in your contacts.`,
+    group: (name: string) => `${name} added you to this group. ${name} is not in your contacts.`,
+    lookAlike: (name: string, known: string) =>
+      `${name} is not your contact ${known}. The names look alike.`,
+    toKnown: (known: string) => `Message ${known}`,
+    accept: 'Accept',
+    dismiss: 'Delete',
+    dismissText: (name: string) =>
+      `This deletes the chat. If ${name} messages you again, you will get a new request.`,
+    declineText: 'You leave the group, and its messages are deleted.',
+    block: 'Block',
+    blockText: (name: string) => `You will no longer see messages from ${name}.`,
+    blockInviterText: (name: string) =>
+      `You leave the group, ${name} cannot add you to others, and you will not see messages from ${name}.`,
+  },
+  blocked: {
+    title: 'Blocked people',
+    none: 'You have not blocked anyone. To block someone, open the chat and select the name at the top.',
+    text: (name: string) => `You blocked ${name}. Unblock ${name} to see new messages.`,
+    cardText: (name: string) =>
+      `You will no longer see messages from ${name}, and ${name} cannot add you to groups. Nothing changes in groups that you share. ${name} will not be notified.`,
+    block: (name: string) => `Block ${name}`,
+    unblock: 'Unblock',
+    unblockOne: (name: string) => `Unblock ${name}`,
+    mark: 'Blocked',
+  },
+  changed: {
+    text: (name: string) =>
+      `${name}’s key has changed. Either ${name} has a new one, or someone else has taken the name. Compare safety numbers before you send a message.`,
+    /** After the reason. */
+    before: 'Compare safety numbers before you send a message.',
+    compare: 'Compare',
+    accept: 'Trust the new key',
+  },
+  /** Why a key has changed, as far as that can be known. */
+  keyChanges: {
+    rotated: 'The old key confirmed the new one. This is usually harmless.',
+    'devices-dropped':
+      'The old key confirmed the new one, and devices were removed. People do this after losing a device, but a thief could do it too.',
+    'claimed-again': 'The name was given up and claimed again, perhaps by someone else.',
+  } as Readonly<Record<KeyChange, string>>,
+
+  notes: {
+    /** The reader, as one to whom something was done, and after `with`. */
+    you: 'you',
+    youAfterWith: 'you',
+    created: (who: Who) => `${who ?? 'You'} started this chat.`,
+    createdGroup: (who: Who, title: string, whom: string) =>
+      `${who ?? 'You'} created the group “${title}” with ${whom}.`,
+    brought: (who: Who, whom: string) => `${who ?? 'You'} added ${whom}.`,
+    byLink: {
+      anybody: (who: Who, whom: string) =>
+        `${whom} joined with the group link, through ${who ?? 'you'}.`,
+      known: (who: Who, whom: string) =>
+        `${whom} joined with the group link, as a contact of ${who ?? 'yours'}.`,
+      'by-hand': (who: Who, whom: string) => `${who ?? 'You'} approved the request from ${whom}.`,
+    },
+    unknownMembers: 'You have no other chat with anyone in this group.',
+    joinedLater:
+      'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
+    removed: (who: Who, whom: string) => `${who ?? 'You'} removed ${whom}.`,
+    noDevice: (who: Who) =>
+      `${who ? `${who} no longer has` : 'You no longer have'} a device in this group.`,
+    left: (who: Who) => `${who ?? 'You'} left.`,
+    renamed: (who: Who, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
+    recreated: (who: Who) => `${who ?? 'You'} created this chat again.`,
+    deleted: (who: Who) => `${who ?? 'You'} deleted this message.`,
+    deletedByAdmin: (admin: Who, author: Who) =>
+      `${admin ?? 'You'} deleted a message from ${author ?? 'you'}.`,
+    becameAdmin: (who: Who) => `${who ?? 'You'} became an admin.`,
+    steppedDown: (who: Who) => `${who ?? 'You'} stepped down as admin.`,
+    promoted: (who: Who, whom: string, count: number) =>
+      `${who ?? 'You'} made ${whom} ${count === 1 ? 'an admin' : 'admins'}.`,
+    demoted: (who: Who, whom: string) => `${who ?? 'You'} dismissed ${whom} as admin.`,
+    /** The rights of members. Each completes a sentence such as "Only admins can …". */
+    actions: {
+      invite: 'add people',
+      rename: 'rename the group',
+      timer: 'set disappearing messages',
+    },
+    allowed: (who: Who, actions: string) =>
+      `${who ?? 'You'} changed the permissions: all members can ${actions}.`,
+    restricted: (who: Who, actions: string) =>
+      `${who ?? 'You'} changed the permissions: only admins can ${actions}.`,
+    /** @param time undefined: they stay */
+    lifetime: (who: Who, time: string | undefined) =>
+      time === undefined
+        ? `${who ?? 'You'} turned off disappearing messages.`
+        : `${who ?? 'You'} set new messages to disappear after ${time}.`,
+    lifetimeIs: (time: string | undefined, reporter?: Who) => {
+      const source = reporter === undefined ? '' : `, according to ${reporter}`
+      return time === undefined
+        ? `Disappearing messages are off${source}.`
+        : `New messages disappear after ${time}${source}.`
+    },
+    lost: (who: Who) =>
+      who === undefined
+        ? 'Some messages may be missing here.'
+        : `Some messages from ${who} may be missing.`,
+    keyChanged: (who: Who) =>
+      who === undefined ? 'Your key has changed.' : `${who}’s key has changed.`,
+  },
+
+  person: {
+    title: (name: string) => `About ${name}`,
+    safety: 'Safety number',
+    safetyText: (name: string) =>
+      `Compare these digits with ${name}, in person or on a call. If they match, no one else can read your messages.`,
+    show: 'Show as a QR code',
+    scan: 'Scan a QR code',
+    scanning: 'Point the camera at the QR code.',
+    same: 'The numbers match. You are talking to the right person.',
+    different:
+      'The numbers do not match. Do not share anything private here, and contact this person in another way.',
+    noCamera: 'Could not use the camera. Allow it in your browser.',
+    certificate: 'Who confirms this name',
+    certified: (votes: number, members: number) =>
+      `Confirmed by ${votes} of ${members} ${members === 1 ? 'node' : 'nodes'}:`,
+    since: (date: string) => `The name has had this key since ${date}.`,
+    known: (date: string) => `You first saw this key on ${date}. It has not changed.`,
+    keyChanged: 'This key has changed. Compare the safety number above.',
+    asking: 'Loading …',
+  },
+
+  group: {
+    title: (title: string) => `About ${title}`,
+    create: 'New group',
+    name: 'Group name',
+    members: 'Members',
+    invited: 'Names, separated by spaces',
+    make: 'Create group',
+    making: 'Creating the group …',
+    alikeAgain: 'To continue anyway, press the button again.',
+    invite: 'Add',
+    remove: (name: string) => `Remove ${name}`,
+    removeSure: (name: string) => `Remove ${name} from this group?`,
+    rename: 'Rename',
+    leave: 'Leave group',
+    sure: 'Leave this group? You will no longer receive its messages.',
+    stuck: 'Changes not going through?',
+    recreateText: 'Create the group again, with the same members.',
+    recreate: 'Create again',
+    waiting: 'Saving changes …',
+    madeBy: (name: string) => `Created by ${name}`,
+  },
+
+  settings: {
+    title: 'Settings',
+    language: 'Language',
+    notifications: 'Notifications',
+    off: 'Off',
+    plain: 'Without name and message',
+    names: 'With name and message',
+    blocked: 'Your browser blocks notifications from this page. Allow them in its settings.',
+    namesLocked:
+      'With a passphrase set, notifications show no names or messages, because browsers store notifications unencrypted.',
+    kept: 'Your browser will keep your messages.',
+    notKept: 'Your browser may delete your messages when space runs out. Save a backup.',
+    askToKeep: 'Ask the browser to keep them',
+    backup: 'Backup',
+    backupText:
+      'A file with your keys, contacts and messages, encrypted with a passphrase that you choose.',
+    wordsText: 'To get back just your name, 24 words on paper are enough.',
+    showWords: 'Show the 24 words',
+    makeBackup: 'Save a backup',
+    backupRunning: 'Creating the backup …',
+    backupMade: (file: string) =>
+      `Saved as ${file}. Keep the file and its passphrase where you can find them without this browser.`,
+    passphrase: 'Passphrase',
+    passphraseAgain: 'Repeat passphrase',
+    differ: 'The passphrases do not match.',
+    guessable: 'This passphrase is easy to guess. Use three or more unrelated words.',
+    lock: 'Lock',
+    lockText: 'Ask for a passphrase whenever the page opens.',
+    lockNow: 'Set a passphrase',
+    unlockNow: 'Remove the passphrase',
+    locked: 'Passphrase set. The page will ask for it when it opens.',
+    lockGone:
+      'Your backup is restored. The page no longer asks for a passphrase: to lock your messages again, set one.',
+    notLocked: (problem: string) => `${problem} No passphrase was set.`,
+    direct: 'Direct mode',
+    directText:
+      'Send messages straight to people who use direct mode too, without a node in between. They will see your mixnet address.',
+    devices: 'Devices',
+    homes: 'Home nodes',
+    homesText: 'They store your messages until you receive them.',
+    about: 'About',
+    federation: 'Community ID',
+    version: 'A new version is available.',
+    reload: 'Update now',
+  },
+  restoring: {
+    title: 'Restore a backup',
+    text: 'This browser will replace the device that the backup was made on. If you still use that device, add this browser to your name instead.',
+    file: 'Backup file',
+    passphrase: 'Backup passphrase',
+    open: 'Restore',
+    running: 'Restoring. This takes a few seconds …',
+    elsewhere: 'This backup belongs to another community. Restore it on that community’s page.',
+  },
+  joining: {
+    title: 'Add this browser to your name',
+    name: 'Your name',
+    ask: 'Show the code',
+    text: (name: string) =>
+      `On the device where you claimed ${name}, open Settings > Devices and scan or enter this code. On the command line: rookery devices add CODE`,
+    code: 'Code of this browser',
+    waiting: 'Waiting for your other device …',
+  },
+  recovering: {
+    title: 'Enter your 24 words',
+    text: 'They bring back your name, and remove it from all other devices. To get your messages back, you need a backup.',
+    name: 'Name on your paper',
+    words: 'Your 24 words, in order',
+    open: 'Get the name back',
+    running: 'Creating a new key for your name …',
+    fault(fault: WordsFault): string {
+      switch (fault.kind) {
+        case 'count':
+          return `You entered ${fault.count} words instead of 24.`
+        case 'unknown':
+          return `Word ${fault.place}, “${fault.word}”, is not on the list. Did you mean “${fault.nearest}”?`
+        case 'checksum':
+          return 'A word is wrong, or in the wrong place. Compare them with your paper.'
+      }
+    },
+    otherName: (name: string) => `These are not the words of ${name}.`,
+    replaced: (name: string) =>
+      `These words no longer work: ${name} has a new key. If that was not you, someone else has taken the name.`,
+  },
+  paper: {
+    title: 'Your name on paper',
+    text: 'If you lose all your devices, these 24 words bring your name back. Write them down, with the name and the address of this page.',
+    secret:
+      'Anyone who has these words can take your name. Never share them, and do not take a photo.',
+    written: 'I have written them down',
+    checkTitle: 'Do you still have your 24 words?',
+    checkText: 'Find your paper and enter these three words.',
+    word: (place: number) => `Word ${place}`,
+    check: 'Check',
+    otherWords: (places: string, count: number) =>
+      count === 1 ? `Word ${places} is wrong.` : `Words ${places} are wrong.`,
+    lost: 'Show the words again',
+  },
+  loss: {
+    title: 'Lost or stolen device',
+    text: 'This removes all devices except this browser, including any that a thief has added, and gives your name a new key. You can add your own devices again afterwards. Your contacts will be asked to trust the new key.',
+    thief: 'Do this soon, before a thief does.',
+    elsewhere:
+      'The key to your name is on another device. You need a backup from that device, or your 24 words.',
+    drop: 'Remove all other devices',
+    running: 'Creating a new key for your name …',
+    done: 'Done. Your old backups and 24 words no longer work. Make new ones.',
+  },
+  dropped: {
+    text: (name: string) =>
+      `This browser was removed from ${name}. Your messages are still here. To send messages again, open Settings > Devices on your other device, and add this code:`,
+    ownerText: (name: string) =>
+      `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
+    comeBack: 'Add this browser again',
+  },
+  devices: {
+    first: 'Save a backup first',
+    firstText:
+      'If this device is ever stolen, a backup lets you remove it and keep your name. Store the file somewhere else.',
+    addNow: 'Add the device',
+    addWithout: 'Add without a backup',
+    here: 'this device',
+    remove: 'Remove',
+    removeSure: (device: string) =>
+      `Remove ${device}? It will no longer send or receive your messages.`,
+    code: 'Code from your other device',
+    wrongCode: 'This code is incomplete, or belongs to another community. Copy the whole code.',
+    add: 'Add',
+    scan: 'Scan code',
+    asking: 'Updating …',
+    elsewhere:
+      'You can only do this on the device where you claimed your name or last got it back.',
+  },
+  bringing: {
+    question: 'Transfer your chats?',
+    size: (messages: string, minutes: string) =>
+      `${messagesText(messages)}, about ${minutes}. Only your other device can read them. Keep Rookery open on both.`,
+    none: 'There are no messages to transfer yet.',
+    yes: 'Transfer',
+    later: 'Later',
+    bring: 'Transfer chats',
+    bringTo: (device: string) => `Transfer chats to ${device}`,
+    out: 'Transferring your chats to your other device',
+    in: 'Getting your chats from your other device',
+    far: (done: string, all: string) => `${done} of ${all} messages.`,
+    left: (minutes: string) => `About ${minutes} left.`,
+    stop: 'Stop',
+    done: (messages: string) => `${messagesText(messages)} transferred.`,
+    ended: (messages: string) => `Stopped after ${messagesText(messages)}.`,
+    troubles: {
+      offline: 'Continues when this browser is online.',
+      'not-in-chats':
+        'The new device is still joining your chats. This takes a few minutes once it is online.',
+      'earlier-program': 'The other device has an older version of Rookery. Update it there.',
+      'not-taken': 'Open Rookery on the other device.',
+      'nothing-sent': 'Open Rookery on the other device.',
+      'nodes-full': 'Your home nodes are full. Continues when they have space again.',
+      'disk-full': 'This device is full. Free up some space to continue.',
+      'half-sent':
+        'Older messages will follow within two weeks, to leave space for pictures on your home nodes.',
+      removed: 'The other device was removed from your name.',
+      expired: 'The other device did not receive them within two weeks.',
+    } as Readonly<Record<HistoryTrouble, string>>,
+    brought: (who: string) =>
+      `Transferred from your other device. This device cannot check that ${who} wrote it.`,
+  },
+  homes: {
+    answers: 'online',
+    silent: 'not responding',
+    move: 'Replace',
+    remove: 'Stop using',
+    add: 'Add a node',
+    asking: 'Updating …',
+  },
+  reminders: {
+    texts: {
+      words:
+        'Browsers can lose your data. Write down 24 words to keep your name, or save a backup to keep your messages, too.',
+      'new-words': 'Your name has a new key. Your old 24 words and backups no longer work.',
+      backup: 'Browsers can lose your data. Save a backup to keep your messages.',
+      check: 'A few days ago, you wrote down 24 words. Do you still have them?',
+    } as Readonly<Record<Reminder, string>>,
+    words: 'Write down the words',
+    backup: 'Save a backup',
+    'check-words': 'Check three of them',
+    later: 'Later',
+  },
+  diskFull: {
+    problem: 'Could not save: the disk is full.',
+    text: 'Your disk is full. First save a backup, on another disk if possible. Then free up space. Keep this page open until you are done.',
+  },
+  notification: { title: 'Rookery', text: 'You have a new message.' },
+
+  problems: {
+    timeout: 'This took too long. Try again.',
+    unreachable: 'Could not reach the mixnet. Check your connection.',
+    taken: 'This name is taken.',
+    'not-invited':
+      'You need a valid invitation to claim a name here. Open your invitation link, or try again later.',
+    'lost-file': 'This file is no longer in your browser. Discard it, and attach it again.',
+    'no-mailbox': 'This person cannot receive messages yet.',
+    'no-device': 'This person has not been online yet, and cannot be added to a group.',
+    memory: 'Could not save. The disk may be full.',
+    'key-changed': 'This person’s key has changed. Compare safety numbers, then trust the new key.',
+    passphrase: 'Wrong passphrase.',
+    backup: 'This file could not be opened as a backup.',
+    pending: 'This is taking longer than usual. Try again in a moment.',
+    'no-quorum': 'Too few nodes answered. Try again later.',
+    clock: 'Check the date and time of this device. They may be wrong.',
+  } as Readonly<Record<string, string>>,
+  /** For a reason that neither `problems` nor `sentences` has. */
+  otherProblem: (_code: string, reason: string) => reason,
+  /** Reasons of the library that the page says in other words. */
+  sentences: {
+    'This invitation was already used. Each works for one name. Ask for another one.':
+      'This invitation was already used. Ask for a new one.',
+    'This invitation was tried with too many names. Ask for another one.':
+      'This invitation was already used. Ask for a new one.',
+    'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.':
+      'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.',
+    'This invitation is not valid. Ask the person who gave it to you for another one.':
+      'This invitation is not valid, or was cancelled. Ask for a new one.',
+    'This invitation was cancelled.':
+      'This invitation is not valid, or was cancelled. Ask for a new one.',
+    'Your invitation is only valid at node {}, which cannot be reached right now. Try again later.':
+      'The node that made this invitation is not responding. Try again later.',
+    'This invitation is from a node that does not belong to this federation. Ask for another one.':
+      'This invitation is for another community.',
+    'You can invite friends when your name is 30 days old.':
+      'You can invite friends when your name is 30 days old.',
+    'This node is not a member.':
+      'You cannot invite anyone right now. Ask the people who run your community.',
+    'Nobody needs an invitation here. Registration is open.':
+      'You cannot invite anyone right now. Ask the people who run your community.',
+    'This name can create {} this month.':
+      'You cannot invite anyone right now. Ask the people who run your community.',
+    "'{}' is not registered.": 'No one has the name $1.',
+  } as Sentences,
+}
+
+export type Words = typeof english

@@ -1,0 +1,205 @@
+/** Checks which recorded envelopes a thief can decrypt with a stolen home, and when devices replace their keys. */
+import t from 'tap'
+import { decodeContent } from '../../../client/messaging/content/content.js'
+import { decodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { open } from '../../../client/messaging/envelope/envelope.js'
+import type { MailboxOptions } from '../../../client/messaging/mail/mail.js'
+import { type MessengerOptions, openMessenger } from '../../../client/messaging/messenger.js'
+import { openEngine } from '../../../client/messaging/mls/engine.js'
+import { decodeGroup, type Group } from '../../../client/messaging/mls/group.js'
+import { join } from '../../../client/messaging/mls/joining.js'
+import { messageFacts, receive } from '../../../client/messaging/mls/messages.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { Device, federationId, one, register, type World, world } from './people.js'
+
+const minuteMs = 60_000
+const hourMs = 60 * minuteMs
+const dayMs = 24 * hourMs
+
+/** Returns a person whose one-time key packages are used up, and a function that copies the home as a thief would. */
+async function victim(place: World, name: string) {
+  const device = new Device(place, name)
+  register(place, name, [device], 1)
+  const options = device.begin()
+  await device.open()
+  place.office.loseKeyPackages(name)
+  return { device, steal: () => stealHome(place, device, options) }
+}
+
+/** @returns a function that lists the texts which the copy can decrypt, of all envelopes that nodes have ever stored */
+async function stealHome(
+  { office, random }: World,
+  { memory, name }: Device,
+  options: MessengerOptions,
+) {
+  const [packages, states] = [await memory.all('packages'), await memory.all('states')]
+  const { signer, opener } = options.device
+  const { signatures } = options
+  const engine = await openEngine({ name, signer, signatures, random, isCertified: () => true })
+  return async (): Promise<string[]> => {
+    const groups: Group[] = states.map(({ state }) => decodeGroup(engine, state))
+    const texts = new Set<string>()
+    for (const { envelope } of office.accepted) {
+      const opened = await open(envelope, { federationId, name }, [opener])
+      const inner = opened && decodeInner(opened)
+      if (inner?.kind !== 'mls') continue
+      const facts = messageFacts(inner.message)
+      if (facts?.kind === 'welcome') {
+        const own = packages.find(({ key }) => facts.keyPackageRefs.map(bytesToHex).includes(key))
+        if (own !== undefined) groups.push((await join(engine, inner.message, own)).group)
+        continue
+      }
+      for (const [i, group] of groups.entries()) {
+        const received = await receive(engine, group, inner.message)
+        if ('group' in received) groups[i] = received.group
+        const content = received.kind === 'application' && decodeContent(received.content)
+        if (content && content.kind === 'text') texts.add(content.text)
+      }
+    }
+    return [...texts]
+  }
+}
+
+const epochsOf = async ({ memory }: Device) =>
+  (await memory.all('groups')).map(({ epoch }) => epoch)
+const lastResortsOf = async ({ memory }: Device) =>
+  (await memory.all('packages')).filter(({ isLastResort }) => isLastResort)
+
+t.test('a chat that began with the last resort is closed to a thief, step by step', async (t) => {
+  const place = world(701)
+  const alice = await one(place, 'alice')
+  const { device: bob, steal } = await victim(place, 'bob')
+  const write = async (text: string, thenMs: number) => {
+    await alice.messenger.send('bob', text)
+    await place.clock.pass(thenMs)
+  }
+  await write('first', minuteMs)
+  await bob.messenger.acceptRequest('@alice')
+  const beforeUpdate = await steal()
+  await place.clock.pass(26 * minuteMs)
+  await write('second', hourMs)
+  const afterUpdate = await steal()
+  await write('third', 28 * dayMs)
+  await write('fourth', hourMs)
+  await write('fifth', 3 * dayMs)
+  const afterDeletion = await steal()
+
+  t.strictSame(await bob.texts('@alice'), ['first', 'second', 'third', 'fourth', 'fifth'])
+  t.strictSame(await beforeUpdate(), ['first'], 'the first update locks an early thief out')
+  t.strictSame(await afterUpdate(), ['first', 'third'], 'the monthly update locks a later one out')
+  t.strictSame(await afterDeletion(), [], 'the secret of the last resort is gone')
+  t.strictSame([alice.warnings(), bob.warnings()], [[], []])
+})
+
+t.test('a Welcome to the replaced last resort still opens after 27 days on its way', async (t) => {
+  const place = world(702)
+  const [alice, carol] = [await one(place, 'alice'), await one(place, 'carol')]
+  const { device: bob } = await victim(place, 'bob')
+  await alice.messenger.send('bob', 'hello')
+  await place.clock.pass(minuteMs)
+  place.office.relayed.add('bob')
+  await carol.messenger.send('bob', 'late')
+  await place.clock.pass(minuteMs)
+  carol.kill()
+  await place.clock.pass(27 * dayMs)
+  t.equal((await lastResortsOf(bob)).length, 2)
+  place.office.relay()
+  await place.clock.pass(minuteMs)
+  t.strictSame(await bob.texts('@carol'), ['late'])
+})
+
+t.test('the old secret stays while a home node may still give the package out', async (t) => {
+  const place = world(703)
+  const alice = await one(place, 'alice')
+  const bob = new Device(place, 'bob')
+  register(place, 'bob', [bob], 1)
+  const silent = {
+    node: new Uint8Array(32).fill(1),
+    state: 'unreachable',
+    reason: undefined,
+  } as const
+  let supply: MailboxOptions['keyPackages'] | undefined
+  let read: MailboxOptions['onRead']
+  bob.program = (options) =>
+    openMessenger({
+      ...options,
+      async openMailbox(mailboxOptions) {
+        supply = mailboxOptions.keyPackages
+        read = mailboxOptions.onRead
+        const mailbox = await options.openMailbox(mailboxOptions)
+        return { ...mailbox, homes: [...mailbox.homes, silent] }
+      },
+    })
+  await bob.open()
+  place.office.loseKeyPackages('bob')
+  await alice.messenger.send('bob', 'hello')
+  const hasUsedSecret = async () => (await lastResortsOf(bob)).some(({ isUsed }) => isUsed)
+  await place.clock.pass(31 * dayMs)
+  await read?.(silent.node, place.clock.nowMs())
+  await place.clock.pass(dayMs)
+  t.equal(await hasUsedSecret(), true, 'the second home node has no newer package')
+  const { lastResort = new Uint8Array() } = (await supply?.make(0, { withLastResort: true })) ?? {}
+  await supply?.notePublished?.(silent.node, lastResort)
+  await place.clock.pass(30 * dayMs)
+  t.equal(await hasUsedSecret(), true, 'a Welcome may wait in the unread mailbox there')
+  await read?.(silent.node, place.clock.nowMs())
+  await place.clock.pass(dayMs)
+  t.equal(await hasUsedSecret(), false)
+})
+
+t.test('strangers cause at most one new last resort a day', async (t) => {
+  const place = world(704)
+  const { device: bob } = await victim(place, 'bob')
+  await place.clock.pass(dayMs + minuteMs)
+  for (const name of ['mallory', 'trudy', 'oscar']) {
+    place.office.loseKeyPackages('bob')
+    await (await one(place, name)).messenger.send('bob', 'hi')
+    await place.clock.pass(minuteMs)
+    await bob.messenger.close()
+    await bob.open()
+  }
+  t.strictSame(
+    (await lastResortsOf(bob)).map(({ isUsed }) => isUsed),
+    [true, true],
+  )
+})
+
+t.test('a request and a blocked name see no commit', async (t) => {
+  const place = world(705)
+  const bob = await one(place, 'bob')
+  await (await one(place, 'mallory')).messenger.send('bob', 'hi')
+  await (await one(place, 'trudy')).messenger.send('bob', 'hi')
+  await place.clock.pass(minuteMs)
+  await bob.messenger.acceptRequest('@trudy')
+  await bob.messenger.block('trudy')
+  await place.clock.pass(dayMs)
+  t.strictSame(await epochsOf(bob), [1, 1])
+  await bob.messenger.acceptRequest('@mallory')
+  await place.clock.pass(minuteMs)
+  t.strictSame((await epochsOf(bob)).sort(), [1, 2], 'the update follows the acceptance')
+})
+
+t.test('each member updates after joining, then monthly while it is in use', async (t) => {
+  const place = world(706)
+  const alice = await one(place, 'alice')
+  const others = [await one(place, 'bob'), await one(place, 'carol')]
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  await place.clock.pass(minuteMs)
+  for (const { messenger } of others) await messenger.acceptRequest(key)
+  await place.clock.pass(36 * minuteMs)
+  t.strictSame(await epochsOf(alice), [3])
+  const write = async (text: string, thenMs: number) => {
+    await alice.messenger.sendGroup(key, text)
+    await place.clock.pass(thenMs)
+    return epochsOf(alice)
+  }
+  t.strictSame(await write('one', 20 * dayMs), [3], 'nothing is due before three weeks')
+  await place.clock.pass(9 * dayMs)
+  t.strictSame(await epochsOf(alice), [6], 'also the members who only read')
+  await place.clock.pass(40 * dayMs)
+  t.strictSame(await epochsOf(alice), [6], 'a silent conversation is left alone')
+  t.strictSame(await write('two', 2 * hourMs), [9], 'until the next message')
+  for (const device of others) t.strictSame(await device.texts(key), ['one', 'two'])
+  for (const device of others) await device.messenger.close()
+  t.strictSame(await write('three', 30 * dayMs), [9], 'nobody has answered')
+})

@@ -1,0 +1,337 @@
+/** People come into groups by links: who lets them in, and what becomes of links that serve no more. */
+import t from 'tap'
+import { noteText } from '../../../client/cli/messaging/show-messages.js'
+import { deadlineIn } from '../../../client/core/waiting.js'
+import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
+import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.js'
+import { seal } from '../../../client/messaging/envelope/envelope.js'
+import { knocksMax } from '../../../client/messaging/runtime/limits.js'
+import { parseGroupLink } from '../../../proto/invites/group-link.js'
+import { matches } from '../../support/matches.js'
+import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
+import { Device, federationId, one, person, register, type World, world } from './people.js'
+
+const found = await earlierMessenger()
+const skip = typeof found === 'string' ? found : false
+
+const knocking = (device: Device, group: string) =>
+  (device.messenger.conversation(group)?.knocks ?? []).map(({ name }) => name)
+const isIn = (device: Device, group: string) =>
+  device.messenger.conversation(group)?.standing === 'open'
+
+async function close(...devices: readonly Device[]): Promise<void> {
+  for (const device of devices) if (device.isAlive) await device.messenger.close()
+}
+
+/** Somebody of whom there is nothing but a letter. */
+async function knockAs(place: World, name: string, to: Device, link: string): Promise<void> {
+  const { clock, office, random } = place
+  const stranger = new Device(place, name)
+  register(place, name, [stranger], 1)
+  const message = encodeKnock(federationId, stranger.signer, {
+    id: random(16),
+    link: linkProof(parseGroupLink(federationId, link).secret),
+    name,
+    deviceKey: stranger.signer.publicKey,
+    sentAtMs: clock.nowMs(),
+  })
+  const envelope = await seal({
+    federationId,
+    name: to.name,
+    deviceKeys: [to.signer.publicKey],
+    inner: encodeInner(message, 'knock'),
+    random,
+  })
+  const letter = { recipient: to.name, messageId: random(16), envelope, receiptHash: random(32) }
+  await office.mail(stranger.address, () => true).post(letter, deadlineIn(clock, 60_000))
+}
+
+/** alice and bob in a group that has a link. */
+async function walks(place: World, entry: 'by-hand' | 'known' | 'anybody') {
+  const alice = await one(place, 'alice')
+  const bob = await one(place, 'bob')
+  const group = await alice.messenger.createGroup('Walks', ['bob'])
+  await place.clock.until(() => bob.messenger.conversation(group) !== undefined, 'bob is in')
+  await bob.messenger.acceptRequest(group)
+  await alice.messenger.changeLink(group, { entry })
+  const hasLink = () => bob.messenger.conversation(group)?.entry === entry
+  await place.clock.until(hasLink, 'bob knows the link')
+  const link = (await alice.messenger.link(group)) ?? ''
+  return { alice, bob, group, link }
+}
+
+t.test('who has the link asks, a member lets her in, and she reads the next text', async (t) => {
+  const place = world(3701)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'by-hand')
+  const eve = await one(place, 'eve')
+  t.match(link, /^rookery-group:[a-z2-7]+$/)
+
+  const asked = await eve.messenger.join(`Come to ${link.slice(0, 40)}\n${link.slice(40)} soon`)
+  matches(t, asked, { title: 'Walks', names: ['alice', 'bob'], state: 'asked' })
+  await clock.until(() => knocking(bob, group).includes('eve'), 'bob sees it, too')
+  t.strictSame(knocking(alice, group), ['eve'])
+  t.notOk(isIn(eve, group))
+
+  await bob.messenger.letIn(group, 'eve')
+  await clock.until(() => isIn(eve, group), 'eve is in')
+  t.strictSame(eve.messenger.joining(), [])
+  await alice.messenger.sendGroup(group, 'To the lake?')
+  await clock.until(async () => (await eve.texts(group)).length === 1, 'eve reads')
+  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
+  t.equal(eve.messenger.conversation(group)?.entry, 'by-hand', 'she knows the link now')
+  t.equal(await eve.messenger.join(link), group, 'the link leads to the group')
+  t.strictSame([...alice.warnings(), ...bob.warnings(), ...eve.warnings()], [])
+  await close(alice, bob, eve)
+})
+
+t.test('contacts of a member come in at once, strangers wait for a tap', async (t) => {
+  const place = world(3702)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'known')
+  const friend = await one(place, 'friend')
+  const stranger = await one(place, 'stranger')
+  await bob.messenger.send('friend', 'Come along')
+  await clock.until(async () => (await friend.texts('@bob')).length === 1, 'they know each other')
+  // alice is asked, who knows neither.
+  await friend.messenger.join(link)
+  await stranger.messenger.join(link)
+  await clock.until(() => isIn(friend, group), 'the friend is in')
+  await clock.until(() => knocking(bob, group).length === 1, 'the stranger waits')
+  t.strictSame(knocking(bob, group), ['stranger'])
+  t.notOk(isIn(stranger, group))
+
+  await alice.messenger.turnAway(group, 'stranger')
+  t.strictSame(knocking(alice, group), [], 'alice is asked no more')
+  await stranger.messenger.join(link)
+  await clock.pass(60_000)
+  t.strictSame(knocking(alice, group), [], 'also when the stranger asks again')
+  t.strictSame(knocking(bob, group), ['stranger'])
+  await close(alice, bob, friend, stranger)
+})
+
+t.test(
+  'everybody reads how somebody came in, and a newcomer whether she knows anybody',
+  async (t) => {
+    const place = world(3720)
+    const { clock } = place
+    const { alice, bob, group, link } = await walks(place, 'known')
+    const [friend, stranger, late] = [
+      await one(place, 'friend'),
+      await one(place, 'stranger'),
+      await one(place, 'late'),
+    ]
+    const notes = async (device: Device) =>
+      (await device.messenger.history(group)).filter(({ note }) => note !== undefined).map(noteText)
+    const comes = async (device: Device) => {
+      await clock.until(() => isIn(device, group), `${device.name} is in`)
+      await clock.pass(60_000)
+    }
+    await friend.messenger.send('bob', 'May I come along?')
+    await clock.until(async () => (await bob.texts('@friend')).length === 1, 'bob hears of her')
+    await bob.messenger.acceptRequest('@friend')
+    await friend.messenger.join(link)
+    await comes(friend)
+    await stranger.messenger.join(link)
+    await clock.until(() => knocking(bob, group).length === 1, 'the stranger waits')
+    await bob.messenger.letIn(group, 'stranger')
+    await comes(stranger)
+    await alice.messenger.changeLink(group, { entry: 'anybody' })
+    await late.messenger.join(link)
+    await comes(late)
+    for (const member of [alice, bob]) {
+      t.strictSame((await notes(member)).slice(1), [
+        'friend joined with the group link, as a contact of bob.',
+        'bob approved the request from stranger.',
+        'late joined with the group link, through alice.',
+      ])
+    }
+    t.strictSame((await notes(friend)).slice(0, 2), [
+      'bob added friend.',
+      'bob approved the request from stranger.',
+    ])
+    t.strictSame((await notes(stranger)).slice(0, 2), [
+      'bob added stranger.',
+      'You have no other chat with anyone in this group.',
+    ])
+    await close(alice, bob, friend, stranger, late)
+  },
+)
+
+t.test('whom nobody answers hears so after a week, and can still come in', async (t) => {
+  const place = world(3721)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'by-hand')
+  const eve = await one(place, 'eve')
+  const state = () => eve.messenger.joining().map((one) => one.state)
+  await eve.messenger.join(link)
+  await clock.pass(7 * 86_400_000 - 60_000)
+  t.strictSame(state(), ['asked'])
+  await clock.pass(120_000)
+  t.strictSame(state(), ['unanswered'])
+  t.equal(eve.events.filter(({ kind }) => kind === 'joining-changed').length, 1)
+  await eve.messenger.join(link)
+  t.strictSame(state(), ['asked'], 'asking again starts another week')
+  await bob.messenger.letIn(group, 'eve')
+  await clock.until(() => isIn(eve, group), 'eve is in')
+  t.strictSame(state(), [])
+  await close(alice, bob, eve)
+})
+
+t.test('anybody comes in, but whoever was taken out comes back by hand only', async (t) => {
+  const place = world(3703)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'anybody')
+  const [eve, tablet] = await person(place, 'eve', 2)
+  if (eve === undefined || tablet === undefined) throw new Error('No devices.')
+  await eve.messenger.join(link)
+  await clock.until(() => isIn(eve, group) && isIn(tablet, group), 'on both devices')
+  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
+
+  await bob.messenger.remove(group, 'eve')
+  const isOut = () => [eve, tablet].every((one) => !isIn(one, group))
+  await clock.until(isOut, 'eve is out')
+  await eve.messenger.join(link)
+  await clock.until(() => knocking(alice, group).includes('eve'), 'eve has to wait')
+  t.notOk(isIn(eve, group))
+  await close(alice, bob, eve, tablet)
+})
+
+t.test('a link that was replaced or ended says so', async (t) => {
+  const place = world(3704)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'anybody')
+  const eve = await one(place, 'eve')
+  await bob.messenger.changeLink(group, { isNew: true })
+  t.not(await bob.messenger.link(group), link)
+  await clock.until(async () => (await alice.messenger.link(group)) !== link, 'alice knows it')
+  await eve.messenger.join(link)
+  const stateOf = () => eve.messenger.joining()[0]?.state
+  await clock.until(() => stateOf() === 'withdrawn', 'eve hears of it')
+
+  const other = (await alice.messenger.link(group)) ?? ''
+  await alice.messenger.changeLink(group, { entry: 'nobody' })
+  t.equal(await alice.messenger.link(group), undefined)
+  await clock.until(() => bob.messenger.conversation(group)?.entry === undefined, 'bob knows')
+  await eve.messenger.join(other)
+  await clock.until(() => eve.messenger.joining().every((one) => one.state === 'withdrawn'), 'both')
+  t.notOk(isIn(eve, group))
+  await eve.messenger.forgetJoining(eve.messenger.joining()[0]?.key ?? '')
+  t.equal(eve.messenger.joining().length, 1)
+  await close(alice, bob, eve)
+})
+
+t.test('whoever is named in a link has left: the next one is asked', async (t) => {
+  const place = world(3705)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'anybody')
+  const eve = await one(place, 'eve')
+  await bob.messenger.remove(group, 'alice')
+  await clock.until(() => !isIn(alice, group), 'alice is out')
+  await eve.messenger.join(link)
+  await clock.until(() => isIn(eve, group), 'bob lets her in', 600_000)
+  t.strictSame(eve.messenger.conversation(group)?.members, ['bob'])
+
+  const carol = await one(place, 'carol')
+  await bob.messenger.leave(group)
+  await carol.messenger.join(link)
+  const state = () => carol.messenger.joining()[0]?.state
+  await clock.until(() => state() === 'not-in-group', 'nobody of them is there', 600_000)
+  await close(alice, bob, eve, carol)
+})
+
+t.test('two members let somebody in at the same time', async (t) => {
+  const place = world(3706)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'by-hand')
+  const eve = await one(place, 'eve')
+  await eve.messenger.join(link)
+  const isSeen = () => [alice, bob].every((each) => knocking(each, group).includes('eve'))
+  await clock.until(isSeen, 'both see her')
+  // What was asked outlives a restart.
+  await alice.messenger.close()
+  await alice.open()
+  await Promise.all([alice, bob].map((each) => each.messenger.letIn(group, 'eve')))
+  await clock.until(() => isIn(eve, group), 'eve is in')
+  await clock.pass(60_000)
+  for (const [i, each] of [alice, bob, eve].entries()) {
+    await each.messenger.sendGroup(group, `${i}`)
+  }
+  const haveAll = async () => {
+    const texts = await Promise.all([alice, bob, eve].map((each) => each.texts(group)))
+    return texts.every((all) => all.length === 3)
+  }
+  await clock.until(haveAll, 'all read all')
+  t.equal(alice.messenger.conversation(group)?.changesWaiting, 0)
+  t.equal(bob.messenger.conversation(group)?.changesWaiting, 0)
+  await t.rejects(alice.messenger.letIn(group, 'eve'), { code: 'unknown-name' })
+  await close(alice, bob, eve)
+})
+
+t.test('a link that is cut off, or has a slip in it, asks nobody', async (t) => {
+  const place = world(3707)
+  const { alice, bob, link } = await walks(place, 'anybody')
+  const eve = await one(place, 'eve')
+  for (const length of [0, 1, 14, 15, 16, 40, link.length - 1]) {
+    const cut = eve.messenger.join(link.slice(0, length))
+    await t.rejects(cut, { code: 'invalid-input' }, `${length} characters`)
+  }
+  const slip = link.replace(/.(?=.{20}$)/, (letter) => (letter === 'a' ? 'b' : 'a'))
+  await t.rejects(eve.messenger.join(slip), { code: 'invalid-input', message: /has a typo/ })
+  t.strictSame(eve.messenger.joining(), [])
+  await close(alice, bob, eve)
+})
+
+t.test('strangers who try a published link keep out no friend', async (t) => {
+  const place = world(3708)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'known')
+  const friend = await one(place, 'friend')
+  await alice.messenger.send('friend', 'Come along')
+  await clock.until(async () => (await friend.texts('@alice')).length === 1, 'they know each other')
+  for (let i = 0; i < knocksMax + 3; i++) await knockAs(place, `stranger${i}`, alice, link)
+  await clock.until(() => knocking(alice, group).length === knocksMax, 'so many are heard')
+  await friend.messenger.join(link)
+  await clock.until(() => isIn(friend, group), 'the friend comes in')
+  t.equal(knocking(alice, group).length, knocksMax)
+  await close(alice, bob, friend)
+})
+
+t.test('a device that the name does not list asks in vain', async (t) => {
+  const place = world(3709)
+  const { clock } = place
+  const { alice, bob, group, link } = await walks(place, 'anybody')
+  const eve = await one(place, 'eve')
+  const thief = new Device(place, 'eve')
+  await thief.open()
+  await thief.messenger.join(link)
+  await clock.pass(600_000)
+  t.strictSame([...knocking(alice, group), ...knocking(bob, group)], [])
+  t.strictSame(alice.messenger.conversation(group)?.members, ['bob'])
+  t.notOk(isIn(eve, group))
+  await close(alice, bob, eve, thief)
+})
+
+t.test('a member with an earlier program notices nothing but who comes', { skip }, async (t) => {
+  if (typeof found === 'string') return
+  const place = world(3710)
+  const { clock } = place
+  const alice = await one(place, 'alice')
+  const [olga] = await earlierPerson(place, 'olga', found)
+  const eve = await one(place, 'eve')
+  if (olga === undefined) throw new Error('No device.')
+  const group = await alice.messenger.createGroup('Walks', ['olga'])
+  await clock.until(() => olga.messenger.conversation(group) !== undefined, 'olga is in')
+  await olga.messenger.acceptRequest(group)
+  await alice.messenger.changeLink(group, { entry: 'by-hand' })
+  const asked = await eve.messenger.join((await alice.messenger.link(group)) ?? '')
+  matches(t, asked, { names: ['alice'] }, 'olga could not answer')
+  await clock.until(() => knocking(alice, group).includes('eve'), 'alice is asked')
+  await alice.messenger.letIn(group, 'eve')
+  await clock.until(() => isIn(eve, group), 'eve is in')
+  await clock.until(() => olga.messenger.conversation(group)?.members.length === 2, 'olga sees her')
+  await olga.messenger.sendGroup(group, 'Welcome')
+  await clock.until(async () => (await eve.texts(group)).length === 1, 'eve reads')
+  t.strictSame(olga.warnings(), [])
+  await close(alice, olga, eve)
+})

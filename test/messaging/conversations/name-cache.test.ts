@@ -1,0 +1,89 @@
+/** What steps read of the answers that the mail remembers: no name is asked for twice, and contacts know it first. */
+import t from 'tap'
+import { deadlineIn } from '../../../client/core/waiting.js'
+import { RememberedNames } from '../../../client/messaging/mail/addressees.js'
+import type { Addressee } from '../../../client/messaging/mail/mail.js'
+import { NameCache, NotAsked } from '../../../client/messaging/runtime/name-cache.js'
+
+const phone = new Uint8Array(33).fill(1)
+const laptop = new Uint8Array(33).fill(2)
+
+function alice(sequence: number, devices: readonly Uint8Array[]): Addressee {
+  return { name: 'alice', sequence, issuedAtMs: 0, ownerKey: phone, devices, homeNodes: [] }
+}
+
+function rig() {
+  let nowMs = 0
+  const clock = { elapsedMs: () => nowMs, nowMs: () => nowMs, startTimer: () => () => {} }
+  const remembered = new RememberedNames(clock)
+  const place = { truth: alice(0, [phone]), lookups: 0, followed: [] as number[] }
+  const lookUp = () => {
+    place.lookups += 1
+    return remembered.keep(place.truth)
+  }
+  const cache = new NameCache({
+    mail: {
+      addressee: async (name, _deadline, { isFresh = false } = {}) =>
+        (isFresh ? undefined : remembered.get(name)?.addressee) ?? lookUp(),
+      remembered: (name) => remembered.get(name),
+    },
+    clock,
+    onAnswer: async ({ sequence }) => {
+      place.followed.push(sequence)
+    },
+  })
+  const ask = (isFresh: boolean) => cache.ask('alice', deadlineIn(clock, 1_000), { isFresh })
+  const pass = (ms: number) => {
+    nowMs += ms
+  }
+  return { place, cache, lookUp, ask, pass }
+}
+
+t.test('a name that was looked up for a letter is not asked for again, but followed', async (t) => {
+  const { place, cache, lookUp, ask, pass } = rig()
+  t.throws(() => cache.known('alice'), NotAsked)
+  lookUp()
+  t.throws(() => cache.known('alice'), NotAsked, 'contacts do not know it yet')
+  await ask(false)
+  t.equal(cache.known('alice')?.sequence, 0)
+  t.strictSame(place, { truth: alice(0, [phone]), lookups: 1, followed: [0] })
+
+  place.truth = alice(1, [phone, laptop])
+  lookUp()
+  t.throws(() => cache.isListed('alice', laptop), NotAsked, 'it would be put out of its groups')
+  await ask(false)
+  t.ok(cache.isListed('alice', laptop))
+  t.strictSame([place.lookups, place.followed], [2, [0, 1]])
+
+  pass(10 * 60_000)
+  lookUp()
+  pass(10 * 60_000)
+  t.equal(cache.known('alice')?.sequence, 1, 'the same registration, seen again')
+  pass(6 * 60_000)
+  t.throws(() => cache.known('alice'), NotAsked, 'too old')
+})
+
+t.test('a device that was added seconds ago is found', async (t) => {
+  const { place, cache, ask, pass } = rig()
+  await ask(false)
+  place.truth = alice(1, [phone, laptop])
+  t.throws(() => cache.isListed('alice', laptop), new NotAsked('alice', { isFresh: true }))
+  await ask(true)
+  t.ok(cache.isListed('alice', laptop))
+  const unknown = new Uint8Array(33).fill(3)
+  t.notOk(cache.isListed('alice', unknown), 'nodes were asked just now')
+  pass(61_000)
+  t.throws(() => cache.isListed('alice', unknown), new NotAsked('alice', { isFresh: true }))
+})
+
+t.test('a device that is added right after the first text to its name is found, too', async (t) => {
+  const { place, cache, ask } = rig()
+  await ask(true)
+  t.notOk(cache.isListed('alice', laptop))
+  place.truth = alice(1, [phone, laptop])
+  await ask(false)
+  t.equal(place.lookups, 1, 'the next text asks nobody')
+  t.throws(() => cache.isListed('alice', laptop), new NotAsked('alice', { isFresh: true }))
+  await ask(true)
+  t.ok(cache.isListed('alice', laptop))
+})

@@ -1,0 +1,70 @@
+/** Programs learn of each other who knows reactions, edits and files, also where no group says so. */
+import t from 'tap'
+import { hasKey } from '../../../client/messaging/groups/group-states.js'
+import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
+import { Device, one, register, world } from './people.js'
+
+const hourMs = 3_600_000
+const earlier = await earlierMessenger()
+
+async function knows(device: Device, other: Device): Promise<boolean> {
+  const contacts = await device.memory.all('contacts')
+  const { reactingDevices = [] } = contacts.find(({ key }) => key === other.name) ?? {}
+  return hasKey(reactingDevices, other.signer.publicKey)
+}
+
+t.test('a receipt tells it, and a device that is gone is forgotten', async (t) => {
+  const place = world(301)
+  const { clock, office } = place
+  const alice = await one(place, 'alice')
+  const [bob] = await earlierPerson(place, 'bob', earlier)
+  if (bob === undefined) throw new Error('No device.')
+  await alice.messenger.send('bob', 'one')
+  await clock.pass(2 * hourMs)
+  t.strictSame(await bob.texts('@alice'), ['one'])
+  t.notOk(await knows(alice, bob), 'his program says nothing of it')
+  // No leaf can be renewed.
+  office.silent.add('alice')
+  await update(bob)
+  await alice.messenger.send('bob', 'two')
+  await clock.pass(2 * hourMs)
+  t.ok(await knows(alice, bob))
+  t.strictSame(bob.warnings(), [])
+
+  office.silent.delete('alice')
+  const phone = new Device(place, 'bob')
+  register(place, 'bob', [phone], 2, bob.signer.publicKey)
+  await bob.messenger.close()
+  await phone.open()
+  await clock.pass(12 * hourMs)
+  t.notOk(await knows(alice, bob))
+  for (const each of [alice, phone]) await each.messenger.close()
+})
+
+t.test('devices of one name tell each other, once in a while', async (t) => {
+  const place = world(302)
+  const { clock, office } = place
+  const [laptop, phone] = await earlierPerson(place, 'alice', earlier, 2)
+  const bob = await one(place, 'bob')
+  if (laptop === undefined || phone === undefined) throw new Error('No devices.')
+  await bob.messenger.send('alice', 'one')
+  await clock.pass(2 * hourMs)
+  t.strictSame(await phone.texts('@bob'), ['one'])
+  // No leaf can be renewed.
+  office.silent.add('bob')
+  for (const each of [phone, laptop]) await update(each)
+  const toAlice = () => office.accepted.filter(({ recipient }) => recipient === 'alice').length
+  const before = toAlice()
+  for (const text of ['two', 'three']) {
+    await laptop.messenger.send('bob', text)
+    await clock.pass(2 * hourMs)
+  }
+  t.ok(await knows(laptop, phone))
+  t.notOk(await knows(phone, laptop), 'the phone has written nothing')
+  t.equal(toAlice() - before, 5, 'two copies, two receipts of bob, and one of the phone')
+  t.strictSame(
+    [...laptop.warnings(), ...phone.warnings()].filter((one) => !/group-stuck/.test(one)),
+    [],
+  )
+  for (const each of [laptop, phone, bob]) await each.messenger.close()
+})

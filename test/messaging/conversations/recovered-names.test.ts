@@ -1,0 +1,199 @@
+/** A name that has replaced all its devices and its key returns to its groups, unless it was removed. */
+import t, { type Test } from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
+import type { Addressee } from '../../../client/messaging/mail/mail.js'
+import { isForLater } from '../../../client/messaging/send/unreachable-names.js'
+import type { DeliveryState } from '../../../client/messaging/store/message-store.js'
+import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
+import { Device, one, register, type World, world } from './people.js'
+import { closeAll, notesOf, three } from './three-members.js'
+
+const [hourMs, dayMs] = [3_600_000, 86_400_000]
+
+/** Does what `recover` does: a new device with a new owner key replaces the old one. */
+async function recover(t: Test, place: World, lost: Device): Promise<Device> {
+  lost.kill()
+  const fresh = new Device(place, lost.name)
+  register(place, lost.name, [fresh], 2)
+  await fresh.open()
+  t.teardown(() => closeAll([fresh]))
+  return fresh
+}
+
+/** Returns a group of three in which everybody has heard from carol. */
+async function walks(t: Test, seed: number) {
+  const place = world(seed)
+  const { alice, bob, carol, key } = await three(place)
+  t.teardown(() => closeAll([alice, bob]))
+  await carol.messenger.sendGroup(key, 'Hello')
+  await place.clock.pass(hourMs)
+  return { place, clock: place.clock, alice, bob, carol, key }
+}
+
+const departures = async (device: Device, key: string) =>
+  (await notesOf(device, key)).filter((note) => / (removed|left) /.test(note))
+
+for (const accepting of ['alice', 'bob'] as const) {
+  t.test(`a recovered name is back when ${accepting} accepts its key`, async (t) => {
+    const { place, clock, carol, key, ...members } = await walks(t, 5011)
+    const { alice, bob } = members
+    await alice.messenger.send('carol', 'Just us')
+    await clock.pass(hourMs)
+    // Bob still remembers the old registration when Alice's commit arrives.
+    await bob.messenger.checkContact('carol')
+    await clock.pass(120_000)
+    const fresh = await recover(t, place, carol)
+    await alice.messenger.checkContact('carol')
+    await clock.pass(dayMs)
+    t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
+    t.equal(fresh.messenger.conversation(key), undefined)
+    await members[accepting].messenger.accept('carol')
+    await clock.pass(hourMs)
+    await members[accepting].messenger.sendGroup(key, 'Welcome back')
+    await clock.pass(hourMs)
+    t.strictSame(await fresh.texts(key), ['Welcome back'])
+    for (const each of [alice, bob])
+      t.strictSame(await departures(each, key), ['carol left carol no-device'], each.name)
+    t.strictSame(await departures(alice, '@carol'), [])
+  })
+}
+
+t.test('a name that is removed while it has no device stays out', async (t) => {
+  const { place, clock, alice, bob, carol, key } = await walks(t, 5012)
+  const fresh = await recover(t, place, carol)
+  await clock.pass(dayMs)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hourMs)
+  for (const each of [alice, bob]) await each.messenger.accept('carol')
+  await clock.pass(dayMs)
+  t.equal(fresh.messenger.conversation(key), undefined)
+  t.equal((await departures(bob, key)).at(-1), 'alice removed carol')
+})
+
+t.test('a removal also wins against a commit that waits to add the name again', async (t) => {
+  const { place, clock, alice, bob, carol, key } = await walks(t, 5013)
+  await recover(t, place, carol)
+  await clock.pass(dayMs)
+  place.office.silent.add('alice')
+  await bob.messenger.accept('carol')
+  await clock.pass(hourMs)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hourMs)
+  place.office.silent.clear()
+  await clock.pass(hourMs)
+  t.strictSame(alice.messenger.conversation(key)?.members, ['bob'])
+})
+
+t.test(
+  'a member who was away for weeks adds nobody whose removal it may have missed',
+  async (t) => {
+    const { place, clock, alice, bob, carol, key } = await walks(t, 5014)
+    const fresh = await recover(t, place, carol)
+    await clock.pass(dayMs)
+    await bob.messenger.close()
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(15 * dayMs)
+    await bob.open()
+    await bob.messenger.accept('carol')
+    await clock.pass(3 * dayMs)
+    t.equal(fresh.messenger.conversation(key), undefined)
+  },
+)
+
+t.test('a name that is removed after it has recovered stays out', async (t) => {
+  const { place, clock, alice, bob, carol, key } = await walks(t, 5015)
+  const fresh = await recover(t, place, carol)
+  // Alice, the creator, gets the commit from the sequencer, but never the announcement.
+  place.office.relayed.add('alice')
+  await bob.messenger.checkContact('carol')
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(hourMs)
+  for (const each of [alice, bob]) {
+    await each.messenger.checkContact('carol')
+    await each.messenger.accept('carol')
+  }
+  await clock.pass(dayMs)
+  t.equal(fresh.messenger.conversation(key), undefined)
+  t.strictSame(await departures(alice, key), ['bob removed carol'])
+})
+
+t.test('a member cannot disguise a removal as the loss of a device', async (t) => {
+  const { clock, alice, bob, carol, key } = await walks(t, 5016)
+  t.teardown(() => closeAll([carol]))
+  await bob.messenger.close()
+  const contact = await bob.memory.get('contacts', 'carol')
+  if (contact === undefined) throw new Error('Bob does not know Carol.')
+  const change = { key: 'forged', group: key, want: 'remove', name: 'carol' } as const
+  await bob.memory.commit([
+    { table: 'contacts', put: { ...contact, devices: [] } },
+    {
+      table: 'wishes',
+      put: { ...change, deviceKey: carol.signer.publicKey, attempts: 0, dueAtMs: 0 },
+    },
+  ])
+  await bob.open()
+  await clock.pass(hourMs)
+  t.strictSame(await departures(alice, key), ['bob removed carol'])
+})
+
+t.test('whoever claims a retired name does not inherit its groups', async (t) => {
+  const { place, clock, alice, carol, key } = await walks(t, 5017)
+  const fresh = await recover(t, place, carol)
+  const registration = { action: 'claim' } as NonNullable<Addressee['registration']>
+  place.office.register({ ...place.office.registered('carol'), registration })
+  await clock.pass(dayMs)
+  await alice.messenger.accept('carol')
+  await clock.pass(hourMs)
+  t.equal(fresh.messenger.conversation(key), undefined)
+})
+
+t.test('an older client follows a marked commit, and is not blamed for its own', async (t) => {
+  const place = world(5018)
+  const alice = await one(place, 'alice')
+  const [bob] = await earlierPerson(place, 'bob', await earlierMessenger())
+  if (bob === undefined) throw new Error('Bob has no device.')
+  const [carol, dave] = [await one(place, 'carol'), await one(place, 'dave')]
+  t.teardown(() => closeAll([alice, bob]))
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'])
+  await place.clock.pass(hourMs)
+  for (const { messenger } of [bob, carol, dave]) {
+    await messenger.acceptRequest(key)
+    await messenger.sendGroup(key, 'Hello')
+  }
+  await place.clock.pass(hourMs)
+  for (const [lost, noticing, other] of [
+    [carol, alice, bob],
+    [dave, bob, alice],
+  ] as const) {
+    await other.messenger.close()
+    await recover(t, place, lost)
+    await noticing.messenger.checkContact(lost.name)
+    await place.clock.pass(hourMs)
+    await other.open()
+    await place.clock.pass(hourMs)
+  }
+  t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
+  t.strictSame(bob.warnings(), [])
+  t.strictSame(await departures(alice, key), [
+    'carol left carol no-device',
+    'dave left dave no-device',
+  ])
+})
+
+t.test('the replaced device does not say that a member removed its name', async (t) => {
+  const { place, clock, alice, carol, key } = await walks(t, 5029)
+  await recover(t, place, carol)
+  await alice.messenger.checkContact('carol')
+  await clock.pass(hourMs)
+  await carol.open()
+  t.teardown(() => closeAll([carol]))
+  await clock.pass(hourMs)
+  t.strictSame(await departures(carol, key), ['carol left carol no-device'])
+})
+
+t.test('a message that is sent again waits until this device accepts the new key', async (t) => {
+  const error = new ClientError('key-changed', 'The key has changed.')
+  const waits = (state: DeliveryState) =>
+    isForLater(error, { recipient: 'carol' }, { deliveries: { carol: { state } } })
+  t.strictSame((['waiting', 'stored', 'delivered'] as const).map(waits), [false, true, true])
+})

@@ -1,0 +1,175 @@
+/** A group continues in a new one when nobody can order its commits any more. */
+import t, { type Test } from 'tap'
+import { sequencerGoneReason } from '../../../client/messaging/groups/commits/successors.js'
+import { Device, one, register, world } from './people.js'
+import { closeAll, notesOf, three } from './three-members.js'
+
+const [hourMs, dayMs] = [3_600_000, 86_400_000]
+
+/** Returns a group that alice created with bob and carol. Dave is not in it. */
+async function walks(t: Test, seed: number) {
+  const place = world(seed)
+  const { alice, bob, carol, key } = await three(place)
+  const dave = await one(place, 'dave')
+  t.teardown(() => closeAll([alice, bob, carol, dave].filter(({ isAlive }) => isAlive)))
+  for (const each of [alice, bob, carol]) await each.messenger.sendGroup(key, 'Hello')
+  await place.clock.pass(hourMs)
+  const current = (device: Device) => device.messenger.currentGroup(key)
+  const membersAt = (device: Device) => device.messenger.conversation(current(device))?.members
+  return { ...place, place, alice, bob, carol, dave, key, current, membersAt }
+}
+
+t.test('after a day without its sequencer, a group moves with its waiting changes', async (t) => {
+  const { clock, office, alice, bob, carol, dave, key, current, membersAt } = await walks(t, 5031)
+  office.silent.add('alice')
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(12 * hourMs)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(11 * hourMs)
+  t.equal(current(bob), key, 'a shorter outage changes nothing')
+  await clock.pass(2 * hourMs)
+  const next = current(bob)
+  t.not(next, key)
+  t.equal(alice.messenger.conversation(key)?.successor, next)
+  t.equal(alice.messenger.conversation(next)?.standing, 'open')
+  t.strictSame(membersAt(bob), ['alice', 'dave'])
+  await alice.messenger.sendGroup(next, 'It goes on')
+  await clock.pass(hourMs)
+  for (const each of [bob, dave]) t.strictSame(await each.texts(next), ['It goes on'])
+  t.strictSame(
+    carol.messenger.conversations().map(({ standing }) => standing),
+    ['removed'],
+  )
+  t.equal((await notesOf(carol, key)).at(-1), 'bob removed carol')
+})
+
+t.test('a group outlives the name of its creator', async (t) => {
+  const { clock, office, alice, bob, carol, key, membersAt } = await walks(t, 5032)
+  alice.kill()
+  office.forget('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(120_000)
+  t.strictSame(membersAt(carol), ['bob', 'dave'])
+})
+
+t.test('recreate leaves out a retired name', async (t) => {
+  const { office, alice, bob, key } = await walks(t, 5033)
+  alice.kill()
+  office.forget('alice')
+  const next = await bob.messenger.recreate(key, '')
+  t.strictSame(bob.messenger.conversation(next)?.members, ['carol'])
+})
+
+t.test('a member whose key is not accepted joins the successor when it is', async (t) => {
+  const { place, clock, office, bob, carol, key, current, membersAt } = await walks(t, 5034)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(12 * hourMs)
+  carol.kill()
+  const fresh = new Device(place, 'carol')
+  register(place, 'carol', [fresh], 2)
+  await fresh.open()
+  t.teardown(() => closeAll([fresh]))
+  await clock.pass(13 * hourMs)
+  t.strictSame(membersAt(bob), ['alice', 'dave'])
+  await bob.messenger.accept('carol')
+  await clock.pass(hourMs)
+  t.strictSame(fresh.messenger.conversation(current(bob))?.members, ['alice', 'bob', 'dave'])
+})
+
+t.test('a commit that the sequencer never confirmed does not hold the group up', async (t) => {
+  const { clock, office, alice, bob, carol, key, membersAt } = await walks(t, 5035)
+  await carol.messenger.close()
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(hourMs)
+  await carol.messenger.remove(key, 'dave')
+  await clock.pass(dayMs)
+  t.strictSame(membersAt(alice), ['bob', 'carol'])
+})
+
+t.test('a member that has missed a commit creates no successor', async (t) => {
+  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5036)
+  office.swallowed.add('bob')
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hourMs)
+  office.swallowed.clear()
+  office.silent.add('alice')
+  await alice.messenger.sendGroup(key, 'Without Carol')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(dayMs + hourMs)
+  t.equal(current(bob), key)
+  t.equal(carol.messenger.conversations().length, 1)
+})
+
+t.test('of two successors, all members choose the same', async (t) => {
+  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5037)
+  await alice.messenger.close()
+  for (const { name } of [bob, carol]) office.relayed.add(name)
+  const rivals = [
+    await bob.messenger.recreate(key, sequencerGoneReason),
+    await carol.messenger.recreate(key, sequencerGoneReason),
+  ].sort()
+  await clock.pass(60_000)
+  office.relayed.clear()
+  office.relay()
+  await alice.open()
+  await clock.pass(hourMs)
+  t.not(rivals[0], rivals[1])
+  for (const each of [alice, bob, carol]) {
+    t.equal(current(each), rivals[0], each.name)
+    t.equal(each.messenger.conversation(rivals[1] ?? '')?.successor, rivals[0])
+  }
+})
+
+t.test('a name that was removed from the successor cannot replace it', async (t) => {
+  const { clock, alice, bob, carol, key, current } = await walks(t, 5038)
+  const before = await carol.memory.get('conversations', key)
+  if (before === undefined) throw new Error('Carol is not in the group.')
+  const next = await bob.messenger.recreate(key, sequencerGoneReason)
+  await clock.pass(hourMs)
+  await bob.messenger.remove(next, 'carol')
+  await clock.pass(hourMs)
+  await carol.messenger.close()
+  await carol.memory.commit([{ table: 'conversations', put: before }])
+  await carol.open()
+  const hers = await carol.messenger.recreate(key, sequencerGoneReason)
+  await clock.pass(hourMs)
+  for (const each of [alice, bob]) {
+    t.equal(current(each), next)
+    t.equal(each.messenger.conversation(hers)?.successor, undefined)
+  }
+})
+
+t.test('a member who never joined the old group learns which successor counts', async (t) => {
+  const { clock, office, bob, carol, dave, key, current } = await walks(t, 5039)
+  office.swallowed.add('dave')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  office.swallowed.clear()
+  for (const { name } of [bob, carol]) office.relayed.add(name)
+  const [winner, loser] = [
+    await bob.messenger.recreate(key, sequencerGoneReason),
+    await carol.messenger.recreate(key, sequencerGoneReason),
+  ].sort()
+  await clock.pass(60_000)
+  office.relayed.clear()
+  office.relay()
+  await clock.pass(hourMs)
+  t.equal(dave.messenger.conversation(key), undefined)
+  t.equal(current(bob), winner)
+  t.equal(dave.messenger.currentGroup(loser ?? ''), winner)
+})
+
+t.test('a member who leaves a successor also leaves the group that it replaced', async (t) => {
+  const { clock, alice, bob, carol, key } = await walks(t, 5040)
+  const next = await bob.messenger.recreate(key, sequencerGoneReason)
+  await clock.pass(hourMs)
+  await carol.messenger.leave(next)
+  await clock.pass(hourMs)
+  t.equal(carol.messenger.conversation(key)?.standing, 'left')
+  for (const group of [key, next])
+    t.strictSame(alice.messenger.conversation(group)?.members, ['bob'])
+})

@@ -1,0 +1,30 @@
+/** A group that tests begin with. */
+import type { Messenger } from '../../../client/messaging/messenger.js'
+import { type Device, one, type World } from './people.js'
+
+export const joined = (messenger: Messenger, key: string, members: readonly string[]) => () =>
+  messenger.conversation(key)?.members.join() === members.join()
+
+/** A group of three, everybody in it. */
+export async function three(place: World) {
+  const alice = await one(place, 'alice')
+  const bob = await one(place, 'bob')
+  const carol = await one(place, 'carol')
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  await place.clock.until(joined(carol.messenger, key, ['alice', 'bob']), 'carol in')
+  await place.clock.until(joined(bob.messenger, key, ['alice', 'carol']), 'bob in')
+  for (const each of [bob, carol]) await each.messenger.acceptRequest(key)
+  return { alice, bob, carol, key }
+}
+
+export async function closeAll(devices: readonly Device[]): Promise<void> {
+  for (const device of devices) await device.messenger.close()
+}
+
+/** Returns the system messages of a conversation, such as "alice removed carol". */
+export async function notesOf(device: Device, key: string): Promise<string[]> {
+  const history = await device.messenger.history(key, { limit: 200 })
+  return history
+    .filter(({ kind }) => kind === 'note')
+    .map(({ sender, note, names = [], text }) => `${sender} ${note} ${names} ${text}`.trim())
+}
