@@ -3,13 +3,13 @@ import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import { inOrder } from '../../messaging/files/in-order.js'
+import { downloadWindow } from '../../messaging/files/limits.js'
 import { PieceTaker } from '../../messaging/files/piece-taker.js'
 import { countPieces, fileSizeMax } from '../../messaging/files/sealed-pieces.js'
 import { decodePart } from './part-content.js'
 import { openFresh, type TransferWork, waitAfter } from './transfer-work.js'
 import { troubles } from './troubles.js'
 
-const piecesAtOnce = { atOnce: 2, ahead: 8 }
 const takingMs = 120_000
 /** So long the other device may take for the next part while it is open. */
 const patienceMs = 90_000
@@ -71,7 +71,9 @@ async function fetchFile(work: TransferWork, file: AttachedFile): Promise<Uint8A
   })
   const pieces: Uint8Array[] = []
   try {
-    for await (const { content } of inOrder(file.pieces, piecesAtOnce, (one) => taker.take(one))) {
+    for await (const { content } of inOrder(file.pieces, downloadWindow, (one) =>
+      taker.take(one),
+    )) {
       work.waitFor(undefined)
       pieces.push(content)
     }

@@ -6,45 +6,25 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { contactFileId } from '../../../proto/requests/contact-file-id.js'
-import type { Context, FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
-import type { Clock, RandomBytes } from '../../core/ports.js'
-import { backgroundDeadline, deadlineIn, expectGoingOn, pause } from '../../core/waiting.js'
+import { pause } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { messageOf } from '../conversations/history.js'
 import type { Message, MessengerEvent } from '../events.js'
-import { withNodeOf } from '../mail/home-nodes.js'
-import type { Messenger, WriteOptions } from '../messenger.js'
-import { sentenceOf, textKey } from '../runtime/messenger-parts.js'
-import { backoffMs, defaultTimings } from '../runtime/timings.js'
-import type { MessageMemory, Upload } from '../store/message-store.js'
-import { isForNow } from '../store/transactions.js'
-import { roomOwner } from './file-homes.js'
+import type { WriteOptions } from '../messenger.js'
+import { textKey } from '../runtime/messenger-parts.js'
+import type { Upload } from '../store/message-store.js'
+import { FileDownloader } from './file-downloader.js'
+import { FileNodes, type FileTransfersParts } from './file-nodes.js'
 import { expectSize } from './file-size.js'
-import { inOrder } from './in-order.js'
+import { FileUploader } from './file-uploader.js'
 import { KeptFiles, orMemoryError } from './kept-files.js'
+import { downloadTimeoutMs, prefetchBytesMax, prefetchDelayMs } from './limits.js'
 import { mediaTypeOf } from './media-type.js'
-import { PieceTaker } from './piece-taker.js'
-import { placesFree, type TakePlace } from './places-free.js'
-import { type FileProgress, ProgressTeller, type Told } from './progress.js'
-import { countPieces, fileSizeMax, openPiece, pieceBytes, sealPiece } from './sealed-pieces.js'
-import { type Ending, isPassing } from './shelf.js'
-import { upload } from './upload.js'
+import { type FileProgress, ProgressTeller } from './progress.js'
+import { countPieces, fileSizeMax, sealPiece } from './sealed-pieces.js'
 
-export interface FileTransfersParts {
-  readonly name: string
-  readonly messenger: Pick<Messenger, 'conversation' | 'noteUpload' | 'onEvent'>
-  /** The messenger's. */
-  readonly memory: MessageMemory
-  /** Undefined: nobody can be reached, and what is written waits here. */
-  readonly context: Context | undefined
-  /** Keys of the home nodes of a name, the best first; of those known here, when nobody can be asked. */
-  readonly homesOf: (name: string, ending: Ending) => Promise<readonly Uint8Array[]>
-  readonly clock: Clock
-  readonly random: RandomBytes
-  /** Small pictures of people whom the user has accepted are fetched before anybody asks for them. */
-  readonly fetchesPictures: boolean
-}
+export type { FileTransfersParts }
 
 export interface GivenFile
   extends Pick<AttachedFile, 'name' | 'preview' | 'width' | 'height' | 'durationMs'> {
@@ -64,23 +44,6 @@ export interface FetchOptions {
   readonly patienceMs?: number | undefined
 }
 
-/** All transfers share one stream, so more of them at once would only slow each down. */
-const atOnce = 2
-const piecesAtOnce = { atOnce: 2, ahead: 8 }
-const openingMs = 60_000
-/** The text waits for this. */
-const choosingMs = 10_000
-const patienceMsDefault = 300_000
-const repeatFromMs = 2_000
-const repeatMaxMs = 120_000
-/** Then the file of a text is given up that its nodes have not taken. */
-const givenUpMs = 7 * 86_400_000
-
-const smallPictureBytes = 300_000
-/** A node that is our home must not see that whoever gets a letter takes a file at once. */
-const fetchedFromMs = 3_000
-const fetchedWithinMs = 57_000
-
 interface UnderWay {
   readonly message: string
   readonly stopping: AbortController
@@ -97,8 +60,9 @@ export class FileTransfers {
   readonly #uploading = new Map<string, Promise<void>>()
   readonly #tasks = new Set<Promise<void>>()
   readonly #closing = new AbortController()
-  readonly #upPlaces = placesFree(atOnce)
-  readonly #downPlaces = placesFree(atOnce)
+  readonly #nodes: FileNodes
+  readonly #uploader: FileUploader
+  readonly #downloader: FileDownloader
   readonly #stopListening: () => void
   #resuming: Promise<void> | undefined
 
@@ -111,6 +75,15 @@ export class FileTransfers {
     this.#parts = parts
     this.#kept = kept
     this.#progress = new ProgressTeller(parts.clock)
+    this.#nodes = new FileNodes(parts)
+    this.#uploader = new FileUploader(
+      parts,
+      kept,
+      this.#nodes,
+      this.#progress,
+      this.#closing.signal,
+    )
+    this.#downloader = new FileDownloader(parts, kept, this.#nodes, this.#progress)
     this.#stopListening = parts.messenger.onEvent((event) => this.#follow(event))
   }
 
@@ -143,8 +116,8 @@ export class FileTransfers {
   ): Promise<PreparedFile> {
     expectSize(content.length)
     const { name, memory, random, clock } = this.#parts
-    const { owner, nodes } = await this.#roomOf({ conversation, sender: name }, signal)
-    const node = await this.#chooseNode(owner, nodes, signal)
+    const { owner, nodes } = await this.#nodes.roomOf({ conversation, sender: name }, signal)
+    const node = await this.#nodes.chooseNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
       random(messageIdBytes),
@@ -214,11 +187,10 @@ export class FileTransfers {
    */
   async *contentOf(
     key: string,
-    { signal, patienceMs = patienceMsDefault }: FetchOptions = {},
+    { signal, patienceMs = downloadTimeoutMs }: FetchOptions = {},
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
     const message = await this.#expectFile(key)
-    const { file } = message
-    expectReadable(file)
+    expectReadable(message.file)
     const stopping = new AbortController()
     const ended = AbortSignal.any([
       stopping.signal,
@@ -227,53 +199,10 @@ export class FileTransfers {
     ])
     const underWay: UnderWay = { message: key, stopping }
     this.#underWay.add(underWay)
-    const told = this.#progress.of(message, file, 'down')
-    const taker = new PieceTaker({
-      clock: this.#parts.clock,
-      signal: ended,
-      file,
-      patienceMs,
-      open: () => this.#openFresh(this.#downPlaces, ended),
-      others: () => this.#otherNodesOf(message, ended),
-      onWaiting: () => told.waiting(),
-    })
-    let isAsking = false
-    const take = async (number: number) => {
-      const here = await this.#kept.piece(key, number)
-      const known = here && openPiece(file, number, here)
-      if (known !== undefined) return known
-      if (!isAsking) {
-        isAsking = true
-        told.waiting()
-        // Whoever wants only what is here stops at this word.
-        expectGoingOn(ended)
-        await this.#keep(key, file)
-      }
-      const { sealed, content } = await taker.take(number)
-      await this.#kept.addPiece(key, number, sealed).catch(expectNoRoom)
-      return content
-    }
-    let outcome: FileProgress['state'] = 'stopped'
-    let reason: string | undefined
     try {
-      let doneBytes = 0
-      for await (const content of inOrder(file.pieces, piecesAtOnce, take)) {
-        doneBytes += content.length
-        if (isAsking) told.going(doneBytes)
-        yield new Uint8Array(content)
-      }
-      outcome = 'done'
-    } catch (error) {
-      if (!ended.aborted) {
-        outcome = 'failed'
-        reason = sentenceOf(error)
-      }
-      throw error
+      yield* this.#downloader.download(message, stopping, ended, patienceMs)
     } finally {
-      stopping.abort()
       this.#underWay.delete(underWay)
-      taker.close()
-      if (isAsking) told.end(outcome, reason)
     }
   }
 
@@ -319,11 +248,12 @@ export class FileTransfers {
   /** Unless it is of somebody whom the user has not accepted, or does not trust now. */
   #fetchLater(message: Message, { type, size }: AttachedFile): void {
     const { clock, random, messenger, context } = this.#parts
-    const isWanted = type.startsWith('image/') && size <= smallPictureBytes
+    const isWanted = type.startsWith('image/') && size <= prefetchBytesMax
     const { standing } = messenger.conversation(message.conversation) ?? {}
     if (!isWanted || message.isDoubtful || standing !== 'open' || context === undefined) return
     const [drawn = 0] = random(1)
-    const delayMs = fetchedFromMs + (fetchedWithinMs * drawn) / 255
+    const delayMs =
+      prefetchDelayMs.min + ((prefetchDelayMs.max - prefetchDelayMs.min) * drawn) / 255
     this.#task(async () => {
       await pause(delayMs, { clock, signal: this.#closing.signal })
       for await (const _ of this.contentOf(message.key)) {
@@ -340,183 +270,13 @@ export class FileTransfers {
     this.#underWay.add(underWay)
     const sending = this.#task(async () => {
       try {
-        await this.#send(message, file, underWay.stopping.signal)
+        await this.#uploader.send(message, file, underWay.stopping.signal)
       } finally {
         this.#uploading.delete(key)
         this.#underWay.delete(underWay)
       }
     })
     this.#uploading.set(key, sending)
-  }
-
-  async #send(message: Message, file: AttachedFile, stopped: AbortSignal): Promise<void> {
-    const { key } = message
-    const told = this.#progress.of(message, file, 'up')
-    told.waiting()
-    let failure: unknown
-    try {
-      const ended = AbortSignal.any([stopped, this.#closing.signal])
-      await this.#sendUntilThere(message, file, ended, told)
-    } catch (error) {
-      if (!(error instanceof ClientError)) throw error
-      failure = error
-    }
-    if (this.#closing.signal.aborted) return told.end('stopped')
-    const upload: Upload | undefined =
-      failure === undefined ? undefined : { state: 'failed', reason: sentenceOf(failure) }
-    const outcome = stopped.aborted ? 'stopped' : 'failed'
-    try {
-      await this.#saveOutcome(key, upload)
-    } finally {
-      told.end(upload === undefined ? 'done' : outcome, upload?.reason)
-    }
-  }
-
-  /** Retries while the disk is full. Otherwise the message would say for good that its file is waiting. */
-  async #saveOutcome(key: string, upload: Upload | undefined): Promise<void> {
-    const { clock, messenger } = this.#parts
-    for (;;) {
-      try {
-        const row = this.#kept.get(key)
-        if (row !== undefined) await this.#kept.put({ ...row, isLeaving: false })
-        return await messenger.noteUpload(key, upload)
-      } catch (error) {
-        if (!isForNow(error)) throw error
-      }
-      await pause(defaultTimings.noRoomMs, { clock, signal: this.#closing.signal })
-    }
-  }
-
-  async #sendUntilThere(
-    message: Message,
-    file: AttachedFile,
-    signal: AbortSignal,
-    told: Told,
-  ): Promise<void> {
-    const { clock, random } = this.#parts
-    for (let attempt = 1, most = 0; ; attempt++) {
-      let client: FreshClient | undefined
-      try {
-        client = await this.#openFresh(this.#upPlaces, signal)
-        const { owner: name, nodes } = await this.#roomOf(message, signal)
-        await upload(client, {
-          clock,
-          signal,
-          name,
-          fileId: file.id,
-          pieces: file.pieces,
-          nodes: distinct([file.node, ...nodes]),
-          piece: (number) => this.#expectPiece(message.key, number),
-          onPieces(count) {
-            if (count > most) attempt = 0
-            most = Math.max(most, count)
-            told.going(Math.min(file.size, count * pieceBytes))
-          },
-        })
-        return
-      } catch (error) {
-        const { keptAtMs = 0 } = this.#kept.get(message.key) ?? {}
-        if (!isPassing(error) || clock.nowMs() - keptAtMs > givenUpMs) throw error
-        told.waiting(error.message)
-      } finally {
-        client?.close().catch(() => {})
-      }
-      const delayMs = backoffMs(attempt, repeatFromMs, repeatMaxMs, random)
-      await pause(delayMs, { clock, signal })
-    }
-  }
-
-  async #expectPiece(key: string, number: number): Promise<Uint8Array> {
-    const piece = await this.#kept.piece(key, number)
-    if (piece !== undefined) return piece
-    throw new ClientError('refused', 'This file is no longer available.')
-  }
-
-  /** Returns the name at whose home nodes a message's file waits, and those nodes. */
-  async #roomOf(
-    message: Pick<Message, 'conversation' | 'sender'>,
-    signal: AbortSignal | undefined,
-  ): Promise<{ readonly owner: string; readonly nodes: readonly Uint8Array[] }> {
-    const { messenger, name, clock, homesOf } = this.#parts
-    const roomAt = async (owner: string) => ({
-      owner,
-      nodes: await homesOf(owner, { clock, signal }),
-    })
-    try {
-      return await roomAt(roomOwner(message, messenger.conversation(message.conversation), name))
-    } catch (error) {
-      if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
-      // A group's creator stays a member for a while after she has retired her name.
-      return roomAt(roomOwner(message, undefined, name))
-    }
-  }
-
-  /** Returns the nodes that may also have a message's file. A retired name has none. */
-  async #otherNodesOf(message: Message, signal: AbortSignal): Promise<readonly Uint8Array[]> {
-    try {
-      return (await this.#roomOf(message, signal)).nodes
-    } catch (error) {
-      if (error instanceof ClientError && error.code === 'unknown-name') return []
-      throw error
-    }
-  }
-
-  /** The first home node that keeps files, or else one that may. The text names it. */
-  async #chooseNode(
-    owner: string,
-    nodes: readonly Uint8Array[],
-    signal: AbortSignal | undefined,
-  ): Promise<Uint8Array> {
-    const { context, clock } = this.#parts
-    const deadline = backgroundDeadline(clock, choosingMs, signal)
-    let silent: Uint8Array | undefined
-    for (const node of nodes) {
-      if (context === undefined) return node
-      try {
-        // As the letter goes: whoever takes that sees nothing new.
-        const { hasShelf } = await context.apart(owner, deadline, (about) =>
-          withNodeOf(about, node, deadline, nodes.length, async (one) => one),
-        )
-        if (hasShelf) return node
-      } catch (error) {
-        if (!isPassing(error)) throw error
-        silent ??= node
-      }
-    }
-    if (silent !== undefined) return silent
-    if (nodes.length === 0) {
-      throw new ClientError('no-mailbox', `'${owner}' has no home node and cannot receive files.`)
-    }
-    throw new ClientError('refused', `The home nodes of '${owner}' do not support files yet.`)
-  }
-
-  /** @param places how many there may be. Closing it gives the place back. */
-  async #openFresh(places: TakePlace, signal: AbortSignal): Promise<FreshClient> {
-    const { context, clock } = this.#parts
-    if (context === undefined) {
-      throw new ClientError('refused', 'You are offline, and this file is not downloaded yet.')
-    }
-    const giveBack = await places(signal)
-    try {
-      const { federation, close } = await context.openFresh(deadlineIn(clock, openingMs, signal))
-      return {
-        federation,
-        async close() {
-          giveBack()
-          await close()
-        },
-      }
-    } catch (error) {
-      giveBack()
-      throw error
-    }
-  }
-
-  /** Where the disk is full it is only shown. */
-  async #keep(key: string, { pieces }: AttachedFile): Promise<void> {
-    if (this.#kept.get(key) !== undefined) return
-    const row = { key, pieces, keptAtMs: this.#parts.clock.nowMs(), isLeaving: false }
-    await this.#kept.put(row).catch(expectNoRoom)
   }
 
   async #messageOf(key: string): Promise<Message | undefined> {
@@ -548,12 +308,4 @@ function expectReadable({ size, pieces }: AttachedFile): void {
     'refused',
     'This file was sent with a newer version of Rookery. Update Rookery to open it.',
   )
-}
-
-function expectNoRoom(error: unknown): void {
-  if (!(error instanceof ClientError) || error.code !== 'memory') throw error
-}
-
-function distinct(nodes: readonly Uint8Array[]): readonly Uint8Array[] {
-  return [...new Map(nodes.map((node) => [bytesToHex(node), node])).values()]
 }

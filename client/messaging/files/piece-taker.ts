@@ -8,6 +8,7 @@ import { ClientError, misbehaviour } from '../../core/errors.js'
 import { expectOtherHomeHelps, worstOf } from '../../core/requests/failures.js'
 import { deadlineIn, pause, remainingMs } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
+import { downloadRetryMs, stalledMs } from './limits.js'
 import { openPiece, sealedPieceBytes } from './sealed-pieces.js'
 import { askShelf, type Ending, isPassing, isWayLost, type Shelf, shelfAt } from './shelf.js'
 
@@ -28,11 +29,6 @@ export interface TakenPiece {
   readonly sealed: Uint8Array
   readonly content: Uint8Array
 }
-
-const pauseFromMs = 1_000
-const pauseMsMax = 8_000
-/** A node that gets nothing more for so long is perhaps not the one that its sender sends to now. */
-const stalledMs = 20_000
 
 export class PieceTaker {
   readonly #parts: PieceTakerParts
@@ -97,7 +93,7 @@ export class PieceTaker {
       }
       onWaiting()
       if (remainingMs(stalled) === 0) throw notThere()
-      await pause(pauseFromMs, stalled)
+      await pause(downloadRetryMs.first, stalled)
     }
   }
 
@@ -169,7 +165,7 @@ export class PieceTaker {
       const sentence = cause instanceof Error ? cause.message : 'The file could not be downloaded.'
       throw new ClientError('timeout', sentence, {}, { cause })
     }
-    const pauseMs = Math.min(pauseMsMax, pauseFromMs * 2 ** attempt)
+    const pauseMs = Math.min(downloadRetryMs.max, downloadRetryMs.first * 2 ** attempt)
     await pause(Math.min(pauseMs, leftMs), this.#parts)
   }
 }

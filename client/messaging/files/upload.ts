@@ -2,6 +2,7 @@
 import type { FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import { expectOtherHomeHelps, worstOf } from '../../core/requests/failures.js'
+import { uploadChunksMax } from './limits.js'
 import { askShelf, type Ending, isPassing, type Shelf, shelfAt } from './shelf.js'
 
 export interface Upload extends Ending {
@@ -16,9 +17,6 @@ export interface Upload extends Ending {
   /** Called with how many are there, at the beginning too. */
   readonly onPieces: (count: number) => void
 }
-
-/** Chunks in flight. A lost packet holds its chunk up for seconds, and the other chunks keep the stream busy meanwhile. */
-const atOnce = 4
 
 /**
  * Sends what is missing at the first of the nodes that takes it. Whoever calls it again goes on where it was.
@@ -64,7 +62,7 @@ async function sendMissing(shelf: Shelf, file: Upload, isThere: readonly boolean
     }
   }
   try {
-    await Promise.all(Array.from({ length: atOnce }, sendNext))
+    await Promise.all(Array.from({ length: uploadChunksMax }, sendNext))
   } finally {
     // After a failure the others begin nothing more.
     missing.length = 0

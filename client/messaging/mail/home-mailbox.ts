@@ -1,16 +1,9 @@
-/**
- * Our mailbox at one home node. It does one thing at a time, whatever is due first. So a node that lies, hints for ever
- * or answers nothing costs no more than one request at a time.
- */
-import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
-import { acknowledgedMax } from '../../../proto/limits.js'
-import type { WaitingMessage } from '../../../proto/requests/messages.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { RingPlace } from '../../../proto/requests/rings.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
-import { ClientError, misbehaviour } from '../../core/errors.js'
+import { ClientError } from '../../core/errors.js'
 import { seekNode } from '../../core/nodes/discover-members.js'
 import type { AnswerTo, IntroducedNode } from '../../core/nodes/verified-answers.js'
 import { isRefusedFor, isSilence } from '../../core/requests/failures.js'
@@ -25,18 +18,10 @@ import {
 import { FetchWaiters } from './fetch-waiters.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
 import { type AskWords, LeftWords } from './left-words.js'
-import type { HomeState, KeyPackageSupply, MailboxOptions, Received } from './mail.js'
+import type { HomeState, KeyPackageSupply, MailboxOptions } from './mail.js'
+import { MailboxReader } from './mailbox-reader.js'
 import { PublishedKeyPackages } from './published-key-packages.js'
-import {
-  acknowledgementsMax,
-  firstPageBytes,
-  laterPageBytes,
-  type MailboxTimings,
-  pagesMax,
-  renewedPart,
-  sessionMsMax,
-  sessionMsMin,
-} from './timings.js'
+import { type MailboxTimings, renewedPart, sessionMsMax, sessionMsMin } from './timings.js'
 
 export interface HomeMailboxParts {
   readonly context: Context
@@ -77,9 +62,7 @@ export class HomeMailbox {
   readonly #stop = new AbortController()
   readonly #published: PublishedKeyPackages
   readonly #words: LeftWords
-  readonly #acknowledgements = new Set<string>()
-  /** The ids (hex) of pushed envelopes that the next fetch should bring, each with what to do if it does not. */
-  readonly #expected = new Map<string, () => void>()
+  readonly #reader: MailboxReader
   readonly #waiters = new FetchWaiters()
   readonly #ended: Promise<void>
   #state: HomeState
@@ -93,8 +76,6 @@ export class HomeMailbox {
   }
   #fetchedAtMs = Number.NEGATIVE_INFINITY
   #pingedAtMs = Number.NEGATIVE_INFINITY
-  /** Whether something new was taken since the last acknowledgement. */
-  #isNew = false
   #wake = () => {}
   #failures = 0
   /** Since when it has been silent. */
@@ -103,8 +84,6 @@ export class HomeMailbox {
   #rejections = 0
   #isSupplied = false
   #isRung = false
-  /** Envelopes that it keeps for us, as it said last. */
-  #waiting = 0
   /** By how much its clock is ahead of the one that never jumps, since the last login. */
   #aheadMs: number | undefined
   /** All that it kept was taken since then. */
@@ -119,6 +98,17 @@ export class HomeMailbox {
     this.#parts = parts
     this.#published = new PublishedKeyPackages(node, parts.keyPackages, parts.context.clock)
     this.#words = new LeftWords(parts.words, node, parts.timings.wordsMs)
+    this.#reader = new MailboxReader({
+      incoming: parts.incoming,
+      fetch: (request, check, isFirstPage) =>
+        this.#ask(request, check, isFirstPage ? this.#soon() : this.#deadline()),
+      acknowledge: async (messageIds, deadline) =>
+        (await this.#ask({ kind: 'acknowledge', messageIds }, undefined, deadline)).waiting,
+      onAcknowledgementsDue: (areDue) => {
+        this.#due.acknowledgeMs = areDue ? this.#nowMs : never
+      },
+      onMissedPush: () => this.hint(),
+    })
     this.#state = { node, state: 'connecting', reason: undefined }
     this.#ended = this.#run()
     // Told by `close`.
@@ -126,7 +116,7 @@ export class HomeMailbox {
   }
 
   get state(): HomeState {
-    const waiting = this.#waiting > 0 && { waiting: this.#waiting }
+    const waiting = this.#reader.waiting > 0 && { waiting: this.#reader.waiting }
     const read = this.#readAtMs !== undefined && { readAtMs: this.#readAtMs }
     const rung = this.#isRung && { isRung: true }
     return { ...this.#state, isSupplied: this.#isSupplied, ...waiting, ...read, ...rung }
@@ -140,8 +130,7 @@ export class HomeMailbox {
 
   /** Fetches an envelope that was pushed, in order to acknowledge it. Calls back if this home node does not give it. */
   expect(messageId: Uint8Array, onMissing: () => void): void {
-    if (this.#expected.size >= acknowledgementsMax) onMissing()
-    else this.#expected.set(bytesToHex(messageId), onMissing)
+    this.#reader.expect(messageId, onMissing)
     this.hint()
   }
 
@@ -172,10 +161,9 @@ export class HomeMailbox {
   acknowledge(messageId: Uint8Array, isNew: boolean): void {
     // After the next login it is fetched, known, and acknowledged then.
     if (this.#state.state !== 'live') return
-    this.#isNew ||= isNew
-    this.#keepAcknowledgement(messageId)
+    this.#reader.queueAcknowledgement(messageId, isNew)
     const { acknowledgeMs, acknowledgedAtOnce } = this.#parts.timings
-    const delayMs = this.#acknowledgements.size >= acknowledgedAtOnce ? 0 : acknowledgeMs
+    const delayMs = this.#reader.pendingAcknowledgements >= acknowledgedAtOnce ? 0 : acknowledgeMs
     this.#due.acknowledgeMs = Math.min(this.#due.acknowledgeMs, this.#nowMs + delayMs)
     this.#wake()
   }
@@ -300,7 +288,7 @@ export class HomeMailbox {
       const firstMs = Math.min(acknowledgeMs, fetchMs, supplyMs, pingMs, ringMs)
       if (nowMs < firstMs) await this.#rest(Math.min(renewMs, firstMs) - nowMs)
       else if (firstMs === fetchMs) await this.#fetchRound()
-      else if (firstMs === acknowledgeMs) await this.#acknowledgeSome()
+      else if (firstMs === acknowledgeMs) await this.#reader.acknowledgeBatch()
       else if (firstMs === supplyMs) await this.#publishKeyPackages()
       else if (firstMs === ringMs) await this.#leaveRingNumber()
       else await this.#ping()
@@ -319,7 +307,7 @@ export class HomeMailbox {
   /** Waits before the next login, longer each time, unless somebody asks for it. */
   async #recover(failure: ClientError): Promise<void> {
     const { context, timings } = this.#parts
-    this.#reportMissing([...this.#expected.keys()])
+    this.#reader.reportMissing()
     const isForgotten = isRefusedFor(failure, 'no-session')
     // It has restarted; when it forgets us at once, again and again, that is a failure like others.
     if (isForgotten && this.#failures === 0) {
@@ -426,13 +414,11 @@ export class HomeMailbox {
   async #fetchRound(): Promise<void> {
     this.#fetchedAtMs = this.#nowMs
     this.#due.fetchMs = this.#nowMs + this.#parts.timings.fetchMs
-    const expected = [...this.#expected.keys()]
     try {
       await this.#waiters.serve(async () => {
-        const { taken, rejected, isMore } = await this.#fetchPages()
-        this.#reportMissing(expected)
-        if (!isMore) this.#waiting = 0
-        while (this.#acknowledgements.size > 0) await this.#acknowledgeSome()
+        const isEmpty = this.#isEmpty
+        this.#isEmpty = false
+        const { taken, rejected, isMore } = await this.#reader.read(isEmpty)
         this.#isRead ||= !isMore && rejected === 0
         await this.#reportRead()
         // Whoever fetches and leaves again can be written to by strangers in the meantime.
@@ -453,13 +439,6 @@ export class HomeMailbox {
     }
   }
 
-  #reportMissing(ids: readonly string[]): void {
-    for (const id of ids) {
-      this.#expected.get(id)?.()
-      this.#expected.delete(id)
-    }
-  }
-
   async #reportRead(): Promise<void> {
     const { timings, onRead } = this.#parts
     if (!this.#isRead || this.#aheadMs === undefined) return
@@ -474,59 +453,15 @@ export class HomeMailbox {
     }
   }
 
-  async #fetchPages(): Promise<{ taken: number; rejected: number; isMore: boolean }> {
-    let after = 0
-    let isMore = !this.#isEmpty
-    this.#isEmpty = false
-    const counts = { taken: 0, rejected: 0 }
-    for (let page = 0; isMore && page < pagesMax; page++) {
-      const bytesMax = page === 0 ? firstPageBytes : laterPageBytes
-      const { messages, more } = await this.#ask(
-        { kind: 'fetch', after, bytesMax },
-        (answer, node) => expectProgress(answer.messages, answer.more, after, node),
-        page === 0 ? this.#soon() : this.#deadline(),
-      )
-      for (const message of messages) {
-        this.#expected.delete(bytesToHex(message.messageId))
-        const taken = await this.#parts.incoming.take(receivedOf(message))
-        if (taken !== 'known') counts[taken] += 1
-        if (taken === 'taken') this.#isNew = true
-        if (taken !== 'rejected') this.#keepAcknowledgement(message.messageId)
-      }
-      after = messages.at(-1)?.place ?? after
-      isMore = more
-      while (this.#acknowledgements.size >= acknowledgedMax) await this.#acknowledgeSome()
-    }
-    return { ...counts, isMore }
-  }
-
-  #keepAcknowledgement(messageId: Uint8Array): void {
-    if (this.#acknowledgements.size >= acknowledgementsMax) return
-    this.#acknowledgements.add(bytesToHex(messageId))
-  }
-
-  async #acknowledgeSome(deadline?: Deadline): Promise<void> {
-    const some = [...this.#acknowledgements].slice(0, acknowledgedMax)
-    const isNew = this.#isNew
-    this.#isNew = false
-    this.#due.acknowledgeMs = never
-    if (some.length === 0) return
-    const request = { kind: 'acknowledge', messageIds: some.map(hexToBytes) } as const
-    const { waiting } = await this.#ask(request, undefined, deadline)
-    this.#waiting = waiting
-    for (const id of some) this.#acknowledgements.delete(id)
-    if (this.#acknowledgements.size > 0) this.#due.acknowledgeMs = this.#nowMs
-    // A push was lost. Heeded only where something new came: a node could say so for ever.
-    else if (waiting > 0 && isNew) this.hint()
-  }
-
   /** What was taken last is acknowledged, so that the next run need not take it again. */
   async #farewell(): Promise<void> {
     const { context, timings } = this.#parts
     const isLive = this.#state.state === 'live' && !context.closed.aborted
-    if (!isLive || this.#acknowledgements.size === 0) return
+    if (!isLive || this.#reader.pendingAcknowledgements === 0) return
     try {
-      await this.#acknowledgeSome(deadlineIn(context.clock, timings.closeMs, context.closed))
+      await this.#reader.acknowledgeBatch(
+        deadlineIn(context.clock, timings.closeMs, context.closed),
+      )
     } catch (error) {
       // They are idempotent: the next run gets them again.
       if (!(error instanceof ClientError)) throw error
@@ -536,25 +471,6 @@ export class HomeMailbox {
 
 function isOver({ code }: ClientError): boolean {
   return code === 'aborted' || code === 'closed'
-}
-
-function expectProgress(
-  messages: readonly WaitingMessage[],
-  more: boolean,
-  after: number,
-  node: string,
-): void {
-  const [first] = messages
-  if (first !== undefined && first.place <= after) {
-    throw misbehaviour(node, 'answer', 'it gives envelopes from before the place asked for.')
-  }
-  if (more && first === undefined) {
-    throw misbehaviour(node, 'answer', 'it promises more envelopes and gives none.')
-  }
-}
-
-function receivedOf({ messageId, envelope, storedAtMs }: WaitingMessage): Received {
-  return { messageId, envelope, storedAtMs }
 }
 
 function closedError(): ClientError {

@@ -1,0 +1,28 @@
+/** The limits and timeouts of file transfers. The size of a file and of its chunks is in `sealed-pieces.ts`. */
+
+/** Uploads at a time, and likewise downloads. All transfers share one stream, so more of them would only slow each down. */
+export const transfersMax = 2
+/** Chunks in flight. A lost packet holds its chunk up for seconds, and the other chunks keep the stream busy meanwhile. */
+export const uploadChunksMax = 4
+/** A download requests `atOnce` chunks at a time, and at most `ahead` chunks beyond the one that its reader waits for. */
+export const downloadWindow = { atOnce: 2, ahead: 8 }
+
+/** The time for opening the lane of a transfer. */
+export const openLaneTimeoutMs = 60_000
+/** The time for finding a home node that stores files. The file's message is not sent before. */
+export const chooseNodeTimeoutMs = 10_000
+/** By default, a download fails when no chunk has arrived for this long. */
+export const downloadTimeoutMs = 300_000
+/** If a node gets no further chunk for this long, the sender may be uploading to another node. */
+export const stalledMs = 20_000
+/** The pause before a missing chunk is requested again. It doubles up to the maximum. */
+export const downloadRetryMs = { first: 1_000, max: 8_000 }
+/** The pause before a failed upload is tried again. It doubles up to the maximum. */
+export const uploadRetryMs = { first: 2_000, max: 120_000 }
+/** An upload fails for good when nodes have not accepted the file within this time. */
+export const uploadTimeoutMs = 7 * 86_400_000
+
+/** Pictures up to this size may be downloaded before the user opens them. */
+export const prefetchBytesMax = 300_000
+/** The range of the random delay before such a download. It keeps our home node from linking the download to the message. */
+export const prefetchDelayMs = { min: 3_000, max: 60_000 }
