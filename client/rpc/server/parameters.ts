@@ -1,5 +1,6 @@
 /** The parameters of a request: by name, and checked before anything is done. */
 import { base64 } from '@scure/base'
+import { Check, type XStatic } from 'typebox/schema'
 import { brief } from '../../../proto/basics/brief.js'
 import { UsageError } from '../../cli/exit-codes.js'
 import { isObject } from '../connection/rpc-connection.js'
@@ -35,21 +36,26 @@ export type Parameters<Of extends Kinds> = {
   >
 }
 
-export const text: Kind<string> = {
-  what: 'text',
-  schema: { type: 'string' },
-  take: (value) => (typeof value === 'string' ? value : undefined),
+/** Returns the kind of the values that a JSON Schema allows. TypeBox checks them, so the published schema cannot differ from the check. */
+function kindOf<const Schema extends JsonSchema>(
+  what: string,
+  schema: Schema,
+): Kind<XStatic<Schema>> {
+  return {
+    what,
+    schema,
+    take: (value) => (Check(schema, value) ? (value as XStatic<Schema>) : undefined),
+  }
 }
 
-export const texts: Kind<readonly string[]> = {
-  what: 'a list of texts',
-  schema: { type: 'array', items: { type: 'string' } },
-  take(value) {
-    const areTexts = Array.isArray(value) && value.every((one) => typeof one === 'string')
-    return areTexts ? value : undefined
-  },
-}
+export const text: Kind<string> = kindOf('text', { type: 'string' })
 
+export const texts: Kind<readonly string[]> = kindOf('a list of texts', {
+  type: 'array',
+  items: { type: 'string' },
+})
+
+/** The decoder checks the value, because the pattern would overflow the stack for a large file. */
 export const bytes: Kind<Uint8Array> = {
   what: 'bytes in base64',
   schema: {
@@ -67,21 +73,14 @@ export const bytes: Kind<Uint8Array> = {
   },
 }
 
-export const yesOrNo: Kind<boolean> = {
-  what: 'true or false',
-  schema: { type: 'boolean' },
-  take: (value) => (typeof value === 'boolean' ? value : undefined),
-}
+export const yesOrNo: Kind<boolean> = kindOf('true or false', { type: 'boolean' })
 
 export function wholeNumber(min: number, max: number): Kind<number> {
-  return {
-    what: `a whole number from ${min} to ${max}`,
-    schema: { type: 'integer', minimum: min, maximum: max },
-    take(value) {
-      const isOne = typeof value === 'number' && Number.isSafeInteger(value)
-      return isOne && value >= min && value <= max ? value : undefined
-    },
-  }
+  return kindOf(`a whole number from ${min} to ${max}`, {
+    type: 'integer',
+    minimum: min,
+    maximum: max,
+  })
 }
 
 export function listOf<Value>(kind: Kind<Value>): Kind<readonly Value[]> {
@@ -97,11 +96,7 @@ export function listOf<Value>(kind: Kind<Value>): Kind<readonly Value[]> {
 }
 
 export function oneOf<Word extends string>(words: readonly Word[]): Kind<Word> {
-  return {
-    what: `one of ${words.join(', ')}`,
-    schema: { enum: words },
-    take: (value) => words.find((word) => word === value),
-  }
+  return kindOf(`one of ${words.join(', ')}`, { enum: words }) as Kind<Word>
 }
 
 export function optional<Value>(kind: Kind<Value>): Optional<Value> {
