@@ -21,6 +21,12 @@ interface Room {
 
 const portable = ['@noble/', '@scure/base', 'protobufjs/minimal.js']
 
+/** The folders below cli, tui and rpc that their files import. */
+const belowCommands = [
+  ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
+  ...['client/nymchat/', 'client/library/', 'client/platform/files/'],
+]
+
 const house: readonly Room[] = [
   { folder: 'client/platform/sqlite/', rooms: [], packages: ['node:fs', 'better-sqlite3'] },
   {
@@ -62,6 +68,26 @@ const house: readonly Room[] = [
     ],
   },
   {
+    folder: 'client/rpc/',
+    rooms: belowCommands,
+    packages: ['node:', '@scure/base', 'json-rpc-2.0', 'typebox'],
+  },
+  {
+    folder: 'client/tui/',
+    rooms: [...belowCommands, 'client/rpc/'],
+    packages: ['node:', '@scure/base', 'get-east-asian-width'],
+  },
+  {
+    folder: 'client/cli/',
+    rooms: [
+      ...belowCommands,
+      'client/rpc/',
+      'client/tui/',
+      'client/platform/command-line/',
+      'client/',
+    ],
+  },
+  {
     folder: 'client/',
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
@@ -96,7 +122,7 @@ const house: readonly Room[] = [
       ...['proto/', 'cluster/', 'cluster/rules/', 'client/', 'client/mixnet/', 'client/core/'],
       ...['client/messaging/', 'client/store/', 'client/nymchat/', 'client/library/', 'node/'],
       ...['client/platform/sqlite/', 'client/platform/files/', 'client/platform/command-line/'],
-      ...['client/platform/native/', 'tools/localnet/'],
+      ...['client/platform/native/', 'tools/localnet/', 'client/cli/', 'client/rpc/'],
     ],
   },
 ]
@@ -162,17 +188,11 @@ t.test('a forbidden arrow is found', async (t) => {
   t.equal(arrowFault(rules, 'proto/decisions/quorum.ts', true), undefined)
 })
 
-/** What a file needs before it runs: other files that it loads later may well lead back to it. */
+/** The source files that a file imports, including those of `import()` and those that provide only types. */
 function needsOf(file: string): string[] {
-  const source = readFileSync(join(root, file), 'utf8')
-  const { statements } = ts.createSourceFile(file, source, ts.ScriptTarget.Latest)
-  return statements.flatMap((one) => {
-    if (!ts.isImportDeclaration(one) && !ts.isExportDeclaration(one)) return []
-    const from = one.moduleSpecifier
-    if (from === undefined || !ts.isStringLiteral(from) || !from.text.startsWith('.')) return []
-    const target = relative(root, join(root, dirname(file), from.text))
-    const isView = existsSync(join(root, target.replace(/\.js$/, '.tsx')))
-    return [target.replace(/\.js$/, isView ? '.tsx' : '.ts')]
+  return importsOf(file).map((target) => {
+    const view = target.replace(/\.js$/, '.tsx')
+    return existsSync(join(root, view)) ? view : target.replace(/\.js$/, '.ts')
   })
 }
 
@@ -201,6 +221,10 @@ t.test('no file imports itself through others', async (t) => {
   const sources = tracked.filter((file) => /^(?!test\/).*(?<!\.d)\.tsx?$/.test(file))
   const arrows = new Map(sources.map((file) => [file, needsOf(file)]))
   for (const file of sources) t.equal(circleOf(file, arrows)?.join(' -> '), undefined, file)
+  t.ok(
+    arrows.get('client/cli/home-calls.ts')?.includes('client/cli/share-home.ts'),
+    'import() counts',
+  )
   const circle = new Map([
     ['a', ['b']],
     ['b', ['d', 'c']],
@@ -237,7 +261,7 @@ const openers =
 
 t.test('commands leave it to the library to open stores, connections and messengers', async (t) => {
   matches(t, 'const home = openHome({ folder })', openers)
-  for (const file of tracked.filter((one) => /^client\/cli\/.*\.ts$/.test(one))) {
+  for (const file of tracked.filter((one) => /^client\/(cli|rpc|tui)\/.*\.ts$/.test(one))) {
     t.notMatch(readFileSync(join(root, file), 'utf8'), openers, file)
   }
 })

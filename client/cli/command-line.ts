@@ -1,8 +1,9 @@
 /** What the command lines of `rookery` and `rookery --nymchat` have in common. */
+
 import type { Argv } from 'yargs'
 import { explained } from '../platform/command-line/suggestions.js'
 import { withoutUnusedHelp } from '../platform/command-line/yargs.js'
-import { UsageError } from './exit-codes.js'
+import { UsageError } from '../rpc/failures.js'
 import { type Environment, everywhere } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 

@@ -1,7 +1,7 @@
 /** Asks a person at the terminal. */
 import { createInterface } from 'node:readline/promises'
 import { ClientError } from '../core/errors.js'
-import { plainLine } from './plain-text.js'
+import { plainLine } from '../tui/text/plain-text.js'
 import type { Running } from './running.js'
 
 type Asking = Pick<Running, 'feedback' | 'signal'>

@@ -1,16 +1,12 @@
 /** The exit code is the answer. docs/command-line.md, "Exit codes", repeats this table. */
-import { briefSentence } from '../../proto/basics/brief.js'
-import { bytesToHex } from '../../proto/basics/bytes.js'
+
 import { RefusedError } from '../../proto/errors.js'
-import { registrationErrors } from '../../proto/nymchat/answers.js'
 import { ClientError, type ClientErrorCode } from '../core/errors.js'
-import { showTime } from '../core/show-time.js'
 import { CarrierError } from '../mixnet/carrier.js'
 import { NymchatError, type NymchatErrorCode } from '../nymchat/ports.js'
 import { FileError } from '../platform/files/errors.js'
-import { OutputError } from '../platform/files/stdout.js'
+import { failureOf, ToldError, UsageError } from '../rpc/failures.js'
 import { HomeError } from '../store/errors.js'
-import { quorumData } from './show-quorum.js'
 
 export const exitCodes = {
   ok: 0,
@@ -33,41 +29,6 @@ export const exitCodes = {
 } as const
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
-
-/** The command line cannot be acted on. */
-export class UsageError extends Error {
-  override readonly name = 'UsageError'
-  constructor(sentence: string) {
-    super(briefSentence(sentence))
-  }
-}
-
-/** What the process that has the home open has answered. */
-export class ToldError extends Error {
-  override readonly name = 'ToldError'
-  /** @param code as programs get it, the same as of an error of this process */
-  constructor(
-    readonly code: string,
-    sentence: string,
-    readonly details: Readonly<Record<string, unknown>>,
-  ) {
-    super(sentence)
-  }
-}
-
-/**
- * What the library finds wrong with its input was typed here: `invalid-input` becomes a UsageError.
- * @param advice a sentence that says what to type instead
- */
-export async function asTyped<T>(work: () => T | Promise<T>, advice?: string): Promise<T> {
-  try {
-    return await work()
-  } catch (error) {
-    const failure = failureOf(error)
-    if (failure?.code !== 'invalid-input') throw error
-    throw new UsageError(advice === undefined ? failure.message : `${failure.message} ${advice}`)
-  }
-}
 
 const byClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
   timeout: exitCodes.timeout,
@@ -105,100 +66,23 @@ const byNymchatError: Readonly<Record<NymchatErrorCode, ExitCode>> = {
   closed: exitCodes.interrupted,
 }
 
-export interface Failure {
-  readonly exitCode: ExitCode
-  /** Stable, for programs. */
-  readonly code: string
-  readonly message: string
-  readonly details?: Readonly<Record<string, unknown>>
-}
-
-/** @returns undefined for what is a mistake of ours, and should show where it comes from */
-export function failureOf(error: unknown): Failure | undefined {
-  if (error instanceof ToldError) {
-    const { code, message, details } = error
-    return { exitCode: exitCodeOf(code), code, message, details }
-  }
-  if (error instanceof UsageError || error instanceof FileError) {
-    return { exitCode: exitCodes.usage, code: 'usage', message: error.message }
-  }
-  if (error instanceof OutputError) {
-    return { exitCode: exitCodes.failed, code: 'output', message: error.message }
-  }
-  if (error instanceof HomeError) {
-    const { code, message } = error
-    return { exitCode: exitCodeOf(code), code, message }
-  }
-  if (error instanceof ClientError) {
-    const { cause } = error
-    if (error.code === 'unreachable' && cause instanceof CarrierError) return carrierFailure(cause)
-    const { code, message } = error
-    return { exitCode: byClientError[code], code, message, details: detailsOf(error) }
-  }
-  if (error instanceof CarrierError) return carrierFailure(error)
-  if (error instanceof NymchatError) return nymchatFailure(error)
-  if (error instanceof RefusedError) {
-    return { exitCode: exitCodes.usage, code: error.code, message: error.message }
-  }
-  const code = error instanceof Error && 'code' in error ? error.code : undefined
-  if (error instanceof Error && typeof code === 'string') {
-    // The system's own errors: a full disk, a folder that may not be written.
-    return { exitCode: exitCodes.failed, code, message: error.message }
-  }
-  return undefined
-}
-
 const usageCodes: readonly string[] = ['usage', 'missing', 'passphrase', 'exists']
 
-function exitCodeOf(code: string): ExitCode {
+/** The errors whose code decides the exit code. The codes of other errors, such as those of the system, mean `failed`. */
+const codedErrors = [ToldError, UsageError, FileError, HomeError, ClientError, CarrierError]
+
+/** The exit code of a command that ends with this error. */
+export function exitCodeOf(error: unknown): ExitCode {
+  const code = failureOf(error)?.code
+  if (code === undefined) return exitCodes.failed
+  if (error instanceof RefusedError) return exitCodes.usage
+  if (error instanceof NymchatError) {
+    return code === 'taken' ? exitCodes.taken : byNymchatError[error.code]
+  }
+  return codedErrors.some((kind) => error instanceof kind) ? exitCodeByName(code) : exitCodes.failed
+}
+
+function exitCodeByName(code: string): ExitCode {
   if (Object.hasOwn(byClientError, code)) return byClientError[code as ClientErrorCode]
   return usageCodes.includes(code) ? exitCodes.usage : exitCodes.failed
-}
-
-function detailsOf({ details }: ClientError) {
-  const { refusal, statement, node, holder, quorum, silentNode } = details
-  return {
-    ...(quorum && { quorum: quorumData(quorum) }),
-    ...(node && { node }),
-    ...(silentNode && { silentNode: bytesToHex(silentNode) }),
-    ...(statement && { statement }),
-    ...(refusal && { refusal: { code: refusal.code, retryAfterMs: refusal.retryAfterMs } }),
-    ...(holder && {
-      holder: {
-        ownerKey: bytesToHex(holder.ownerKey),
-        fingerprint: holder.fingerprint,
-        sequence: holder.sequence,
-        since: showTime(holder.sinceMs),
-      },
-    }),
-  }
-}
-
-const nymchatAdvice: Readonly<Partial<Record<NymchatErrorCode, string>>> = {
-  'key-changed': ' Compare it: rookery --nymchat ADDRESS contacts show NAME, then accept NAME.',
-  'no-address': ' The other person can send it: rookery --nymchat ADDRESS greet NAME.',
-}
-
-function nymchatFailure({ code, message }: NymchatError): Failure {
-  if (code !== 'refused') {
-    return {
-      exitCode: byNymchatError[code],
-      code,
-      message: `${message}${nymchatAdvice[code] ?? ''}`,
-    }
-  }
-  const isTaken = message === registrationErrors.taken
-  const exitCode = isTaken ? exitCodes.taken : exitCodes.failed
-  return { exitCode, code: isTaken ? 'taken' : code, message: `The server says: ${message}` }
-}
-
-function carrierFailure({ code, message }: CarrierError): Failure {
-  if (code === 'configuration') {
-    return { exitCode: exitCodes.usage, code: 'usage', message: `Mixnet: ${message}.` }
-  }
-  if (code === 'identity') {
-    return { exitCode: exitCodes.failed, code: 'damaged', message: `Mixnet identity: ${message}.` }
-  }
-  const sentence = `The mixnet cannot be reached: ${message}.`
-  return { exitCode: exitCodes.timeout, code: 'unreachable', message: sentence }
 }

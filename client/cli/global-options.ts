@@ -1,9 +1,10 @@
 /** The options that every command takes. */
+
 import type { Argv } from 'yargs'
 import { isTrafficMode, type TrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
 import { last } from '../platform/command-line/repeated-option.js'
 import { expandedPath } from '../platform/files/folders.js'
-import { UsageError } from './exit-codes.js'
+import { UsageError } from '../rpc/failures.js'
 import { type MixnetKind, mixnetKinds } from './mixnet.js'
 
 const timeoutSecondsDefault = 60

@@ -6,6 +6,7 @@ import { ClientError } from '../core/errors.js'
 import { normalName } from '../core/names/lookup.js'
 import { unlessAborted } from '../core/waiting.js'
 import { enoughFor } from '../library/chats/sending.js'
+import { mixnetFor } from '../library/homes/home-settings.js'
 import { inviteFor } from '../library/homes/invite-for.js'
 import {
   type HomeOfActiveName,
@@ -15,39 +16,16 @@ import {
 import type { RookeryEvent } from '../library/rookery.js'
 import { hereOrThere, needsHomeAlone, untilFree } from '../rpc/connection/home-elsewhere.js'
 import type { RemoteCalls } from '../rpc/connection/remote-calls.js'
+import type { HomeCalls } from '../rpc/home-calls.js'
 import { activeNamesOf } from '../rpc/server/answering.js'
 import { tellAsker } from '../rpc/server/asker.js'
 import { followHome, type HomeEvent } from '../rpc/server/home-events.js'
-import { type AnswerOf, type Method, type ParametersOf, requests } from '../rpc/server/methods.js'
+import { type AnswerOf, type Method, requests } from '../rpc/server/methods.js'
+import { nameMeant, namesIn, unlistedError } from '../rpc/server/own-names.js'
 import type { Home } from '../store/home.js'
-import { failureOf } from './exit-codes.js'
-import { nameMeant, namesIn, unlistedError } from './messaging/own-names.js'
-import { changeWarning, warningOf } from './messaging/show-messages.js'
+import { changeWarning, warningOf } from '../tui/text/show-messages.js'
 import { mixnetOf } from './mixnet.js'
-import { inviteFaults, mixnetFor, noteFailure, type Running } from './running.js'
-
-export interface HomeCalls {
-  /** Who speaks; empty: nobody. */
-  readonly name: string
-  /** Whether anybody can be reached. */
-  readonly isOnline: boolean
-  /** The home is closed when the command ends: what has to leave cannot do it later. */
-  readonly isClosedAfter: boolean
-  /** How long it took to connect; 0 where another process is connected. */
-  readonly connectMs: number
-  /** Fires when the command has to end: its user stops it, or the process ends that has the home open. */
-  readonly signal: AbortSignal
-  /**
-   * Waits as long as the command may take, unless it says otherwise. `as`: another name of the home than the one that speaks.
-   * @throws as the library does, or ToldError with the same code
-   */
-  ask<Name extends Method>(
-    method: Name,
-    params: ParametersOf<Name> & { readonly as?: string },
-  ): Promise<AnswerOf<Name>>
-  /** Tells what happens in the home from now on. */
-  follow(listener: (event: HomeEvent) => void): Promise<void>
-}
+import { inviteFaults, noteFailure, type Running } from './running.js'
 
 export interface CallsWanted {
   /** Which of our names; undefined: the only one. */
@@ -86,15 +64,6 @@ export async function withCalls<T>(
     )
   } finally {
     running.feedback.done()
-  }
-}
-
-/** What was asked for is done, also when the user has stopped the command, and nobody waits for the answer. */
-export async function untilDone(asked: Promise<unknown>): Promise<void> {
-  try {
-    await asked
-  } catch (error) {
-    if (failureOf(error)?.code !== 'aborted') throw error
   }
 }
 
@@ -137,7 +106,7 @@ async function sharing<T>(
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
   // Loaded by those who need it: most commands do not.
-  const { shareHome } = await import('../rpc/connection/share-home.js')
+  const { shareHome } = await import('./share-home.js')
   const shared = await shareHome(running, { holder, opened, activeName: opened.rookery.name })
   try {
     return await work()

@@ -9,7 +9,7 @@ import { fetchReason } from '../mixnet/fetch-reason.js'
 import { FileError } from '../platform/files/errors.js'
 import { readStream } from '../platform/files/reading.js'
 import { decodeText } from '../platform/files/text.js'
-import { UsageError } from './exit-codes.js'
+import { UsageError } from '../rpc/failures.js'
 
 const pageBytesMax = 262_144
 const redirectsMax = 5

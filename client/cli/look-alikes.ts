@@ -1,7 +1,7 @@
 /** Warns of a name that somebody could take for a contact, before the first text goes there, or into a group with it. */
 import { ClientError } from '../core/errors.js'
+import type { HomeCalls } from '../rpc/home-calls.js'
 import { canAsk, confirm } from './confirm.js'
-import type { HomeCalls } from './home-calls.js'
 import type { Running } from './running.js'
 
 /** @returns undefined: no contact's name looks like the one that this conversation is with */

@@ -2,12 +2,13 @@
  * The commands of messages: what may be said. What each does is loaded when it is said, so that looking a name up
  * need not wait for the cryptography of groups.
  */
+
 import type { Argv } from 'yargs'
 import { last } from '../platform/command-line/repeated-option.js'
+import { UsageError } from '../rpc/failures.js'
 import { backupPassphraseOption } from './backup-options.js'
 import { filed, named, ours, ownNamed } from './command-line.js'
 import type { CommandsContext } from './commands-context.js'
-import { UsageError } from './exit-codes.js'
 import { type Environment, flag, type GlobalArgv, place } from './global-options.js'
 import { conversationsCommand } from './messaging/conversations-program.js'
 import { devicesCommand } from './messaging/devices-program.js'
@@ -150,10 +151,8 @@ function serveCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Gl
     (o) =>
       run(
         o.schema
-          ? import('../rpc/server/schema.js').then((m) => m.printSchema(running(o)))
-          : import('../rpc/server/serve.js').then((m) =>
-              m.serve(running(o), { ...o, socket: o.socket }),
-            ),
+          ? import('./print-schema.js').then((m) => m.printSchema(running(o)))
+          : import('./serve.js').then((m) => m.serve(running(o), { ...o, socket: o.socket })),
       ),
   )
 }

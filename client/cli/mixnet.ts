@@ -1,7 +1,7 @@
 /** Which mixnet a command uses: what it is told, or else what the home was made with. */
 import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/open-carrier.js'
 import type { TrafficMode } from '../mixnet/traffic-modes.js'
-import { UsageError } from './exit-codes.js'
+import { UsageError } from '../rpc/failures.js'
 
 export { storedMixnet } from '../library/homes/mixnet.js'
 

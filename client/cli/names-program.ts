@@ -2,9 +2,9 @@
 
 import { type Assurance, assurances } from '../core/names/lookup.js'
 import { last } from '../platform/command-line/repeated-option.js'
+import { UsageError } from '../rpc/failures.js'
 import { named } from './command-line.js'
 import type { CommandsContext } from './commands-context.js'
-import { UsageError } from './exit-codes.js'
 import { flag, type GlobalArgv } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 

@@ -2,7 +2,8 @@
 import { createReadStream } from 'node:fs'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
 import { pipeToStdout } from '../platform/files/stdout.js'
-import { type ExitCode, exitCodes, UsageError } from './exit-codes.js'
+import { UsageError } from '../rpc/failures.js'
+import { type ExitCode, exitCodes } from './exit-codes.js'
 import type { Terminal } from './terminal.js'
 
 /** @param exportTo writes the backup; what it says goes to stderr @throws UsageError at a terminal */

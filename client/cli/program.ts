@@ -9,14 +9,13 @@ import type { ExitCode } from './exit-codes.js'
 import {
   checkedReceiptDelayMs,
   checkedTimeoutMs,
-  type Environment,
   type GlobalArguments,
   globalOptions,
 } from './global-options.js'
 import { messagingCommands } from './messaging-program.js'
 import { nameCommands } from './names-program.js'
 import { homeTyped } from './next-steps.js'
-import { createRunning, type Running, type Surroundings } from './running.js'
+import { createRunning, type ProgramOptions, type Running, type Surroundings } from './running.js'
 import { spoken } from './send-options.js'
 import { optionsFirst, type TypedLine } from './typed-text.js'
 import { webCommand } from './web-program.js'
@@ -33,10 +32,6 @@ ROOKERY_BACKUP_PASSPHRASE_FILE.
 
 ${completionAdvice('rookery')}`
 
-export interface ProgramOptions extends Surroundings {
-  readonly env: Environment
-}
-
 /**
  * Runs one command line.
  * @returns its exit code
@@ -44,7 +39,7 @@ export interface ProgramOptions extends Surroundings {
  */
 export async function runProgram(
   words: readonly string[],
-  given: ProgramOptions,
+  given: ProgramOptions & Surroundings,
 ): Promise<ExitCode> {
   const options = { ...given, env: settingsIn(given.env, 'ROOKERY_') }
   const line = spoken(words)
@@ -62,7 +57,10 @@ export async function runProgram(
   }
 }
 
-async function runHere({ words, text }: TypedLine, options: ProgramOptions): Promise<ExitCode> {
+async function runHere(
+  { words, text }: TypedLine,
+  options: ProgramOptions & Surroundings,
+): Promise<ExitCode> {
   const { env, version, terminal } = options
   let exitCode: ExitCode = 0
   const run = async (work: Promise<ExitCode>) => {

@@ -1,11 +1,13 @@
 /** Runs a command line to its exit code: what goes wrong is told as well. */
 
 import { OutputError } from '../platform/files/stdout.js'
-import { type ExitCode, exitCodes, failureOf } from './exit-codes.js'
+import { plainJson } from '../rpc/connection/plain-json.js'
+import { failureOf } from '../rpc/failures.js'
+import { plainLine } from '../tui/text/plain-text.js'
+import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.js'
 import { forHome, homeTyped } from './next-steps.js'
-import { plainJson, plainLine } from './plain-text.js'
-import { type ProgramOptions, runProgram } from './program.js'
-import { isReasonToTell } from './running.js'
+import { runProgram } from './program.js'
+import { isReasonToTell, type ProgramOptions } from './running.js'
 import { spoken } from './send-options.js'
 import type { Terminal } from './terminal.js'
 
@@ -17,12 +19,12 @@ export async function runToExitCode(
   const isJson = typed.includes('--json') || typed.includes('--json=true')
   const home = homeTyped(typed)
   try {
-    const exitCode = await runProgram(words, options)
+    const exitCode = await runProgram(words, { ...options, runCommand: runToExitCode })
     await options.terminal.written()
     return exitCode
   } catch (error) {
     const { reason } = options.signal
-    const isStopped = failureOf(error)?.exitCode === exitCodes.interrupted
+    const isStopped = exitCodeOf(error) === exitCodes.interrupted
     // Somebody else than the user may have stopped it, and says why.
     return report(isStopped && isReasonToTell(reason) ? reason : error, options.terminal, {
       isJson,
@@ -51,9 +53,9 @@ function report(error: unknown, terminal: Terminal, { isJson, home }: Typed): Ex
     print({ code: 'bug', message: String(error) })
     return exitCodes.failed
   }
-  const { exitCode, code, details } = failure
+  const { code, details } = failure
   const message = forHome(failure.message, home)
   show([message])
   print({ code, message, ...details })
-  return exitCode
+  return exitCodeOf(error)
 }

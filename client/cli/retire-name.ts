@@ -1,7 +1,7 @@
 /** Whoever gives a name up at a terminal types it again: it takes effect at once. */
 import { normalName } from '../core/names/lookup.js'
+import { UsageError } from '../rpc/failures.js'
 import { ask } from './confirm.js'
-import { UsageError } from './exit-codes.js'
 import type { Running } from './running.js'
 
 /** @param name in normal form @throws UsageError when another one is typed, ClientError `aborted` */

@@ -1,6 +1,8 @@
 /** What every command has at hand, and how it is taken apart again. */
+
 import type { Client } from '../core/connect.js'
 import { givenInvite } from '../library/homes/given-invite.js'
+import { mixnetFor, settingsOf } from '../library/homes/home-settings.js'
 import { type InviteFaults, inviteFor } from '../library/homes/invite-for.js'
 import type { Ways } from '../library/homes/mixnet.js'
 import {
@@ -9,20 +11,22 @@ import {
   openHomeForCommand,
 } from '../library/homes/opened-home.js'
 import { noteProblem } from '../library/report/problems.js'
-import type { CarrierConfiguration } from '../mixnet/open-carrier.js'
 import { writingTo } from '../platform/files/disk.js'
 import { OutputError } from '../platform/files/stdout.js'
 import { hereOrThere, untilFree } from '../rpc/connection/home-elsewhere.js'
+import { plainJson } from '../rpc/connection/plain-json.js'
+import { UsageError } from '../rpc/failures.js'
 import { tellAsker } from '../rpc/server/asker.js'
 import { HomeError } from '../store/errors.js'
 import { defaultHome, type Home, hasHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
-import { exitCodes, failureOf, UsageError } from './exit-codes.js'
+import { plainLine } from '../tui/text/plain-text.js'
+import { warningOf } from '../tui/text/show-messages.js'
+import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.js'
 import { createFeedback, type Feedback } from './feedback.js'
-import { warningOf } from './messaging/show-messages.js'
-import { type MixnetOptions, mixnetOf, storedMixnet } from './mixnet.js'
+import type { Environment } from './global-options.js'
+import { type MixnetOptions, mixnetOf } from './mixnet.js'
 import { forHome } from './next-steps.js'
-import { plainJson, plainLine } from './plain-text.js'
 import type { Terminal } from './terminal.js'
 
 export interface GlobalOptions extends MixnetOptions {
@@ -46,7 +50,15 @@ export interface Surroundings {
   readonly home?: string | undefined
   /** Into a mixnet of this process, instead of the one that the home names. */
   readonly ways?: Ways | undefined
+  /** Runs a command line that another process sends to this one. It is passed in because the runner imports every command. */
+  readonly runCommand: CommandRunner
 }
+
+export interface ProgramOptions extends Omit<Surroundings, 'runCommand'> {
+  readonly env: Environment
+}
+
+export type CommandRunner = (words: readonly string[], options: ProgramOptions) => Promise<ExitCode>
 
 export interface Running extends Surroundings {
   readonly options: GlobalOptions
@@ -126,7 +138,7 @@ function withOpenedHome<T>(
         isWriting: false,
         isStaying,
         async unlisted(home, name) {
-          const { unlistedError } = await import('./messaging/own-names.js')
+          const { unlistedError } = await import('../rpc/server/own-names.js')
           return unlistedError(home, name)
         },
         onLeaving: () => feedback.doing('Sending receipts and unsent messages'),
@@ -158,7 +170,7 @@ export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseS
 
 /** For `rookery report`. What was typed wrong is no problem. */
 export function noteFailure(error: unknown): void {
-  if (failureOf(error)?.exitCode !== exitCodes.usage) noteProblem('command', error)
+  if (exitCodeOf(error) !== exitCodes.usage) noteProblem('command', error)
 }
 
 /**
@@ -235,11 +247,6 @@ export function inviteFaults({ folder }: Home): InviteFaults {
   }
 }
 
-/** What a home keeps of its federation. */
-export function settingsOf(home: Home) {
-  return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
-}
-
 /** The same of a command's home, also where it is open elsewhere. Nobody is asked for a passphrase. */
 export function settingsFor(running: Running): Promise<ReturnType<typeof settingsOf>> {
   return hereOrThere(
@@ -247,9 +254,4 @@ export function settingsFor(running: Running): Promise<ReturnType<typeof setting
     () => withHome(running, { create: false }, async (home) => settingsOf(home)),
     async (remote) => remote,
   )
-}
-
-export function mixnetFor(home: Home): CarrierConfiguration | undefined {
-  const stored = home.setting('mixnet')
-  return stored === undefined ? undefined : storedMixnet(stored)
 }

@@ -2,7 +2,7 @@
 
 import { withQuestions } from '../platform/command-line/questions.js'
 import { last } from '../platform/command-line/repeated-option.js'
-import { UsageError } from './exit-codes.js'
+import { UsageError } from '../rpc/failures.js'
 import { type Environment, flag, globalOptionFacts } from './global-options.js'
 import { type TypedLine, typedLine } from './typed-text.js'
 

@@ -1,43 +1,9 @@
 /** The nodes of a federation: what they say about themselves, and whether they answer. */
-import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
+import { hexToBytes } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
-import { type ManifestChain, type Member, newestOf } from '../../proto/members/manifest.js'
-import type { Presence } from '../../proto/members/presence.js'
-import type { Verified } from '../../proto/signatures/signatures.js'
-import { type Answer, shortKey } from '../library/home-nodes/nodes.js'
-import { presenceData, table } from './show.js'
-
-export interface Place {
-  readonly presence: Verified<Presence>
-  /** Index in the newest manifest; undefined: no member of that epoch. */
-  readonly member: number | undefined
-  /** Undefined: it was not asked. */
-  readonly answer: Answer | undefined
-}
-
-export interface MissingMember {
-  readonly member: number
-  readonly nodeKey: Uint8Array
-}
-
-/** Members of the newest epoch that have said nothing about themselves. */
-export function membersWithout(
-  found: readonly Presence[],
-  chain: ManifestChain,
-): readonly MissingMember[] {
-  return membersOf(chain)
-    .map(({ nodeKey }, member) => ({ nodeKey, member }))
-    .filter(({ nodeKey }) => !found.some((one) => equalBytes(one.nodeKey, nodeKey)))
-}
-
-function membersOf(chain: ManifestChain): readonly Member[] {
-  return newestOf(chain).manifest.members
-}
-
-export function placeData({ presence, member, answer }: Place) {
-  const said: { answers?: boolean; ms?: number; reason?: string } = answer ?? {}
-  return { ...presenceData(presence), member, ...said }
-}
+import { shortKey } from '../library/home-nodes/nodes.js'
+import type { missingData, placeData } from '../rpc/answers/node-data.js'
+import { table } from '../tui/text/table.js'
 
 export function placeLines(place: ReturnType<typeof placeData>): string[] {
   const { nodeKey, member, role, state, epoch, names, mixnetAddress, version } = place
@@ -55,10 +21,6 @@ export function placeLines(place: ReturnType<typeof placeData>): string[] {
 function answerRows({ answers, ms, reason }: ReturnType<typeof placeData>) {
   if (answers === undefined) return []
   return [['answers', answers ? `yes, in ${ms} ms` : `no: ${reason}`] as const]
-}
-
-export function missingData({ member, nodeKey }: MissingMember) {
-  return { member, nodeKey: bytesToHex(nodeKey) }
 }
 
 export function missingLines({ member, nodeKey }: ReturnType<typeof missingData>): string[] {

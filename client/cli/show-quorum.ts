@@ -1,23 +1,6 @@
 /** What each member said, when a quorum was asked. */
-import { bytesToHex } from '../../proto/basics/bytes.js'
-import { counts, failureText, type QuorumView } from '../core/names/quorum-view.js'
-
-export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
-  return {
-    epoch,
-    members: members.length,
-    needed,
-    agreeing,
-    answers: members.map(({ member, nodeKey, node, said, sequence, reason }) => ({
-      member,
-      nodeKey: bytesToHex(nodeKey),
-      node,
-      said,
-      sequence,
-      reason,
-    })),
-  }
-}
+import { counts, failureText } from '../core/names/quorum-view.js'
+import type { quorumData } from '../rpc/answers/name-data.js'
 
 /** `3 of 4 members agree`, and who does not; nothing of members that did not have to be asked. */
 export function quorumText(quorum: ReturnType<typeof quorumData>): string[] {

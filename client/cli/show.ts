@@ -1,69 +1,10 @@
-/** Results as data for programs and as lines for people. */
-import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import type { ManifestChain } from '../../proto/members/manifest.js'
-import type { Presence } from '../../proto/members/presence.js'
-import type { Certificate } from '../../proto/names/certificate.js'
-import type { Verified } from '../../proto/signatures/signatures.js'
+/** Results as lines for people. */
+import { hexToBytes } from '../../proto/basics/bytes.js'
 import { fingerprintOf } from '../core/fingerprint.js'
-import type { LookupResult } from '../core/names/lookup.js'
-import { showTime } from '../core/show-time.js'
 import { shortKey } from '../library/home-nodes/nodes.js'
-import { quorumData, quorumText } from './show-quorum.js'
-
-/** Who certified: how many of the members of the epoch, and that those are enough was verified here. */
-function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
-  const manifest = chain[epoch]?.manifest
-  return {
-    votes: precommits.length,
-    quorum: manifest?.quorum ?? 0,
-    members: manifest?.members.length ?? 0,
-  }
-}
-
-/** Takes a certificate that was verified only, hence `verified: true`. */
-export function certificateData(certificate: Verified<Certificate>, chain: ManifestChain) {
-  const { registration, epoch, round } = certificate
-  return {
-    verified: true,
-    name: registration.name,
-    action: registration.action,
-    sequence: registration.sequence,
-    ownerKey: bytesToHex(registration.ownerKey),
-    fingerprint: fingerprintOf(registration.ownerKey),
-    devices: registration.devices.map(bytesToHex),
-    homeNodes: registration.homeNodes.map(bytesToHex),
-    issuedAt: showTime(registration.issuedAtMs),
-    registrationId: bytesToHex(registration.id),
-    epoch,
-    round,
-    certifiedBy: certifiedBy(certificate, chain),
-  }
-}
-
-/** Whatever a lookup has found. */
-export function lookupData(found: LookupResult, chain: ManifestChain) {
-  const { status, name, node, quorum } = found
-  const asked = {
-    assurance: quorum ? 'quorum' : 'one',
-    quorum: quorum && quorumData(quorum),
-    node,
-  }
-  if (status === 'pending') {
-    return { status, verified: false, name, id: bytesToHex(found.id), ...asked }
-  }
-  if (status === 'absent') {
-    return { status, verified: true, name, epoch: found.absence.epoch, ...asked }
-  }
-  const { certificate, formerHolder, settled } = found
-  return {
-    status,
-    ...certificateData(certificate, chain),
-    settled,
-    keyChanged: formerHolder !== undefined,
-    ...(formerHolder && { formerFingerprint: formerHolder.fingerprint }),
-    ...asked,
-  }
-}
+import type { certificateData, quorumData } from '../rpc/answers/name-data.js'
+import { table } from '../tui/text/table.js'
+import { quorumText } from './show-quorum.js'
 
 /** @param asked what each member said, when a quorum was asked */
 export function certificateLines(
@@ -84,27 +25,4 @@ export function certificateLines(
     ['verified', 'yes, on this computer'],
     ...(asked ? [['newest', quorumText(asked)] as const] : []),
   ])
-}
-
-export function presenceData(presence: Verified<Presence>) {
-  return {
-    nodeKey: bytesToHex(presence.nodeKey),
-    mixnetAddress: presence.mixnetAddress,
-    role: presence.role,
-    state: presence.state,
-    version: presence.version,
-    epoch: presence.epoch,
-    names: presence.namesCount,
-    issuedAt: showTime(presence.issuedAtMs),
-  }
-}
-
-/** Lines `label  value`; each value of a list has a line of its own, indented to its column. */
-export function table(
-  rows: readonly (readonly [label: string, value: string | readonly string[]])[],
-): string[] {
-  const width = Math.max(...rows.map(([label]) => label.length)) + 2
-  return rows.flatMap(([label, value]) =>
-    [value].flat().map((line, i) => (i === 0 ? label : '').padEnd(width) + line),
-  )
 }

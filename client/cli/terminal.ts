@@ -2,6 +2,7 @@
 import { readTextStream } from '../platform/files/text-file.js'
 import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
 import type { Passphrase } from '../store/passphrase.js'
+import type { Screen } from '../tui/terminal/tty.js'
 import { createFeedback } from './feedback.js'
 import type { Output } from './output.js'
 import { passphraseSource } from './passphrase.js'
@@ -15,14 +16,6 @@ export interface PassphraseQuestion {
   /** The same where it is a new one, and asked twice. */
   readonly newQuestion?: string | undefined
   readonly isNew: boolean
-}
-
-/** What a chat needs: keys one by one, and the whole screen. */
-export interface Screen {
-  readonly input: NodeJS.ReadStream
-  readonly output: NodeJS.WriteStream
-  /** In bits; 1: no colours. */
-  readonly colourDepth: number
 }
 
 export interface Terminal {

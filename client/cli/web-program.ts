@@ -1,7 +1,7 @@
 /** `web`: what may be said. */
 import { last } from '../platform/command-line/repeated-option.js'
+import { UsageError } from '../rpc/failures.js'
 import type { CommandsContext } from './commands-context.js'
-import { UsageError } from './exit-codes.js'
 import { flag, type GlobalArgv, place } from './global-options.js'
 
 /** Always the same: at another one a browser does not find its names. */

@@ -1,8 +1,8 @@
 /** What one does in a chat with the whole conversation: block, mute, pin, archive, delete, and let people into a group. */
 
-import { UsageError } from '../cli/exit-codes.js'
-import type { HomeCalls } from '../cli/home-calls.js'
 import { normalName } from '../core/names/lookup.js'
+import { UsageError } from '../rpc/failures.js'
+import type { HomeCalls } from '../rpc/home-calls.js'
 import type { Command } from './message-tools.js'
 import type { Wish } from './terminal/view.js'
 

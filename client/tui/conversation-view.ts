@@ -1,15 +1,11 @@
 /** A conversation of a messenger, as the chat's screen sees it. */
 import { counted } from '../../proto/basics/count-with-noun.js'
-import { UsageError } from '../cli/exit-codes.js'
-import { type HomeCalls, untilDone } from '../cli/home-calls.js'
-import { halvesOf } from '../cli/messaging/contacts.js'
-import { pollWords, reactionWords, saidWords } from '../cli/messaging/message-words.js'
-import { noteText, remarkText } from '../cli/messaging/show-messages.js'
-import { lifetimeText, typedLifetimeMs } from '../cli/messaging/typed-lifetime.js'
 import { ClientError } from '../core/errors.js'
 import { normalName } from '../core/names/lookup.js'
 import { isAdminOf, isAllowedTo } from '../library/chats/roles.js'
 import { shownAtMs, titleOf } from '../library/chats/titles.js'
+import { UsageError } from '../rpc/failures.js'
+import { type HomeCalls, untilDone } from '../rpc/home-calls.js'
 import type { HomeEvent } from '../rpc/server/home-events.js'
 import type { AnswerOf } from '../rpc/server/methods.js'
 import { conversationHelp, runConversationCommand } from './conversation-tools.js'
@@ -22,6 +18,9 @@ import {
 } from './message-tools.js'
 import { readTyped } from './terminal/typed.js'
 import type { About, ChatItem, ChatPort, Wish } from './terminal/view.js'
+import { pollWords, reactionWords, saidWords } from './text/message-words.js'
+import { halvesOf, noteText, remarkText } from './text/show-messages.js'
+import { lifetimeText, typedLifetimeMs } from './text/typed-lifetime.js'
 
 export interface ConversationView {
   readonly port: ChatPort

@@ -1,20 +1,19 @@
 /** What one does in a chat beside writing: send, save and see files, react, edit, delete. */
 import { readFile } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import { failureOf, UsageError } from '../cli/exit-codes.js'
-import type { HomeCalls } from '../cli/home-calls.js'
-import { typedEmoji } from '../cli/messaging/emoji-words.js'
-import { progressWords } from '../cli/messaging/file-progress.js'
-import { fileMeant, type Newest } from '../cli/messaging/files-meant.js'
-import { fileWords, pollWords } from '../cli/messaging/message-words.js'
-import { typedPath } from '../cli/messaging/typed-path.js'
-import { chatVoting } from '../cli/polls/chat-vote.js'
 import type { FileProgress } from '../messaging/files/progress.js'
 import { historyPageMax } from '../messaging/runtime/limits.js'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
+import { failureOf, UsageError } from '../rpc/failures.js'
+import type { HomeCalls } from '../rpc/home-calls.js'
 import type { AnswerOf } from '../rpc/server/methods.js'
+import { chatVoting } from './chat-vote.js'
 import type { Typed } from './terminal/typed.js'
 import type { About, Wish } from './terminal/view.js'
+import { typedEmoji } from './text/emoji-words.js'
+import { fileMeant, type Newest } from './text/files-meant.js'
+import { fileWords, pollWords, progressWords } from './text/message-words.js'
+import { typedPath } from './text/typed-path.js'
 
 export const toolsHelp = `/file PATH  send a file, with an optional caption
 /save  save the newest file, /show  show the newest picture, /vote  the newest secret vote

@@ -1,8 +1,9 @@
 /** What commands ask of a home, with one that is open already. */
 
 import { createFeedback } from '../../client/cli/feedback.js'
-import { callsHere, type HomeCalls } from '../../client/cli/home-calls.js'
+import { callsHere } from '../../client/cli/home-calls.js'
 import type { Rookery } from '../../client/library/rookery.js'
+import type { HomeCalls } from '../../client/rpc/home-calls.js'
 import type { Home } from '../../client/store/home.js'
 
 export const silentTalk = createFeedback({ stream: { write: () => undefined }, verbose: false })

@@ -1,8 +1,8 @@
 /** `rookery` in this process, in a home of its own, at a mixnet in memory. */
 import { join } from 'node:path'
 import type { ExitCode } from '../../client/cli/exit-codes.js'
-import type { ProgramOptions } from '../../client/cli/program.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
+import type { ProgramOptions } from '../../client/cli/running.js'
 import { untilAborted } from '../../client/core/waiting.js'
 import type { CarrierEvents } from '../../client/mixnet/carrier.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'

@@ -2,17 +2,18 @@
 import { join } from 'node:path'
 import t from 'tap'
 import { own } from '../../client/cli/commands.js'
-import { type ExitCode, failureOf } from '../../client/cli/exit-codes.js'
+import { type ExitCode, exitCodeOf } from '../../client/cli/exit-codes.js'
 import { addHomes, moveHome, removeHome, showHomes } from '../../client/cli/messaging/homes.js'
 import { inbox } from '../../client/cli/messaging/inbox.js'
 import { send } from '../../client/cli/messaging/send.js'
 import { createRunning, type Running } from '../../client/cli/running.js'
+import { shareHome } from '../../client/cli/share-home.js'
 import { createRookery } from '../../client/library/create-rookery.js'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
 import { createListeners } from '../../client/library/listeners.js'
 import { activeNamesIn } from '../../client/library/messenger/active-names.js'
 import type { HomeState } from '../../client/messaging/mail/mail.js'
-import { shareHome } from '../../client/rpc/connection/share-home.js'
+import { failureOf } from '../../client/rpc/failures.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -93,7 +94,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
       } catch (error) {
         const failure = failureOf(error)
         if (failure === undefined) throw error
-        return { exitCode: failure.exitCode, answer: answer(), stderr: stderr + failure.message }
+        return { exitCode: exitCodeOf(error), answer: answer(), stderr: stderr + failure.message }
       } finally {
         await shared.close()
         await opened.close()

@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { groupMeant } from '../../client/cli/messaging/conversations.js'
-import { deviceMeant } from '../../client/cli/messaging/device-meant.js'
 import { deviceCode, parseDeviceCode } from '../../client/library/devices/device-code.js'
 import type { Conversation } from '../../client/messaging/events.js'
 import type {
@@ -12,6 +11,7 @@ import type {
   HistoryRow,
 } from '../../client/messaging/store/message-store.js'
 import { CarrierError } from '../../client/mixnet/carrier.js'
+import { deviceMeant } from '../../client/rpc/server/device-meant.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { scryptCost } from '../support/cheap-home.js'

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { nameAtServer } from '../../client/cli/nymchat/names.js'
+import { nameAtServer } from '../../client/rpc/nymchat/names.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { scryptCost } from '../support/cheap-home.js'

@@ -2,10 +2,10 @@
 import { PassThrough } from 'node:stream'
 import { setImmediate as turn } from 'node:timers/promises'
 import t from 'tap'
-import { UsageError } from '../../client/cli/exit-codes.js'
 import { ClientError } from '../../client/core/errors.js'
 import { openRpc, type RpcConnection } from '../../client/rpc/connection/rpc-connection.js'
 import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
+import { UsageError } from '../../client/rpc/failures.js'
 import { containing, matches } from '../support/matches.js'
 
 const lineBytesMax = 250

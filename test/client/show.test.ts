@@ -1,16 +1,20 @@
 /** What others wrote, as it is shown: nothing of it may act on the terminal, or end the program. */
 import t from 'tap'
-import { failureOf } from '../../client/cli/exit-codes.js'
+import { exitCodeOf } from '../../client/cli/exit-codes.js'
 import { createFeedback } from '../../client/cli/feedback.js'
 import { seenAs } from '../../client/cli/messaging/titles.js'
-import { plainJson, plainLine } from '../../client/cli/plain-text.js'
-import { table } from '../../client/cli/show.js'
-import { placeData, placeLines } from '../../client/cli/show-nodes.js'
-import { quorumData, quorumText } from '../../client/cli/show-quorum.js'
+import { placeLines } from '../../client/cli/show-nodes.js'
+import { quorumText } from '../../client/cli/show-quorum.js'
 import { ClientError } from '../../client/core/errors.js'
 import { type MemberAnswer, type MemberView, viewOf } from '../../client/core/names/quorum-view.js'
 import { showDuration, showTime } from '../../client/core/show-time.js'
+import { quorumData } from '../../client/rpc/answers/name-data.js'
+import { placeData } from '../../client/rpc/answers/node-data.js'
+import { plainJson } from '../../client/rpc/connection/plain-json.js'
+import { failureOf } from '../../client/rpc/failures.js'
 import { readTyped } from '../../client/tui/terminal/typed.js'
+import { plainLine } from '../../client/tui/text/plain-text.js'
+import { table } from '../../client/tui/text/table.js'
 import { verifyPresence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
@@ -119,13 +123,14 @@ t.test('too few for a quorum: exit code 5, and who said what', (t) => {
     reason: 'It has not answered in time.',
   }
   const quorum = viewOf(1, [member], 1)
-  matches(t, failureOf(new ClientError('no-quorum', 'Too few.', { quorum })), {
-    exitCode: 5,
+  const error = new ClientError('no-quorum', 'Too few.', { quorum })
+  t.equal(exitCodeOf(error), 5)
+  matches(t, failureOf(error), {
     code: 'no-quorum',
     message: 'Too few.',
     details: { quorum: { needed: 1, agreeing: 0, answers: [{ node: 'here', said: 'silent' }] } },
   })
-  t.equal(failureOf(new ClientError('unsettled', 'Not yet.'))?.exitCode, 5)
+  t.equal(exitCodeOf(new ClientError('unsettled', 'Not yet.')), 5)
   t.end()
 })
 

@@ -1,7 +1,6 @@
 /** What the commands of messages keep in mind: which messages were shown, what is still to be sent, what a chat shows. */
 import { base64url } from '@scure/base'
 import t from 'tap'
-import type { HomeCalls } from '../../client/cli/home-calls.js'
 import { showArrivals } from '../../client/cli/messaging/arrivals.js'
 import { ClientError } from '../../client/core/errors.js'
 import { hpkeOpener } from '../../client/core/hpke.js'
@@ -18,6 +17,7 @@ import { newsRowOf } from '../../client/messaging/conversations/unread-messages.
 import { type Messenger, openMessenger } from '../../client/messaging/messenger.js'
 import type { HistoryRow, MessageMemory } from '../../client/messaging/store/message-store.js'
 import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
+import type { HomeCalls } from '../../client/rpc/home-calls.js'
 import { openConversationView } from '../../client/tui/conversation-view.js'
 import {
   p256PrivateKey,

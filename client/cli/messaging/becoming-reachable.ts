@@ -1,8 +1,8 @@
 /** After a registration: the home nodes get key packages of this device, so that others can begin to write to the name. */
 import { ClientError } from '../../core/errors.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
-import { ToldError } from '../exit-codes.js'
-import type { HomeCalls } from '../home-calls.js'
+import { ToldError } from '../../rpc/failures.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { Running } from '../running.js'
 
 /** Home nodes that are there have answered long before; the name is registered all the same. */

@@ -2,13 +2,14 @@
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { normalName } from '../../core/names/lookup.js'
-import type { contactData } from '../answer-data.js'
+import type { contactData } from '../../rpc/answers/answer-data.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
+import { halvesOf, keyChangeTexts } from '../../tui/text/show-messages.js'
+import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { type HomeCalls, withCalls } from '../home-calls.js'
+import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
-import { table } from '../show.js'
-import { keyChangeTexts } from './show-messages.js'
 
 type As = string | undefined
 type Shown = ReturnType<typeof contactData>
@@ -117,11 +118,4 @@ function stateText({ options }: Running, { name, state, isBlocked, isRequest }: 
 
 function fingerprintIn(key: string): string {
   return fingerprintOf(hexToBytes(key))
-}
-
-/** Sixty digits in two lines, as people read them to each other. */
-export function halvesOf(number: string): string[] {
-  const words = number.split(' ')
-  const half = Math.ceil(words.length / 2)
-  return [words.slice(0, half).join(' '), words.slice(half).join(' ')]
 }

@@ -2,16 +2,18 @@
 import { normalName } from '../../core/names/lookup.js'
 import { titleOf } from '../../library/chats/titles.js'
 import type { ConversationMarks } from '../../messaging/events.js'
+import { UsageError } from '../../rpc/failures.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
+import { shortKeyOf } from '../../tui/text/show-messages.js'
+import { table } from '../../tui/text/table.js'
+import { lifetimeText, typedLifetimeMs } from '../../tui/text/typed-lifetime.js'
 import { canAsk, confirm } from '../confirm.js'
-import { type ExitCode, exitCodes, UsageError } from '../exit-codes.js'
-import { type HomeCalls, withCalls } from '../home-calls.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
+import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
-import { table } from '../show.js'
-import { shortKeyOf } from './conversations.js'
 import { conversationsMeant } from './inbox.js'
-import { lifetimeText, typedLifetimeMs } from './typed-lifetime.js'
 
 /** One of both. */
 export interface MeantConversation {

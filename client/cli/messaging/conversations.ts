@@ -2,7 +2,8 @@
 
 import { brief } from '../../../proto/basics/brief.js'
 import type { Conversation } from '../../messaging/events.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../../rpc/failures.js'
+import { shortKeyOf } from '../../tui/text/show-messages.js'
 import { seenAs } from './titles.js'
 
 const keyDigitsMin = 4
@@ -40,8 +41,4 @@ function folded(title: string): string {
 
 function hasKey({ key }: Named, asked: string): boolean {
   return asked.length >= keyDigitsMin && key.startsWith(asked.toLowerCase())
-}
-
-export function shortKeyOf(key: string): string {
-  return key.slice(0, 8)
 }

@@ -1,7 +1,7 @@
 /** Fetches everything that waits, and says how far that is. */
 
+import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
-import type { HomeCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
 
 /** @returns the home nodes, as they have answered @throws `timeout` when none does */

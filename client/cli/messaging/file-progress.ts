@@ -1,12 +1,9 @@
 /** Says how far files are while a command waits for them. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { showDuration } from '../../core/show-time.js'
-import type { FileProgress } from '../../messaging/files/progress.js'
-import { failureOf } from '../exit-codes.js'
-import type { HomeCalls } from '../home-calls.js'
+import { failureOf } from '../../rpc/failures.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
+import { type Moving, progressWords } from '../../tui/text/message-words.js'
 import type { Running } from '../running.js'
-
-type Moving = Omit<FileProgress, 'kind'>
 
 const lookEveryMs = 500
 
@@ -22,15 +19,6 @@ async function filesMoving(
     if (failureOf(error) === undefined) throw error
     return []
   }
-}
-
-/** As `34 %, 2 minutes left`. */
-export function progressWords(files: readonly Moving[]): string {
-  const sum = (amount: (one: Moving) => number) => files.reduce((all, one) => all + amount(one), 0)
-  const bytes = sum((one) => one.bytes)
-  const share = bytes === 0 ? 0 : Math.floor((100 * sum((one) => one.doneBytes)) / bytes)
-  const leftMs = Math.max(0, ...files.map(({ remainingMs = 0 }) => remainingMs))
-  return leftMs < 1_000 ? `${share} %` : `${share} %, ${showDuration(leftMs)} left`
 }
 
 /** Does something that files move for. */

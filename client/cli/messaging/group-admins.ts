@@ -1,11 +1,11 @@
 /** `group admins`: shows or changes the admins of a group, and the rights of its other members. */
 import { normalName } from '../../core/names/lookup.js'
 import type { MemberRight } from '../../messaging/mls/roles.js'
+import { shortKeyOf } from '../../tui/text/show-messages.js'
 import type { ExitCode } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
-import { shortKeyOf } from './conversations.js'
 import { changed, meant, report } from './groups.js'
 
 interface AdminOptions {

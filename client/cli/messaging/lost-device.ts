@@ -1,9 +1,11 @@
 /** `devices lost`: a new owner key, and no other device, in one registration. */
 import { resolve } from 'node:path'
+import { failureOf, UsageError } from '../../rpc/failures.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
 import { openedBy } from '../../store/passphrase.js'
 import { ask as askPerson, confirm } from '../confirm.js'
-import { type ExitCode, exitCodes, failureOf, UsageError } from '../exit-codes.js'
-import { type HomeCalls, withCalls } from '../home-calls.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
+import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
 import { reachingMs, tellReachable } from './becoming-reachable.js'
 import { type ChangedDevices, reportDevices } from './devices.js'

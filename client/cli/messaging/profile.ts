@@ -2,10 +2,10 @@
 import { resolve } from 'node:path'
 import { expandedPath } from '../../platform/files/folders.js'
 import type { ParametersOf } from '../../rpc/server/methods.js'
+import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
-import { table } from '../show.js'
 
 type As = string | undefined
 type Change = ParametersOf<'profile.set'>

@@ -3,14 +3,15 @@ import { normalName } from '../../core/names/lookup.js'
 import { enoughFor, reasonOf } from '../../library/chats/sending.js'
 import { expectSendable } from '../../messaging/content/sendable-text.js'
 import { showable } from '../../messaging/content/showable.js'
-import { type ExitCode, exitCodes, UsageError } from '../exit-codes.js'
+import { UsageError } from '../../rpc/failures.js'
+import { fileWords, uploadWords } from '../../tui/text/message-words.js'
+import { deliveryLines, stateText } from '../../tui/text/show-messages.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import { heedLookAlikes } from '../look-alikes.js'
 import type { Running } from '../running.js'
 import { groupMeant } from './conversations.js'
-import { fileWords, uploadWords } from './message-words.js'
 import { expectWordsBesideFile, filesToSend, type SentFile, sendFiles } from './send-files.js'
-import { deliveryLines, stateText } from './show-messages.js'
 
 export const waitWords = ['stored', 'delivered'] as const
 export type WaitFor = (typeof waitWords)[number]

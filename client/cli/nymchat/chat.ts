@@ -1,12 +1,14 @@
 /** `chat`: one contact on the whole terminal, until the user leaves it. */
+
+import { failureOf, UsageError } from '../../rpc/failures.js'
+import { nameAtServer } from '../../rpc/nymchat/names.js'
+import type { TextData } from '../../rpc/nymchat/requests.js'
 import { openChat } from '../../tui/terminal/open-chat.js'
 import { readTyped } from '../../tui/terminal/typed.js'
 import type { ChatItem, ChatPort } from '../../tui/terminal/view.js'
-import { type ExitCode, exitCodes, failureOf, UsageError } from '../exit-codes.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { expectStoppedByUser } from '../running.js'
 import { logIn, outcomeText } from './commands.js'
-import { nameAtServer } from './names.js'
-import type { TextData } from './requests.js'
 import { type NymchatCalls, type NymchatRunning, withNymchat } from './with-nymchat.js'
 
 /** Texts that are shown at first, and more of them at each step back. */

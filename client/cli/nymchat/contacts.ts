@@ -1,10 +1,10 @@
 /** `greet` and `contacts`: whom one knows at a nymCHAT server, and whether their keys are what they were. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
+import { nameAtServer } from '../../rpc/nymchat/names.js'
+import type { NymchatAnswer } from '../../rpc/nymchat/requests.js'
+import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { table } from '../show.js'
-import { nameAtServer } from './names.js'
-import type { NymchatAnswer } from './requests.js'
 import { type NymchatRunning, withNymchat } from './with-nymchat.js'
 
 type Contact = NymchatAnswer<'nymchat.contacts.list'>['contacts'][number]

@@ -1,8 +1,9 @@
 /** `rookery --nymchat ADDRESS …`: the command line of a user of a nymCHAT server. */
 import yargs from 'yargs'
 import { pastedAddress } from '../../../proto/invites/mixnet-address.js'
+import { UsageError } from '../../rpc/failures.js'
 import { named, ours, ownNamed, runCommandLine } from '../command-line.js'
-import { type ExitCode, UsageError } from '../exit-codes.js'
+import type { ExitCode } from '../exit-codes.js'
 import {
   checkedTimeoutMs,
   type Environment,
@@ -11,8 +12,7 @@ import {
   globalOptions,
 } from '../global-options.js'
 import { homeTyped } from '../next-steps.js'
-import type { ProgramOptions } from '../program.js'
-import { createRunning } from '../running.js'
+import { createRunning, type ProgramOptions, type Surroundings } from '../running.js'
 import { directOption, textRule } from '../send-options.js'
 import type { TypedLine } from '../typed-text.js'
 import * as commands from './commands.js'
@@ -40,7 +40,7 @@ function nymchatOptions(words: readonly string[], env: Environment) {
 /** As `runProgram`. */
 export async function runNymchatProgram(
   { words, text }: TypedLine,
-  surroundings: ProgramOptions,
+  surroundings: ProgramOptions & Surroundings,
 ): Promise<ExitCode> {
   const { env, version } = surroundings
   let exitCode: ExitCode = 0

@@ -1,8 +1,8 @@
 /** `server`: which key a nymCHAT server signs with. No server tells its key: it is found out from its answers. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
+import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { table } from '../show.js'
 import { type NymchatRunning, withNymchat } from './with-nymchat.js'
 
 export function showServer(running: NymchatRunning): Promise<ExitCode> {

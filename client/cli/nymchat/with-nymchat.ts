@@ -8,11 +8,7 @@ import {
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import { hereOrThere, needsHomeAlone } from '../../rpc/connection/home-elsewhere.js'
 import type { RemoteCalls } from '../../rpc/connection/remote-calls.js'
-import type { Home } from '../../store/home.js'
-import { unlistedError } from '../messaging/own-names.js'
-import { mixnetOf, storedMixnet } from '../mixnet.js'
-import { type Running, withHome } from '../running.js'
-import { accountOf } from './accounts.js'
+import { accountOf } from '../../rpc/nymchat/accounts.js'
 import {
   type NymchatAnswer,
   type NymchatAsked,
@@ -21,7 +17,11 @@ import {
   nymchatRequests,
   type TextData,
   textData,
-} from './requests.js'
+} from '../../rpc/nymchat/requests.js'
+import { unlistedError } from '../../rpc/server/own-names.js'
+import type { Home } from '../../store/home.js'
+import { mixnetOf, storedMixnet } from '../mixnet.js'
+import { type Running, withHome } from '../running.js'
 
 export interface NymchatRunning extends Running {
   /** Mixnet address of the server. */
@@ -171,7 +171,7 @@ async function sharing<T>(
 ): Promise<T> {
   const { server, passphrase, signal } = running
   // Loaded by those who need it: most commands do not.
-  const { shareHome } = await import('../../rpc/connection/share-home.js')
+  const { shareHome } = await import('../share-home.js')
   const opened = await openHomeForCommand({
     home,
     create: false,

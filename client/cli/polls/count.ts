@@ -9,11 +9,12 @@ import type { PollCount } from '../../library/polls/polls.js'
 import { resultOf } from '../../library/polls/result-of.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
+import { asTyped, UsageError } from '../../rpc/failures.js'
 import { type BackupPlace, expectFree, writeTextAt } from '../../rpc/server/back-up.js'
-import { asTyped, type ExitCode, exitCodes, UsageError } from '../exit-codes.js'
+import { table } from '../../tui/text/table.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
-import { table } from '../show.js'
 
 /** Of 100,000 ballots it has some 50 MB. */
 const fileBytesMax = 268_435_456

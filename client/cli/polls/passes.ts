@@ -3,10 +3,12 @@ import { resolve } from 'node:path'
 import { verifyPass } from '../../library/polls/verify-pass.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
-import { asTyped, type ExitCode, exitCodes } from '../exit-codes.js'
+import { asTyped } from '../../rpc/failures.js'
+import { typedDayMs } from '../../rpc/server/typed-days.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
-import { typedCount, typedDayMs } from './typed.js'
+import { typedCount } from './typed.js'
 
 /** More than any poll file in base64. */
 const serviceBytesMax = 131_072

@@ -1,20 +1,23 @@
 /** `poll create`, `show` and `vote`. */
 
-import { brief } from '../../../proto/basics/brief.js'
-import { counted } from '../../../proto/basics/count-with-noun.js'
-import { dayOf, dayText } from '../../../proto/basics/days.js'
 import { systemClock } from '../../core/ports.js'
 import { deadlineIn, pause, remainingMs } from '../../core/waiting.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import { asTyped, ToldError, UsageError } from '../../rpc/failures.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
+import { typedDayMs } from '../../rpc/server/typed-days.js'
+import {
+  cardLines,
+  choiceMeant,
+  lastDayOf,
+  ownLines,
+  type Poll,
+} from '../../tui/text/poll-lines.js'
 import { canAsk, confirm } from '../confirm.js'
-import { asTyped, type ExitCode, exitCodes, ToldError, UsageError } from '../exit-codes.js'
-import { type HomeCalls, withCalls } from '../home-calls.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
+import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
-import { table } from '../show.js'
-import { typedCount, typedDayMs } from './typed.js'
-
-type Poll = AnswerOf<'polls.open'>
+import { typedCount } from './typed.js'
 
 export interface NewPoll {
   readonly as: string | undefined
@@ -127,7 +130,7 @@ export function vote(
     running.feedback.doing('Voting')
     const poll = await calls.ask('polls.vote', { link, choice, isNow })
     running.feedback.done()
-    running.print({ ok: true, ...poll }, ownLines(running.options.typedHome, poll))
+    running.print({ ok: true, ...poll }, ownLinesFor(running, poll))
     return exitCodes.ok
   })
 }
@@ -151,88 +154,11 @@ async function opened(running: Running, { ask }: HomeCalls, link: string): Promi
   return poll
 }
 
-/** @returns its place, from 0 @throws UsageError */
-export function choiceMeant({ choices }: Poll, typed: string): number {
-  const isSame = (one: string) => one.trim().toLowerCase() === typed.trim().toLowerCase()
-  // A choice may itself be a number, as of a year.
-  const byWords = choices.findIndex(isSame)
-  if (byWords !== -1) return byWords
-  const number = /^\d{1,2}$/.test(typed.trim()) ? Number(typed) : 0
-  if (number >= 1 && number <= choices.length) return number - 1
-  const all = choices.map((one, i) => `${i + 1} ${one}`).join(', ')
-  throw new UsageError(`'${brief(typed)}' is not one of the choices: ${all}`)
-}
-
-function lastDayOf({ endsAt }: Pick<Poll, 'endsAt'>): string {
-  return dayText(dayOf(Date.parse(endsAt) - 1))
-}
-
-/** `2027-01-31 14:05 (UTC)` */
-function minuteOf(time: string): string {
-  return `${time.slice(0, 16).replace('T', ' ')} (UTC)`
-}
-
-const whatIsKnown = [
-  'Members of the federation know who takes part, but not what anybody votes for.',
-  'A name has one vote. One person can have several names, unless names are by invitation.',
-]
-
 function pollLines(running: Running, poll: Poll): string[] {
-  return [...cardLines(poll), ...ownLines(running.options.typedHome, poll)]
+  return [...cardLines(poll), ...ownLinesFor(running, poll)]
 }
 
-/** What is asked, and what somebody should know before voting. */
-export function cardLines(poll: Poll): string[] {
-  const { link, question, choices, organiser, isOver, ageDays } = poll
-  return [
-    question,
-    ...choices.map((one, i) => `  ${i + 1}  ${one}`),
-    ...table([
-      ['created by', organiser],
-      [isOver ? 'closed at' : 'open until', `the end of ${lastDayOf(poll)} (UTC)`],
-      [
-        'who can vote',
-        ageDays === 0 ? 'every name' : `names at least ${counted(ageDays, 'day')} old`,
-      ],
-      ['link', link],
-    ]),
-    ...(isOver || 'choice' in poll.own ? [] : whatIsKnown),
-  ]
-}
-
-/** What has become of our vote, and what to type next. */
-export function ownLines(typedHome: string | undefined, { own, choices, isOver }: Poll): string[] {
-  const chosen = 'choice' in own ? `'${choices[own.choice]}'` : ''
-  const said = (): string[] => {
-    switch (own.state) {
-      case 'none':
-        return isOver ? ['You have not voted.'] : ['You have no ballot yet.']
-      case 'drawn':
-        return isOver
-          ? ['You have not voted.']
-          : ['To vote, run: rookery poll vote LINK CHOICE, with the number or text of a choice.']
-      case 'waiting':
-        return [
-          `Your vote for ${chosen} will be sent at ${minuteOf(own.leavesAt)}. The delay keeps it secret.`,
-          'Keep Rookery running until then: rookery login --stay. Otherwise your vote is sent with the next rookery login, and members may be able to guess that it is yours.',
-        ]
-      case 'leaving':
-        return isOver
-          ? [`Your vote for ${chosen} may have arrived too late. Count the votes to check.`]
-          : [
-              `Sending your vote for ${chosen}: ${counted(own.holders, 'member has', 'members have')} it so far.`,
-            ]
-      case 'cast':
-        return [
-          `Your vote for ${chosen} is cast: ${counted(own.holders, 'member has', 'members have')} it.`,
-        ]
-      case 'refused':
-        return [own.code === 'too-late' ? own.reason : `You cannot vote: ${own.reason}`]
-    }
-  }
-  return [
-    ...said(),
-    ...(own.warning === undefined ? [] : [`Warning: ${own.warning.sentence}`]),
-    ...(isOver ? ['To see the result: rookery poll count LINK'] : []),
-  ].map((line) => forHome(line, typedHome))
+/** The commands that these lines propose include the `--home` that the user typed. */
+function ownLinesFor({ options }: Running, poll: Poll): string[] {
+  return ownLines(poll).map((line) => forHome(line, options.typedHome))
 }

@@ -2,7 +2,8 @@
 
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { leaveScreen } from '../../tui/terminal/other-screen.js'
-import type { Screen, Terminal } from '../terminal.js'
+import type { Screen } from '../../tui/terminal/tty.js'
+import type { Terminal } from '../terminal.js'
 
 const showCursor = '\u001b[?25h'
 

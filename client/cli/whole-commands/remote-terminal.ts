@@ -3,10 +3,11 @@ import { PassThrough, Writable } from 'node:stream'
 import { ClientError } from '../../core/errors.js'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
+import { UsageError } from '../../rpc/failures.js'
 import { HomeError } from '../../store/errors.js'
 import type { Passphrase } from '../../store/passphrase.js'
-import { UsageError } from '../exit-codes.js'
-import type { Screen, Terminal } from '../terminal.js'
+import type { Screen } from '../../tui/terminal/tty.js'
+import type { Terminal } from '../terminal.js'
 
 type Facts = Readonly<Record<string, unknown>>
 

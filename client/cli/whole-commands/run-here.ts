@@ -6,25 +6,19 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { endedError } from '../../rpc/connection/rpc-errors.js'
-import { UsageError } from '../exit-codes.js'
-import { runToExitCode } from '../reporting.js'
-import type { Surroundings } from '../running.js'
+import { UsageError } from '../../rpc/failures.js'
+import type { ExtraService } from '../../rpc/server/home-server.js'
+import type { CommandRunner, Surroundings } from '../running.js'
 import { remoteTerminal } from './remote-terminal.js'
 
 /** What does not stop in this time loses what it works with. */
 const endingMsMax = 1_000
 
-export interface WholeCommands {
-  /** Takes a command on this connection. */
-  serve(connection: RpcConnection): void
-  /** Ends all that are under way, which are told so. */
-  close(): Promise<void>
-}
-
 /** @param here with the folder of the home */
 export function createWholeCommands(
+  runCommand: CommandRunner,
   here: Pick<Surroundings, 'version' | 'home' | 'ways'>,
-): WholeCommands {
+): ExtraService {
   const ending = new AbortController()
   const commands = new Set<Promise<unknown>>()
 
@@ -34,7 +28,7 @@ export function createWholeCommands(
       throw new UsageError('A command has words, env, terminal and version.')
     }
     connection.notify('begun')
-    const exitCode = await runToExitCode(words.map(String), {
+    const exitCode = await runCommand(words.map(String), {
       ...here,
       env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)])),
       signal: AbortSignal.any([stop, ending.signal]),

@@ -2,13 +2,14 @@
  * Where a process of version 2cf1d87 has the home open, it runs the whole command, at the terminal of this one: it does not
  * answer the requests of today's commands.
  */
+
 import type { Socket } from 'node:net'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, openRpc, socketStreams } from '../../rpc/connection/rpc-connection.js'
 import { endedError, rpcErrorOf } from '../../rpc/connection/rpc-errors.js'
 import { HomeError } from '../../store/errors.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import type { ProgramOptions } from '../program.js'
+import type { ProgramOptions } from '../running.js'
 import { lendTerminal } from './lent-terminal.js'
 
 /** What 2cf1d87 calls itself. It runs commands of its own version only. */

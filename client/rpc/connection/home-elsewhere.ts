@@ -1,11 +1,12 @@
 /** A home that another process has open: a command waits until it is free, or asks that process. */
+
 import type { Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Feedback } from '../../cli/feedback.js'
 import { ClientError } from '../../core/errors.js'
 import { writingTo } from '../../platform/files/disk.js'
 import { HomeError } from '../../store/errors.js'
 import { defaultHome } from '../../store/home.js'
+import type { ProgressOutput } from '../progress.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteFacts } from './remote-calls.js'
 
@@ -20,7 +21,7 @@ export class HomeElsewhere extends Error {
 /** What is needed of a command. */
 interface Waiting {
   readonly options: { readonly home?: string | undefined; readonly timeoutMs: number }
-  readonly feedback: Feedback
+  readonly feedback: ProgressOutput
   readonly signal: AbortSignal
 }
 

@@ -1,10 +1,11 @@
 /** Requests of a command to the process that keeps its home open. */
+
 import type { Socket } from 'node:net'
 import { JSONRPCErrorException } from 'json-rpc-2.0'
-import { ToldError } from '../../cli/exit-codes.js'
-import type { Feedback, Told } from '../../cli/feedback.js'
 import { ClientError } from '../../core/errors.js'
 import { unlessAborted } from '../../core/waiting.js'
+import { ToldError } from '../failures.js'
+import type { ProgressOutput, Told } from '../progress.js'
 import { type HomeEvent, homeEventKinds } from '../server/home-events.js'
 import { isObject, openRpc, type RpcConnection, socketStreams } from './rpc-connection.js'
 import { endedError, rpcErrorOf } from './rpc-errors.js'
@@ -39,7 +40,7 @@ export interface RemoteCalls extends RemoteFacts {
 /** @returns undefined: the process ends, or is of a version that takes whole commands only */
 export async function openRemoteCalls(
   socket: Socket,
-  { signal, feedback }: { readonly signal: AbortSignal; readonly feedback: Feedback },
+  { signal, feedback }: { readonly signal: AbortSignal; readonly feedback: ProgressOutput },
 ): Promise<RemoteCalls | undefined> {
   const connection = openRpc(socketStreams(socket), {
     lineBytesMax: Number.POSITIVE_INFINITY,

@@ -2,6 +2,7 @@
  * JSON-RPC 2.0 over a pair of streams, a line for each message, in both directions. `json-rpc-2.0` calls the methods and
  * keeps the questions; what is no message of that protocol is answered here, as its specification says.
  */
+
 import type { Socket } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import {
@@ -16,9 +17,9 @@ import {
   type JSONRPCResponse,
   JSONRPCServer,
 } from 'json-rpc-2.0'
-import { plainJson } from '../../cli/plain-text.js'
 import { type ParsedLine, parseLine } from './exact-ids.js'
 import { readLines } from './lines.js'
+import { plainJson } from './plain-json.js'
 
 export interface RpcStreams {
   readonly input: Readable

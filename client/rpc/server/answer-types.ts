@@ -5,12 +5,12 @@ import type {
   historyData,
   pollData,
   settledHomeData,
-} from '../../cli/answer-data.js'
-import type { Told } from '../../cli/feedback.js'
-import type { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
-import type { NymchatAnswer, NymchatMethod, TextData } from '../../cli/nymchat/requests.js'
-import type { certificateData } from '../../cli/show.js'
-import type { placeData } from '../../cli/show-nodes.js'
+} from '../answers/answer-data.js'
+import type { conversationData, joiningData } from '../answers/message-data.js'
+import type { certificateData } from '../answers/name-data.js'
+import type { placeData } from '../answers/node-data.js'
+import type { NymchatAnswer, NymchatMethod, TextData } from '../nymchat/requests.js'
+import type { Told } from '../progress.js'
 import type { backUp } from './back-up.js'
 import type { HomeEvent } from './home-events.js'
 import type { AnswerOf, Method, placedData, progressData } from './methods.js'

@@ -1,12 +1,12 @@
 /** Answers requests at a connection, with the names of a home that is open. */
 
-import type { Told } from '../../cli/feedback.js'
-import { ownName } from '../../cli/messaging/own-names.js'
 import type { OpenedHome } from '../../library/homes/opened-home.js'
 import { isObject, type RpcConnection } from '../connection/rpc-connection.js'
+import type { Told } from '../progress.js'
 import { askedBy } from './asker.js'
 import { activeNameParameters, progressParameters } from './common-parameters.js'
 import { requests } from './methods.js'
+import { ownName } from './own-names.js'
 import { parametersOf } from './parameters.js'
 import type { Asked, Call } from './request.js'
 

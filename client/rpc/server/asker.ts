@@ -1,7 +1,7 @@
 /** Who has asked for what is being done, where several share a connection: what it tells meanwhile is for that one. */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { type Feedback, toldOf } from '../../cli/feedback.js'
 import type { RookeryEvent } from '../../library/rookery.js'
+import { toldOf } from '../progress.js'
 import type { Call } from './request.js'
 
 const asking = new AsyncLocalStorage<Call>()
@@ -11,7 +11,7 @@ export function askedBy<T>(asker: Call, work: () => Promise<T>): Promise<T> {
 }
 
 /** @param feedback of this process, for what nobody has asked for */
-export function tellAsker(feedback: Pick<Feedback, 'tell'>, event: RookeryEvent): void {
+export function tellAsker(feedback: Pick<Call, 'tell'>, event: RookeryEvent): void {
   const asker = asking.getStore()
   const isThere = asker !== undefined && !asker.signal.aborted
   ;(isThere ? asker : feedback).tell(toldOf(event))

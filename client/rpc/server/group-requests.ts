@@ -1,8 +1,8 @@
 /** Requests about the roles of a group, its link, and requests to join it. */
 
-import { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
 import { groupEntries } from '../../messaging/content/group-door.js'
 import { memberRights } from '../../messaging/mls/roles.js'
+import { conversationData, joiningData } from '../answers/message-data.js'
 import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
 import { request } from './request.js'
 

@@ -1,9 +1,9 @@
 /** What happens in a home, as programs and commands are told of it: docs/serve.md has the table. */
 
-import { contactData, historyData, homeData, pollData } from '../../cli/answer-data.js'
-import { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
 import type { Rookery, RookeryEvent } from '../../library/rookery.js'
 import type { Messenger } from '../../messaging/messenger.js'
+import { contactData, historyData, homeData, pollData } from '../answers/answer-data.js'
+import { conversationData, joiningData } from '../answers/message-data.js'
 import { placedData, progressData } from './methods.js'
 
 export type HomeEvent = NonNullable<ReturnType<typeof homeEventOf>>

@@ -1,15 +1,5 @@
 /** What programs may ask of a home that is open. docs/serve.md has the table. */
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
-import {
-  contactData,
-  deviceData,
-  historyData,
-  homeNodeData,
-  settledHomeData,
-} from '../../cli/answer-data.js'
-import { conversationData, joiningData, messageData } from '../../cli/messaging/show-messages.js'
-import { ownStates } from '../../cli/own-states.js'
-import { certificateData } from '../../cli/show.js'
 import { ClientError } from '../../core/errors.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { normalName } from '../../core/names/lookup.js'
@@ -20,6 +10,16 @@ import { deviceOf } from '../../library/messenger/own-names.js'
 import type { Message } from '../../messaging/events.js'
 import type { FileProgress } from '../../messaging/files/progress.js'
 import { historyPageMax } from '../../messaging/runtime/limits.js'
+import {
+  contactData,
+  deviceData,
+  historyData,
+  homeNodeData,
+  settledHomeData,
+} from '../answers/answer-data.js'
+import { conversationData, joiningData, messageData } from '../answers/message-data.js'
+import { certificateData } from '../answers/name-data.js'
+import { ownStates } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
 import { fileAt, fileToSend, saveFileOf } from './files.js'
 import { groupLinkRequests, groupRoleRequests } from './group-requests.js'

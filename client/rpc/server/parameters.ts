@@ -2,8 +2,8 @@
 import { base64 } from '@scure/base'
 import { Check, type XStatic } from 'typebox/schema'
 import { brief } from '../../../proto/basics/brief.js'
-import { UsageError } from '../../cli/exit-codes.js'
 import { isObject } from '../connection/rpc-connection.js'
+import { UsageError } from '../failures.js'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 

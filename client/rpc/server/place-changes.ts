@@ -1,13 +1,13 @@
 /** Changes of the devices and home nodes of a name: nodes and devices are said as people name them. */
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
-import { deviceData, settledHomeData } from '../../cli/answer-data.js'
-import { deviceMeant } from '../../cli/messaging/device-meant.js'
-import { homeNodeMeant, memberMeant } from '../../cli/messaging/node-meant.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { isDeviceCode, parseDeviceCode } from '../../library/devices/device-code.js'
 import type { ChangeOptions, Device, LeavingOptions, Rookery } from '../../library/rookery.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
+import { deviceData, settledHomeData } from '../answers/answer-data.js'
+import { deviceMeant } from './device-meant.js'
+import { homeNodeMeant, memberMeant } from './node-meant.js'
 
 type Told = Required<Pick<ChangeOptions, 'onRegistered'>>
 type Registered = Parameters<Told['onRegistered']>

@@ -2,13 +2,13 @@
 import { resolve } from 'node:path'
 import { dayOf, dayText } from '../../../proto/basics/days.js'
 import { ageDaysMax, choicesMax, passDaysMax } from '../../../proto/limits.js'
-import { pollData } from '../../cli/answer-data.js'
-import { dayMsIn, typedDayMs } from '../../cli/polls/typed.js'
 import { verifyPass } from '../../library/polls/verify-pass.js'
 import { expandedPath } from '../../platform/files/folders.js'
+import { pollData } from '../answers/answer-data.js'
 import { expectFree, writeTextAt } from './back-up.js'
 import { type Kind, optional, text, texts, timeoutMs, wholeNumber, yesOrNo } from './parameters.js'
 import { request } from './request.js'
+import { dayMsIn, typedDayMs } from './typed-days.js'
 
 const day: Kind<string> = {
   what: 'a day in UTC, such as 2027-01-31',

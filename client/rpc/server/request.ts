@@ -1,8 +1,8 @@
 /** One request that an open home answers: its parameters are checked before anything is done. */
 
-import type { Told } from '../../cli/feedback.js'
 import type { Rookery } from '../../library/rookery.js'
 import type { Home } from '../../store/home.js'
+import type { Told } from '../progress.js'
 import { type Kinds, type Parameters, parametersOf } from './parameters.js'
 
 /** What most requests work with. */

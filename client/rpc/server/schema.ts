@@ -1,10 +1,8 @@
 /** What `rookery serve` answers, for programs: an OpenRPC document, from the same table by which it checks requests. */
 
-import { type ExitCode, exitCodes } from '../../cli/exit-codes.js'
-import { nymchatRequests } from '../../cli/nymchat/requests.js'
-import type { Running } from '../../cli/running.js'
 import { version } from '../../library/report/version.js'
 import { failedCode } from '../connection/rpc-errors.js'
+import { nymchatRequests } from '../nymchat/requests.js'
 import { answerSchemas, notificationSchemas, objectSchemas } from './answer-schemas.js'
 import {
   activeNameParameters,
@@ -64,11 +62,4 @@ function methodSchema(name: string, kinds: Kinds) {
     result: { name: 'result', schema: answerSchemas[name] ?? {} },
     errors,
   }
-}
-
-/** Opens no home. */
-export async function printSchema({ print }: Pick<Running, 'print'>): Promise<ExitCode> {
-  const schema = serviceSchema()
-  print(schema, JSON.stringify(schema, undefined, 2).split('\n'))
-  return exitCodes.ok
 }

@@ -1,10 +1,10 @@
 /** A chat on a real terminal: its other screen, keys one by one, and everything as it was afterwards. */
-import type { Screen } from '../../cli/terminal.js'
 import { readKeyboard } from './keyboard.js'
 import { enterScreen, leaveScreen } from './other-screen.js'
 import { createPainter } from './painter.js'
 import { showPicture } from './picture-screen.js'
 import { type ScreenProps, showChat } from './screen.js'
+import type { Screen } from './tty.js'
 
 export interface OpenChatOptions
   extends Screen,

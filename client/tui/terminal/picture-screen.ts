@@ -3,10 +3,10 @@
  * wants to see one, by questions that every terminal answers or leaves out; the screen is drawn anew afterwards.
  */
 import { base64 } from '@scure/base'
-import type { Screen } from '../../cli/terminal.js'
 import { ClientError } from '../../core/errors.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
 import { pictureSize } from '../../platform/files/picture-size.js'
+import type { Screen } from './tty.js'
 
 const esc = '\u001b'
 /** XTVERSION: what it is called. DA1: every terminal answers that, and answers in turn. */

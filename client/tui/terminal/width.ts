@@ -4,8 +4,8 @@
  * cuts off what stands at the end of a full line.
  */
 import { eastAsianWidth } from 'get-east-asian-width'
-import { forTerminal } from '../../cli/plain-text.js'
 import { showable } from '../../messaging/content/showable.js'
+import { forTerminal } from '../text/plain-text.js'
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' })
 /** Each is a character of its own, one column wide. */

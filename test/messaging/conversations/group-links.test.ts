@@ -1,11 +1,11 @@
 /** People come into groups by links: who lets them in, and what becomes of links that serve no more. */
 import t from 'tap'
-import { noteText } from '../../../client/cli/messaging/show-messages.js'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.js'
 import { seal } from '../../../client/messaging/envelope/envelope.js'
 import { knocksMax } from '../../../client/messaging/runtime/limits.js'
+import { noteText } from '../../../client/tui/text/show-messages.js'
 import { parseGroupLink } from '../../../proto/invites/group-link.js'
 import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'

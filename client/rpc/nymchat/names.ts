@@ -1,7 +1,7 @@
 /** Names at a nymCHAT server: its own rule is wider than ours, and `Bob` is another one than `bob` there. */
 import { nymchatFrameBytesMax } from '../../../proto/limits.js'
 import { copiedName } from '../../../proto/names/names.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../failures.js'
 
 const nymchatName = /^[A-Za-z0-9_-]{1,64}$/
 

@@ -3,7 +3,7 @@ import { brief } from '../../../proto/basics/brief.js'
 import { ClientError } from '../../core/errors.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
 import type { Message } from '../../messaging/events.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../../rpc/failures.js'
 import { type DescribedFile, fileWords } from './message-words.js'
 
 interface Said extends Pick<Message, 'id' | 'place' | 'sender' | 'direction'> {

@@ -1,5 +1,5 @@
 /** What others wrote may try to move the cursor, forge lines or turn the reading direction. */
-import { showable } from '../messaging/content/showable.js'
+import { showable } from '../../messaging/content/showable.js'
 
 const lineEnds = /[\n\v\f\r\u0085\u2028\u2029]/g
 
@@ -19,17 +19,4 @@ const towers =
 /** Without soft hyphens, which many terminals draw, and without towers of accents, which slow them down. */
 export function forTerminal(text: string): string {
   return text.replaceAll('\u00ad', '').replace(towers, '$1')
-}
-
-/** All that a terminal could obey, and what is invisible but for the two joiners. */
-const strange = /[\p{Cc}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu
-
-/** One line of JSON that a program reads to the same value, and a terminal shows unharmed. */
-export function plainJson(data: object): string {
-  return JSON.stringify(data).replace(strange, (character) =>
-    character
-      .split('')
-      .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
-      .join(''),
-  )
 }

@@ -6,6 +6,12 @@ import { showTime } from '../../core/show-time.js'
 import type { OnlineAccount } from '../../library/nymchat/online-account.js'
 import { showable } from '../../messaging/content/showable.js'
 import { NymchatError } from '../../nymchat/ports.js'
+import type {
+  NymchatAccount,
+  NymchatContact,
+  NymchatMemory,
+  NymchatText,
+} from '../../store/nymchat-memory.js'
 import {
   listOf,
   optional,
@@ -13,14 +19,8 @@ import {
   text,
   wholeNumber,
   yesOrNo,
-} from '../../rpc/server/parameters.js'
-import { requestsTo } from '../../rpc/server/request.js'
-import type {
-  NymchatAccount,
-  NymchatContact,
-  NymchatMemory,
-  NymchatText,
-} from '../../store/nymchat-memory.js'
+} from '../server/parameters.js'
+import { requestsTo } from '../server/request.js'
 import { nameAtServer, nameMeant } from './names.js'
 
 /** An account of the home. */

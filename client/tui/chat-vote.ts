@@ -1,7 +1,7 @@
 /** `/vote` in a chat: shows a secret vote whose link somebody has sent, and votes in it. */
-import { asTyped } from '../exit-codes.js'
-import type { HomeCalls } from '../home-calls.js'
-import { cardLines, choiceMeant, ownLines } from './polls.js'
+import { asTyped } from '../rpc/failures.js'
+import type { HomeCalls } from '../rpc/home-calls.js'
+import { cardLines, choiceMeant, ownLines } from './text/poll-lines.js'
 
 /** @returns what answers the command, for a text with a link and the choice that was typed, if any */
 export function chatVoting(
@@ -15,11 +15,11 @@ export function chatVoting(
     const canVote = !isOver && (own.state === 'none' || own.state === 'drawn')
     if (canVote && typed !== '' && shown.has(link)) {
       const voted = await ask('polls.vote', { link, choice: choiceMeant(poll, typed) })
-      return ownLines(undefined, voted).join('\n')
+      return ownLines(voted).join('\n')
     }
     shown.add(link)
     const next =
       'To vote, type /vote and the number of a choice. You cannot change your vote later.'
-    return [...cardLines(poll), ...(canVote ? [next] : ownLines(undefined, poll))].join('\n')
+    return [...cardLines(poll), ...(canVote ? [next] : ownLines(poll))].join('\n')
   }
 }

@@ -1,11 +1,11 @@
 /** How the names of a home stand, from what was verified before. */
-import { bytesToHex } from '../../proto/basics/bytes.js'
-import { parseInvite } from '../../proto/invites/invite.js'
-import { loginKeys } from '../../proto/names/registration.js'
-import { fingerprintOf } from '../core/fingerprint.js'
-import type { KeyEntry } from '../core/ports.js'
-import { HomeError } from '../store/errors.js'
-import type { Home } from '../store/home.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { parseInvite } from '../../../proto/invites/invite.js'
+import { loginKeys } from '../../../proto/names/registration.js'
+import { fingerprintOf } from '../../core/fingerprint.js'
+import type { KeyEntry } from '../../core/ports.js'
+import { HomeError } from '../../store/errors.js'
+import type { Home } from '../../store/home.js'
 
 /** @throws HomeError `missing`: there is no federation yet */
 export async function ownStates(home: Home) {

@@ -1,11 +1,16 @@
-/** Lets others use the home that this process keeps open: other commands of `rookery`, and programs. */
+/** Serves JSON-RPC requests on the socket of a home that this process keeps open. */
+
 import type { Socket } from 'node:net'
-import type { Running } from '../../cli/running.js'
-import { createWholeCommands } from '../../cli/whole-commands/run-here.js'
-import { createProgramService, type SharedHome } from '../server/program-service.js'
-import { homeSocketPath, openSocket } from './home-socket.js'
-import { openRpc, type RpcConnection, type RpcStreams, socketStreams } from './rpc-connection.js'
-import { rpcErrorOf } from './rpc-errors.js'
+import { homeSocketPath, openSocket } from '../connection/home-socket.js'
+import {
+  openRpc,
+  type RpcConnection,
+  type RpcStreams,
+  socketStreams,
+} from '../connection/rpc-connection.js'
+import { rpcErrorOf } from '../connection/rpc-errors.js'
+import type { ProgressOutput } from '../progress.js'
+import { createProgramService, type SharedHome } from './program-service.js'
 
 /** Also for a text that a command has read from stdin. */
 export const lineBytesMax = 8 * 1024 * 1024
@@ -19,26 +24,35 @@ export interface Sharing {
   close(): Promise<void>
 }
 
-/** Where the home's folder takes no socket, this is told, and other commands wait. */
-export async function shareHome(running: Running, shared: SharedHome): Promise<Sharing> {
+/** Further methods that the server offers on each connection. */
+export interface ExtraService {
+  serve(connection: RpcConnection): void
+  /** Ends the calls that are still running. */
+  close(): Promise<void>
+}
+
+/** If the socket cannot be created, the server shows a warning, and other commands wait until the home is closed. */
+export async function startHomeServer(
+  shared: SharedHome,
+  extra: ExtraService,
+  feedback: Pick<ProgressOutput, 'show'>,
+): Promise<Sharing> {
   const programs = createProgramService(shared)
   const { folder } = shared.opened.home
-  const { version, ways } = running
-  const commands = createWholeCommands({ version, ways, home: folder })
   const connections = new Set<RpcConnection>()
   const answer = (streams: RpcStreams) => {
     const connection = openRpc(streams, { lineBytesMax, errorOf: rpcErrorOf })
     connections.add(connection)
     connection.signal.addEventListener('abort', () => connections.delete(connection))
     programs.serve(connection)
-    commands.serve(connection)
+    extra.serve(connection)
     return connection
   }
   const onConnection = (socket: Socket) => void answer(socketStreams(socket))
   const path = homeSocketPath(folder)
   const socket = await openSocket(path, onConnection).catch((error: unknown) => {
     const reason = error instanceof Error ? error.message : String(error)
-    running.feedback.show(`Warning: other commands must wait until this one ends: ${reason}`)
+    feedback.show(`Warning: other commands must wait until this one ends: ${reason}`)
     return undefined
   })
   return {
@@ -46,7 +60,7 @@ export async function shareHome(running: Running, shared: SharedHome): Promise<S
     answer,
     async close() {
       socket?.close()
-      await commands.close()
+      await extra.close()
       for (const connection of connections) connection.close()
     },
   }

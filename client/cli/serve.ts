@@ -1,24 +1,27 @@
 /** `serve`: answers programs in any language, by JSON-RPC, until it is stopped. */
+
 import type { Socket } from 'node:net'
 import { resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
-import { type ExitCode, exitCodes, UsageError } from '../../cli/exit-codes.js'
-import { ownName } from '../../cli/messaging/own-names.js'
-import { type Running, withClient } from '../../cli/running.js'
-import { ownStreams } from '../../cli/terminal.js'
-import { unlessAborted, untilAborted } from '../../core/waiting.js'
-import { expandedPath } from '../../platform/files/folders.js'
-import { HomeError } from '../../store/errors.js'
-import { defaultHome, type Home } from '../../store/home.js'
-import { HomeElsewhere, hereOrThere } from '../connection/home-elsewhere.js'
+import { unlessAborted, untilAborted } from '../core/waiting.js'
+import { expandedPath } from '../platform/files/folders.js'
+import { HomeElsewhere, hereOrThere } from '../rpc/connection/home-elsewhere.js'
 import {
   homeSocketPath,
   type OpenSocket,
   openSocket,
   unreachableSocket,
-} from '../connection/home-socket.js'
-import { socketStreams } from '../connection/rpc-connection.js'
-import { type Sharing, shareHome } from '../connection/share-home.js'
+} from '../rpc/connection/home-socket.js'
+import { socketStreams } from '../rpc/connection/rpc-connection.js'
+import { UsageError } from '../rpc/failures.js'
+import type { Sharing } from '../rpc/server/home-server.js'
+import { ownName } from '../rpc/server/own-names.js'
+import { HomeError } from '../store/errors.js'
+import { defaultHome, type Home } from '../store/home.js'
+import { type ExitCode, exitCodes } from './exit-codes.js'
+import { type Running, withClient } from './running.js'
+import { shareHome } from './share-home.js'
+import { ownStreams } from './terminal.js'
 
 export interface ServeOptions {
   readonly as: string | undefined

@@ -1,90 +1,13 @@
-/** Messages and conversations as data for programs and as lines for people. */
-import { base64 } from '@scure/base'
+/** Messages and conversations as lines for people. */
 import { showTime } from '../../core/show-time.js'
 import type { Progress } from '../../library/chats/sending.js'
 import { shownAtMs, titleOf } from '../../library/chats/titles.js'
 import type { RookeryEvent } from '../../library/rookery.js'
 import type { GroupEntry } from '../../messaging/content/group-door.js'
-import type { Contact, Conversation, Joining, Message, Reaction } from '../../messaging/events.js'
+import type { Contact, Conversation, Message, Reaction } from '../../messaging/events.js'
 import type { Delivery, KeyChange, NoteKind, Upload } from '../../messaging/store/message-store.js'
-import { shortKeyOf } from './conversations.js'
 import { type DescribedFile, reactionWords, saidWords, uploadWords } from './message-words.js'
 import { lifetimeText } from './typed-lifetime.js'
-
-export function messageData(message: Message) {
-  const { key, id, conversation, kind, direction, sender, text, note, names, replyTo } = message
-  const { sentAtMs, arrivedAtMs, state, deliveries, isDoubtful, isBrought, upload, reactions } =
-    message
-  return {
-    key,
-    id,
-    conversation,
-    kind,
-    direction,
-    sender,
-    text,
-    note,
-    names,
-    replyTo,
-    sentAt: showTime(sentAtMs),
-    arrivedAt: showTime(arrivedAtMs),
-    state,
-    deliveries,
-    isDoubtful,
-    isAfterRemoval: message.isAfterRemoval,
-    isBrought,
-    file: fileData(message),
-    upload,
-    edited: editedData(message),
-    reactions,
-  }
-}
-
-/** Without what opens it: that is of no use to other programs, and would be in their logs. */
-function fileData({ file }: Message) {
-  if (file === undefined) return undefined
-  const { name, type, size, width, height, durationMs, preview } = file
-  const small = preview && base64.encode(preview)
-  return { name, type, size, width, height, durationMs, preview: small }
-}
-
-function editedData({ edited }: Message) {
-  if (edited === undefined) return undefined
-  const { atMs, earlier, state, deliveries } = edited
-  const texts = earlier.map((one) => ({ text: one.text, at: showTime(one.atMs) }))
-  return { at: showTime(atMs), earlier: texts, state, deliveries }
-}
-
-export function conversationData(conversation: Conversation) {
-  const { key, kind, title, creator, standing, members, ownDevices } = conversation
-  const { successor, changesWaiting, isArchived, isAwaited, lifetimeMs, entry } = conversation
-  const knocks = conversation.knocks?.map(({ name, atMs, isComing }) => {
-    return { name, at: showTime(atMs), isComing }
-  })
-  return {
-    key,
-    kind,
-    title,
-    creator,
-    standing,
-    isAwaited,
-    members,
-    ownDevices,
-    successor,
-    changesWaiting,
-    isArchived,
-    isMuted: conversation.isMuted,
-    isPinned: conversation.isPinned,
-    lifetimeMs,
-    entry,
-    knocks,
-    roles: conversation.roles,
-  }
-}
-
-export function joiningData({ key, title, names, askedAtMs, state }: Joining) {
-  return { key, title, names, askedAt: showTime(askedAtMs), state }
-}
 
 /** What became of a text. */
 interface Remarked extends Progress {
@@ -271,4 +194,15 @@ function showMinute(timeMs: number): string {
   const two = (value: number) => String(value).padStart(2, '0')
   const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`
   return `${day} ${two(date.getHours())}:${two(date.getMinutes())}`
+}
+
+export function shortKeyOf(key: string): string {
+  return key.slice(0, 8)
+}
+
+/** Sixty digits in two lines, as people read them to each other. */
+export function halvesOf(number: string): string[] {
+  const words = number.split(' ')
+  const half = Math.ceil(words.length / 2)
+  return [words.slice(0, half).join(' '), words.slice(half).join(' ')]
 }

@@ -1,12 +1,12 @@
 /** Answers requests about accounts at nymCHAT servers, in the process that has the home open. */
 
 import type { OnlineAccount } from '../../library/nymchat/online-account.js'
-import { needsHomeAlone } from '../../rpc/connection/home-elsewhere.js'
-import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
-import { answerAt } from '../../rpc/server/answering.js'
-import { nymchatParameters } from '../../rpc/server/common-parameters.js'
-import { parametersOf } from '../../rpc/server/parameters.js'
 import type { Home } from '../../store/home.js'
+import { needsHomeAlone } from '../connection/home-elsewhere.js'
+import { isObject, type RpcConnection } from '../connection/rpc-connection.js'
+import { answerAt } from '../server/answering.js'
+import { nymchatParameters } from '../server/common-parameters.js'
+import { parametersOf } from '../server/parameters.js'
 import { accountOf } from './accounts.js'
 import { type NymchatAsked, nymchatRequests, textData } from './requests.js'
 

@@ -5,7 +5,7 @@ import { newestOf } from '../../../proto/members/manifest.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { memberIndex } from '../../library/home-nodes/nodes.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../failures.js'
 
 interface KnownNode {
   readonly nodeKey: Uint8Array

@@ -1,7 +1,7 @@
 /** How long texts stay, as people type and read it. */
 import { brief } from '../../../proto/basics/brief.js'
 import { durationOf } from '../../library/chats/titles.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../../rpc/failures.js'
 
 const hourMs = 3_600_000
 const unitsMs: Readonly<Record<string, number>> = {

@@ -1,7 +1,7 @@
 /** Which account at a nymCHAT server is meant. */
 import { brief } from '../../../proto/basics/brief.js'
 import type { NymchatAccount } from '../../store/nymchat-memory.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../failures.js'
 import { nameAtServer, nameMeant } from './names.js'
 
 /** @throws UsageError when there is none, or more than one and none was asked for */

@@ -4,7 +4,7 @@ import { normalName } from '../../core/names/lookup.js'
 import { requestedCode as requestedOf } from '../../library/devices/device-requests.js'
 import { federationOf } from '../../library/homes/invite-for.js'
 import type { Home } from '../../store/home.js'
-import { UsageError } from '../exit-codes.js'
+import { UsageError } from '../failures.js'
 
 /**
  * @param asked undefined: the only one

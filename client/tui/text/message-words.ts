@@ -1,7 +1,10 @@
 /** What people read of the file of a message, and of what became of it: in lines and in the chat. */
+
+import { showDuration } from '../../core/show-time.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
 import type { Message, Reaction } from '../../messaging/events.js'
+import type { FileProgress } from '../../messaging/files/progress.js'
 import type { Upload } from '../../messaging/store/message-store.js'
 
 /** What is said of a file, wherever it was told. */
@@ -74,4 +77,15 @@ export function uploadWords(upload: Upload | undefined): string | undefined {
 /** What one can do with the link of a secret vote. @returns undefined: the text has none */
 export function pollWords({ text }: Pick<Message, 'text'>): string | undefined {
   return text.includes('rookery-poll:') ? 'secret vote: type /vote' : undefined
+}
+
+export type Moving = Omit<FileProgress, 'kind'>
+
+/** As `34 %, 2 minutes left`. */
+export function progressWords(files: readonly Moving[]): string {
+  const sum = (amount: (one: Moving) => number) => files.reduce((all, one) => all + amount(one), 0)
+  const bytes = sum((one) => one.bytes)
+  const share = bytes === 0 ? 0 : Math.floor((100 * sum((one) => one.doneBytes)) / bytes)
+  const leftMs = Math.max(0, ...files.map(({ remainingMs = 0 }) => remainingMs))
+  return leftMs < 1_000 ? `${share} %` : `${share} %, ${showDuration(leftMs)} left`
 }

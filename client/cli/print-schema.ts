@@ -1,0 +1,12 @@
+/** `serve --schema`: prints the OpenRPC document of the server. */
+
+import { serviceSchema } from '../rpc/server/schema.js'
+import { type ExitCode, exitCodes } from './exit-codes.js'
+import type { Running } from './running.js'
+
+/** Opens no home. */
+export async function printSchema({ print }: Pick<Running, 'print'>): Promise<ExitCode> {
+  const schema = serviceSchema()
+  print(schema, JSON.stringify(schema, undefined, 2).split('\n'))
+  return exitCodes.ok
+}

@@ -1,0 +1,15 @@
+/** The settings that a home has saved about its federation and its mixnet. */
+
+import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
+import type { Home } from '../../store/home.js'
+import { storedMixnet } from './mixnet.js'
+
+/** What a home keeps of its federation. */
+export function settingsOf(home: Home) {
+  return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
+}
+
+export function mixnetFor(home: Home): CarrierConfiguration | undefined {
+  const stored = home.setting('mixnet')
+  return stored === undefined ? undefined : storedMixnet(stored)
+}

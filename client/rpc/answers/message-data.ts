@@ -1,0 +1,79 @@
+/** Messages, conversations and join requests in the JSON form that programs receive. */
+import { base64 } from '@scure/base'
+import { showTime } from '../../core/show-time.js'
+import type { Conversation, Joining, Message } from '../../messaging/events.js'
+
+export function messageData(message: Message) {
+  const { key, id, conversation, kind, direction, sender, text, note, names, replyTo } = message
+  const { sentAtMs, arrivedAtMs, state, deliveries, isDoubtful, isBrought, upload, reactions } =
+    message
+  return {
+    key,
+    id,
+    conversation,
+    kind,
+    direction,
+    sender,
+    text,
+    note,
+    names,
+    replyTo,
+    sentAt: showTime(sentAtMs),
+    arrivedAt: showTime(arrivedAtMs),
+    state,
+    deliveries,
+    isDoubtful,
+    isAfterRemoval: message.isAfterRemoval,
+    isBrought,
+    file: fileData(message),
+    upload,
+    edited: editedData(message),
+    reactions,
+  }
+}
+
+/** Without what opens it: that is of no use to other programs, and would be in their logs. */
+function fileData({ file }: Message) {
+  if (file === undefined) return undefined
+  const { name, type, size, width, height, durationMs, preview } = file
+  const small = preview && base64.encode(preview)
+  return { name, type, size, width, height, durationMs, preview: small }
+}
+
+function editedData({ edited }: Message) {
+  if (edited === undefined) return undefined
+  const { atMs, earlier, state, deliveries } = edited
+  const texts = earlier.map((one) => ({ text: one.text, at: showTime(one.atMs) }))
+  return { at: showTime(atMs), earlier: texts, state, deliveries }
+}
+
+export function conversationData(conversation: Conversation) {
+  const { key, kind, title, creator, standing, members, ownDevices } = conversation
+  const { successor, changesWaiting, isArchived, isAwaited, lifetimeMs, entry } = conversation
+  const knocks = conversation.knocks?.map(({ name, atMs, isComing }) => {
+    return { name, at: showTime(atMs), isComing }
+  })
+  return {
+    key,
+    kind,
+    title,
+    creator,
+    standing,
+    isAwaited,
+    members,
+    ownDevices,
+    successor,
+    changesWaiting,
+    isArchived,
+    isMuted: conversation.isMuted,
+    isPinned: conversation.isPinned,
+    lifetimeMs,
+    entry,
+    knocks,
+    roles: conversation.roles,
+  }
+}
+
+export function joiningData({ key, title, names, askedAtMs, state }: Joining) {
+  return { key, title, names, askedAt: showTime(askedAtMs), state }
+}

@@ -1,0 +1,81 @@
+/** Certificates and lookup results in the JSON form that programs receive. */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { ManifestChain } from '../../../proto/members/manifest.js'
+import type { Certificate } from '../../../proto/names/certificate.js'
+import type { Verified } from '../../../proto/signatures/signatures.js'
+import { fingerprintOf } from '../../core/fingerprint.js'
+import type { LookupResult } from '../../core/names/lookup.js'
+import type { QuorumView } from '../../core/names/quorum-view.js'
+import { showTime } from '../../core/show-time.js'
+
+export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
+  return {
+    epoch,
+    members: members.length,
+    needed,
+    agreeing,
+    answers: members.map(({ member, nodeKey, node, said, sequence, reason }) => ({
+      member,
+      nodeKey: bytesToHex(nodeKey),
+      node,
+      said,
+      sequence,
+      reason,
+    })),
+  }
+}
+
+/** Who certified: how many of the members of the epoch, and that those are enough was verified here. */
+function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
+  const manifest = chain[epoch]?.manifest
+  return {
+    votes: precommits.length,
+    quorum: manifest?.quorum ?? 0,
+    members: manifest?.members.length ?? 0,
+  }
+}
+
+/** Takes a certificate that was verified only, hence `verified: true`. */
+export function certificateData(certificate: Verified<Certificate>, chain: ManifestChain) {
+  const { registration, epoch, round } = certificate
+  return {
+    verified: true,
+    name: registration.name,
+    action: registration.action,
+    sequence: registration.sequence,
+    ownerKey: bytesToHex(registration.ownerKey),
+    fingerprint: fingerprintOf(registration.ownerKey),
+    devices: registration.devices.map(bytesToHex),
+    homeNodes: registration.homeNodes.map(bytesToHex),
+    issuedAt: showTime(registration.issuedAtMs),
+    registrationId: bytesToHex(registration.id),
+    epoch,
+    round,
+    certifiedBy: certifiedBy(certificate, chain),
+  }
+}
+
+/** Whatever a lookup has found. */
+export function lookupData(found: LookupResult, chain: ManifestChain) {
+  const { status, name, node, quorum } = found
+  const asked = {
+    assurance: quorum ? 'quorum' : 'one',
+    quorum: quorum && quorumData(quorum),
+    node,
+  }
+  if (status === 'pending') {
+    return { status, verified: false, name, id: bytesToHex(found.id), ...asked }
+  }
+  if (status === 'absent') {
+    return { status, verified: true, name, epoch: found.absence.epoch, ...asked }
+  }
+  const { certificate, formerHolder, settled } = found
+  return {
+    status,
+    ...certificateData(certificate, chain),
+    settled,
+    keyChanged: formerHolder !== undefined,
+    ...(formerHolder && { formerFingerprint: formerHolder.fingerprint }),
+    ...asked,
+  }
+}

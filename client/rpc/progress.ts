@@ -1,0 +1,71 @@
+/** Progress reports of a running request, and how events of the library become such reports. */
+import { shortAddress } from '../core/errors.js'
+import type { Stage } from '../core/events.js'
+import { showDuration } from '../core/show-time.js'
+import type { RookeryEvent } from '../library/rookery.js'
+
+/** What is told of a command while it works. */
+export interface Told {
+  /** What is being done now. */
+  readonly doing?: string
+  /** How far that is. */
+  readonly progress?: string
+  /** A line that stays. */
+  readonly line?: string
+  /** The line is for who wants to know everything. */
+  readonly isMinor?: boolean
+}
+
+/** Shows progress to the user of this process. */
+export interface ProgressOutput {
+  /** Shows a line that stays on the screen. */
+  show(line: string): void
+  tell(told: Told): void
+}
+
+const stageTexts: Readonly<Record<Stage, string>> = {
+  asking: 'Getting the list of members',
+  'looking-up': 'Looking up the name',
+  working: 'Computing the proof of work',
+  registering: 'Registering',
+  'waiting-for-decision': 'Waiting for the members to confirm',
+}
+
+/** What a person is told of an event. */
+export function toldOf(event: RookeryEvent): Told {
+  if (event.kind === 'stage') return { doing: stageTexts[event.stage] }
+  if (event.kind === 'working') {
+    return { progress: `${event.tried} of about ${event.expected} tries` }
+  }
+  if (event.kind === 'repeat') {
+    const line = `Node ${shortAddress(event.node)} did not answer. Trying again.`
+    return { progress: `no answer yet, attempt ${event.attempt}`, line, isMinor: true }
+  }
+  const line = lineOf(event)
+  return line === undefined ? {} : { line }
+}
+
+function lineOf(event: RookeryEvent): string | undefined {
+  switch (event.kind) {
+    case 'next-node':
+      return `Node ${shortAddress(event.node)} could not help: ${event.reason.message}`
+    case 'misbehaviour':
+      return `Warning: ${event.reason.message} This node will not be used again.`
+    case 'clock-skew':
+      return skewText(event)
+    case 'key-changed':
+      return `Warning: the owner key of '${event.name}' changed. Seen before: ${event.formerHolder.fingerprint}. Now: ${event.holder.fingerprint}.`
+    case 'resuming':
+      return `An earlier ${event.action} of '${event.name}' is not confirmed yet. Sending it again.`
+    case 'signing-again':
+      return `Signing again: ${event.reason}`
+    default:
+      return undefined
+  }
+}
+
+function skewText({ aheadMs, isSigned }: Extract<RookeryEvent, { kind: 'clock-skew' }>): string {
+  const side = aheadMs > 0 ? 'ahead of' : 'behind'
+  const what = isSigned ? "so the node's time is used" : 'too far to sign anything'
+  return `Warning: this computer's clock is ${showDuration(Math.abs(aheadMs))} ${side} the node's, ${what}. Check it.`
+}
