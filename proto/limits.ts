@@ -227,6 +227,7 @@ export const knockBytesMax = 240
 // ---- polls
 export const questionLengthMax = 300
 export const choicesMin = 2
+/** The most choices that a poll can have. */
 export const choicesMax = 10
 export const choiceLengthMax = 100
 /** A question and ten choices of three bytes a unit, and the longest name. */

@@ -21,11 +21,8 @@ interface Room {
 
 const portable = ['@noble/', '@scure/base', 'protobufjs/minimal.js']
 
-/** The folders below cli, tui and rpc that their files import. */
-const belowCommands = [
-  ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
-  ...['client/nymchat/', 'client/library/', 'client/platform/files/'],
-]
+/** The rooms that cli, tui and rpc all import. A test below narrows them down to the library's entry points. */
+const belowCommands = ['proto/', 'client/library/', 'client/platform/files/']
 
 const house: readonly Room[] = [
   { folder: 'client/platform/sqlite/', rooms: [], packages: ['node:fs', 'better-sqlite3'] },
@@ -267,6 +264,33 @@ t.test('commands leave it to the library to open stores, connections and messeng
 })
 
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+
+/**
+ * Whether cli, tui or rpc may import a file. Besides each other and the entry points of the package, they may use generic code
+ * that knows nothing of the protocol (client/platform, proto/basics). `rookery web` also uses the web server in client/web.
+ */
+function isOpenToCommands(target: string): boolean {
+  const entryPoints = Object.values<string | { default: string }>(manifest.exports).flatMap(
+    (entry) => (typeof entry === 'string' ? [] : [entry.default.replace('./dist/', '')]),
+  )
+  const others = /^(client\/(cli|rpc|tui|platform)\/|proto\/basics\/|client\/web\/[^/]+$)/
+  return entryPoints.includes(target) || others.test(target)
+}
+
+t.test('the commands use the library only through its entry points', async (t) => {
+  t.ok(isOpenToCommands('client/library/home.js'))
+  for (const inner of ['client/library/rookery.js', 'client/core/errors.js', 'proto/limits.js']) {
+    t.notOk(isOpenToCommands(inner), inner)
+  }
+  for (const file of tracked.filter((one) => /^client\/(cli|rpc|tui)\/.*\.ts$/.test(one))) {
+    const files = importsOf(file).filter((target) => roomOf(target) !== undefined)
+    t.strictSame(
+      files.filter((target) => !isOpenToCommands(target)),
+      [],
+      file,
+    )
+  }
+})
 
 t.test('the lock file names no registry, and versions are exact', async (t) => {
   t.notMatch(readFileSync(join(root, 'package-lock.json'), 'utf8'), /"resolved"/)

@@ -1,6 +1,6 @@
 /** Asks a person at the terminal. */
 import { createInterface } from 'node:readline/promises'
-import { ClientError } from '../core/errors.js'
+import { ClientError } from '../library/helpers.js'
 import { plainLine } from '../tui/text/plain-text.js'
 import type { Running } from './running.js'
 

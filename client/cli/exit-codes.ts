@@ -1,12 +1,16 @@
 /** The exit code is the answer. docs/command-line.md, "Exit codes", repeats this table. */
 
-import { RefusedError } from '../../proto/errors.js'
-import { ClientError, type ClientErrorCode } from '../core/errors.js'
-import { CarrierError } from '../mixnet/carrier.js'
-import { NymchatError, type NymchatErrorCode } from '../nymchat/ports.js'
+import {
+  CarrierError,
+  ClientError,
+  HomeError,
+  NymchatError,
+  type NymchatErrorCode,
+  RefusedError,
+} from '../library/helpers.js'
+import type { ClientErrorCode } from '../library/index.js'
 import { FileError } from '../platform/files/errors.js'
 import { failureOf, ToldError, UsageError } from '../rpc/failures.js'
-import { HomeError } from '../store/errors.js'
 
 export const exitCodes = {
   ok: 0,

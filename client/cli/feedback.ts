@@ -1,6 +1,6 @@
 /** What a person reads while a command works: on stderr, and never in the way of the data on stdout. */
 
-import type { RookeryEvent } from '../library/rookery.js'
+import type { RookeryEvent } from '../library/index.js'
 import { type Told, toldOf } from '../rpc/progress.js'
 import { plainLine } from '../tui/text/plain-text.js'
 

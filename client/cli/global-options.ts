@@ -1,7 +1,8 @@
 /** The options that every command takes. */
 
 import type { Argv } from 'yargs'
-import { isTrafficMode, type TrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
+import { isTrafficMode, trafficModes } from '../library/helpers.js'
+import type { TrafficMode } from '../library/index.js'
 import { last } from '../platform/command-line/repeated-option.js'
 import { expandedPath } from '../platform/files/folders.js'
 import { UsageError } from '../rpc/failures.js'

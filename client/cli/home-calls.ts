@@ -2,18 +2,17 @@
  * What commands ask of a home: the same requests that programs send to `rookery serve`. Where another process has the home
  * open, it answers them.
  */
-import { ClientError } from '../core/errors.js'
-import { normalName } from '../core/names/lookup.js'
-import { unlessAborted } from '../core/waiting.js'
-import { enoughFor } from '../library/chats/sending.js'
-import { mixnetFor } from '../library/homes/home-settings.js'
-import { inviteFor } from '../library/homes/invite-for.js'
+import { ClientError, enoughFor, normalName, unlessAborted } from '../library/helpers.js'
 import {
+  type Home,
   type HomeOfActiveName,
   type HomeUse,
+  inviteFor,
+  mixnetFor,
+  namesIn,
   openForCommand,
-} from '../library/homes/open-for-command.js'
-import type { RookeryEvent } from '../library/rookery.js'
+} from '../library/home.js'
+import type { RookeryEvent } from '../library/index.js'
 import { hereOrThere, needsHomeAlone, untilFree } from '../rpc/connection/home-elsewhere.js'
 import type { RemoteCalls } from '../rpc/connection/remote-calls.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
@@ -21,8 +20,7 @@ import { activeNamesOf } from '../rpc/server/answering.js'
 import { tellAsker } from '../rpc/server/asker.js'
 import { followHome, type HomeEvent } from '../rpc/server/home-events.js'
 import { type AnswerOf, type Method, requests } from '../rpc/server/methods.js'
-import { nameMeant, namesIn, unlistedError } from '../rpc/server/own-names.js'
-import type { Home } from '../store/home.js'
+import { nameMeant, unlistedError } from '../rpc/server/own-names.js'
 import { changeWarning, warningOf } from '../tui/text/show-messages.js'
 import { mixnetOf } from './mixnet.js'
 import { inviteFaults, noteFailure, type Running } from './running.js'

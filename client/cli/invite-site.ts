@@ -1,11 +1,14 @@
 /** Invites by a name that can be said aloud: `community.example` has its invite in a small file on its web site. */
 
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { RefusedError } from '../../proto/errors.js'
-import { type Invite, inviteFilePath } from '../../proto/invites/invite.js'
-import { givenInvite } from '../library/homes/given-invite.js'
-import { chunksOf } from '../library/homes/stream-chunks.js'
-import { fetchReason } from '../mixnet/fetch-reason.js'
+import { chunksOf } from '../../proto/basics/stream-chunks.js'
+import {
+  fetchReason,
+  givenInvite,
+  type Invite,
+  inviteFilePath,
+  RefusedError,
+} from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
 import { readStream } from '../platform/files/reading.js'
 import { decodeText } from '../platform/files/text.js'

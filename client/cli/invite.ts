@@ -1,9 +1,7 @@
 /** `invite`: how somebody else joins the federation of this home. */
-import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
-import { formatShortInvite } from '../../proto/invites/short-invite.js'
+import { formatInvite, formatShortInvite, HomeError, parseInvite } from '../library/helpers.js'
 import { qrCodeLines, qrCodeWidth } from '../platform/files/qr-code.js'
 import { UsageError } from '../rpc/failures.js'
-import { HomeError } from '../store/errors.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withCalls } from './home-calls.js'
 import { friendLink } from './inviter.js'

@@ -1,5 +1,5 @@
 /** Warns of a name that somebody could take for a contact, before the first text goes there, or into a group with it. */
-import { ClientError } from '../core/errors.js'
+import { ClientError } from '../library/helpers.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import { canAsk, confirm } from './confirm.js'
 import type { Running } from './running.js'

@@ -1,9 +1,7 @@
 /** Which mixnet a command uses: what it is told, or else what the home was made with. */
-import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/open-carrier.js'
-import type { TrafficMode } from '../mixnet/traffic-modes.js'
+import { checkCarrierConfiguration } from '../library/home.js'
+import type { CarrierConfiguration, TrafficMode } from '../library/index.js'
 import { UsageError } from '../rpc/failures.js'
-
-export { storedMixnet } from '../library/homes/mixnet.js'
 
 export const mixnetKinds = ['nym', 'local', 'nym-client'] as const
 export type MixnetKind = (typeof mixnetKinds)[number]

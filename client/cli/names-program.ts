@@ -1,6 +1,7 @@
 /** The commands of names and nodes: what may be said. */
 
-import { type Assurance, assurances } from '../core/names/lookup.js'
+import { assurances } from '../library/helpers.js'
+import type { Assurance } from '../library/index.js'
 import { last } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import { named } from './command-line.js'

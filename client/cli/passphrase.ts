@@ -1,10 +1,10 @@
 /** Where the passphrase comes from: a file, or a person at a terminal; never an argument. */
 import { statSync } from 'node:fs'
+import { HomeError } from '../library/helpers.js'
+import type { Passphrase } from '../library/home.js'
+import type { PassphraseSource } from '../library/index.js'
 import { FileError } from '../platform/files/errors.js'
 import { type FilePassphrase, readPassphraseFile } from '../platform/files/passphrase-file.js'
-import { HomeError } from '../store/errors.js'
-import type { Passphrase } from '../store/passphrase.js'
-import type { PassphraseSource } from '../store/sealed-keys.js'
 import type { Feedback } from './feedback.js'
 
 export interface PassphraseOptions {

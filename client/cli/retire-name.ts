@@ -1,5 +1,5 @@
 /** Whoever gives a name up at a terminal types it again: it takes effect at once. */
-import { normalName } from '../core/names/lookup.js'
+import { normalName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import { ask } from './confirm.js'
 import type { Running } from './running.js'

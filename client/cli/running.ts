@@ -1,25 +1,27 @@
 /** What every command has at hand, and how it is taken apart again. */
 
-import type { Client } from '../core/connect.js'
-import { givenInvite } from '../library/homes/given-invite.js'
-import { mixnetFor, settingsOf } from '../library/homes/home-settings.js'
-import { type InviteFaults, inviteFor } from '../library/homes/invite-for.js'
-import type { Ways } from '../library/homes/mixnet.js'
+import { givenInvite, HomeError } from '../library/helpers.js'
 import {
   type Connecting,
+  defaultHome,
+  type Home,
+  hasHome,
+  type InviteFaults,
+  inviteFor,
+  mixnetFor,
+  noteProblem,
   type OpenedHome,
   openHomeForCommand,
-} from '../library/homes/opened-home.js'
-import { noteProblem } from '../library/report/problems.js'
+  settingsOf,
+  type Ways,
+} from '../library/home.js'
+import type { Client, PassphraseSource } from '../library/index.js'
 import { writingTo } from '../platform/files/disk.js'
 import { OutputError } from '../platform/files/stdout.js'
 import { hereOrThere, untilFree } from '../rpc/connection/home-elsewhere.js'
 import { plainJson } from '../rpc/connection/plain-json.js'
 import { UsageError } from '../rpc/failures.js'
 import { tellAsker } from '../rpc/server/asker.js'
-import { HomeError } from '../store/errors.js'
-import { defaultHome, type Home, hasHome } from '../store/home.js'
-import type { PassphraseSource } from '../store/sealed-keys.js'
 import { plainLine } from '../tui/text/plain-text.js'
 import { warningOf } from '../tui/text/show-messages.js'
 import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.js'

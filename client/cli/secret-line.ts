@@ -1,5 +1,5 @@
 /** Reads one line that nobody is to see, with the keys that an editor has. */
-import { ClientError } from '../core/errors.js'
+import { ClientError } from '../library/helpers.js'
 import { type Editor, edit, emptyEditor } from '../tui/terminal/editor.js'
 import { type Key, readKeyboard } from '../tui/terminal/keyboard.js'
 

@@ -3,7 +3,8 @@
 import type { Socket } from 'node:net'
 import { resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
-import { unlessAborted, untilAborted } from '../core/waiting.js'
+import { HomeError, unlessAborted } from '../library/helpers.js'
+import { defaultHome, type Home } from '../library/home.js'
 import { expandedPath } from '../platform/files/folders.js'
 import { HomeElsewhere, hereOrThere } from '../rpc/connection/home-elsewhere.js'
 import {
@@ -16,12 +17,11 @@ import { socketStreams } from '../rpc/connection/rpc-connection.js'
 import { UsageError } from '../rpc/failures.js'
 import type { Sharing } from '../rpc/server/home-server.js'
 import { ownName } from '../rpc/server/own-names.js'
-import { HomeError } from '../store/errors.js'
-import { defaultHome, type Home } from '../store/home.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { type Running, withClient } from './running.js'
 import { shareHome } from './share-home.js'
 import { ownStreams } from './terminal.js'
+import { untilAborted } from './waiting.js'
 
 export interface ServeOptions {
   readonly as: string | undefined

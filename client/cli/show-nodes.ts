@@ -1,7 +1,7 @@
 /** The nodes of a federation: what they say about themselves, and whether they answer. */
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
-import { shortKey } from '../library/home-nodes/nodes.js'
+import { shortKey } from '../library/helpers.js'
 import type { missingData, placeData } from '../rpc/answers/node-data.js'
 import { table } from '../tui/text/table.js'
 

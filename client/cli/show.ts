@@ -1,7 +1,6 @@
 /** Results as lines for people. */
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { fingerprintOf } from '../core/fingerprint.js'
-import { shortKey } from '../library/home-nodes/nodes.js'
+import { fingerprintOf, shortKey } from '../library/helpers.js'
 import type { certificateData, quorumData } from '../rpc/answers/name-data.js'
 import { table } from '../tui/text/table.js'
 import { quorumText } from './show-quorum.js'

@@ -1,7 +1,8 @@
 /** Where a command reads and writes. */
+
+import type { Passphrase } from '../library/home.js'
 import { readTextStream } from '../platform/files/text-file.js'
 import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
-import type { Passphrase } from '../store/passphrase.js'
 import type { Screen } from '../tui/terminal/tty.js'
 import { createFeedback } from './feedback.js'
 import type { Output } from './output.js'

@@ -1,18 +1,17 @@
 /** `web`: the chat page, for this machine's browser or for a web site. */
 import { resolve } from 'node:path'
-import { formatInvite } from '../../proto/invites/invite.js'
-import { untilAborted } from '../core/waiting.js'
-import { givenInvite } from '../library/homes/given-invite.js'
+import { formatInvite, givenInvite } from '../library/helpers.js'
+import { hasHome, storedMixnet } from '../library/home.js'
 import { writingTo } from '../platform/files/disk.js'
-import { hasHome } from '../store/home.js'
 import { exportSite } from '../web/export-site.js'
 import { openBrowser } from '../web/open-browser.js'
 import type { SiteMixnet } from '../web/policies.js'
 import { PortError, type ServingOptions, serveSite } from '../web/serve-site.js'
 import { readSite, type SiteConfiguration } from '../web/site-files.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { mixnetOf, storedMixnet } from './mixnet.js'
+import { mixnetOf } from './mixnet.js'
 import { type Running, settingsFor } from './running.js'
+import { untilAborted } from './waiting.js'
 
 export interface WebOptions extends Required<ServingOptions> {
   readonly open: boolean

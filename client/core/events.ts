@@ -39,6 +39,7 @@ export type ClientEvent =
   /** An envelope could not be taken, and stays in the mailbox; one that came directly is lost. */
   | { readonly kind: 'not-taken'; readonly messageId: Uint8Array; readonly reason: unknown }
 
+/** The step that a call about a name has reached. */
 export type Stage = 'asking' | 'looking-up' | 'working' | 'registering' | 'waiting-for-decision'
 
 export type Tell = (event: ClientEvent) => void

@@ -11,6 +11,7 @@ import {
 import { ownProfile, type ProfileChange, setProfile } from './contacts/own-profile.js'
 import { profilesIn, shownPicture } from './contacts/shown-profiles.js'
 import type { AttachedFile } from './content/attached-file.js'
+import { expectTitle } from './content/sendable-text.js'
 import { archive, deleteConversation, mark } from './conversations/delete-conversation.js'
 import { beginAfterFile, isOver, noteShown, timeOfEndings } from './conversations/endings.js'
 import { messageOf, putUpload } from './conversations/history.js'
@@ -215,7 +216,7 @@ export function groups(parts: MessengerParts) {
       title: string,
       members: readonly string[],
       options?: grouping.GroupOptions,
-    ) => grouping.makeGroup(parts, grouping.expectTitle(title), members.map(expectName), options),
+    ) => grouping.makeGroup(parts, expectTitle(title), members.map(expectName), options),
     changeRoles: async (conversation: string, change: RoleChange) =>
       changeRoles(parts, conversation, {
         ...change,
@@ -228,7 +229,7 @@ export function groups(parts: MessengerParts) {
       grouping.removeMember(parts, conversation, expectName(name)),
     leave: (conversation: string) => grouping.leave(parts, conversation),
     rename: async (conversation: string, title: string) =>
-      grouping.rename(parts, conversation, grouping.expectTitle(title)),
+      grouping.rename(parts, conversation, expectTitle(title)),
     recreate: async (conversation: string, reason: string) =>
       grouping.recreate(parts, conversation, expectReason(reason)),
     currentGroup: (conversation: string) => currentGroupOf(parts.transactions, conversation),

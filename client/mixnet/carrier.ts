@@ -112,6 +112,7 @@ export type CarrierErrorCode =
   | 'failed'
   | 'closed'
 
+/** The mixnet cannot be reached, or its configuration or the saved identity is invalid. `code` says which. */
 export class CarrierError extends Error {
   override readonly name = 'CarrierError'
   constructor(

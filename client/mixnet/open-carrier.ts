@@ -151,7 +151,7 @@ export function openSeparateCarrier(
   }
 }
 
-/** @throws CarrierError `configuration`, naming the option and what it may be */
+/** Checks a mixnet configuration. @throws CarrierError `configuration`, naming the option and what it may be */
 export function checkCarrierConfiguration(
   configuration: unknown,
 ): asserts configuration is CarrierConfiguration {

@@ -54,6 +54,7 @@ export interface NymchatProblem {
   readonly sender?: string | undefined
 }
 
+/** The reasons for which a request to a nymCHAT server fails. */
 export type NymchatErrorCode =
   /** No answer in time: whether it had an effect is not known. */
   | 'timeout'
@@ -66,6 +67,7 @@ export type NymchatErrorCode =
   | 'no-address'
   | 'closed'
 
+/** A request to a nymCHAT server has failed. `code` says why. */
 export class NymchatError extends Error {
   override readonly name = 'NymchatError'
   constructor(

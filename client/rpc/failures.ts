@@ -1,15 +1,18 @@
 /** Describes an error by a stable code and a sentence. JSON-RPC answers, commands and the chat all report errors this way. */
 import { briefSentence } from '../../proto/basics/brief.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { RefusedError } from '../../proto/errors.js'
-import { registrationErrors } from '../../proto/nymchat/answers.js'
-import { ClientError } from '../core/errors.js'
-import { showTime } from '../core/show-time.js'
-import { CarrierError } from '../mixnet/carrier.js'
-import { NymchatError, type NymchatErrorCode } from '../nymchat/ports.js'
+import {
+  CarrierError,
+  ClientError,
+  HomeError,
+  NymchatError,
+  type NymchatErrorCode,
+  RefusedError,
+  registrationErrors,
+  showTime,
+} from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
 import { OutputError } from '../platform/files/stdout.js'
-import { HomeError } from '../store/errors.js'
 import { quorumData } from './answers/name-data.js'
 
 /** The command line cannot be acted on. */

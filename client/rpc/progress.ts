@@ -1,8 +1,6 @@
 /** Progress reports of a running request, and how events of the library become such reports. */
-import { shortAddress } from '../core/errors.js'
-import type { Stage } from '../core/events.js'
-import { showDuration } from '../core/show-time.js'
-import type { RookeryEvent } from '../library/rookery.js'
+import { type Stage, shortAddress, showDuration } from '../library/helpers.js'
+import type { RookeryEvent } from '../library/index.js'
 
 /** What is told of a command while it works. */
 export interface Told {

@@ -36,6 +36,7 @@ export interface HomeOptions {
   readonly signal?: AbortSignal | undefined
 }
 
+/** An open home folder, with its keys, settings and messages. */
 export interface Home extends PortableHome {
   readonly folder: string
   /** File of the mixnet identity, for `fileIdentityStore`. */
@@ -146,7 +147,7 @@ export async function makeHomeWhole<Made>(
   }
 }
 
-/** @throws HomeError `exists` */
+/** Checks that a new home can be created in the folder. @throws HomeError `exists` */
 export function expectNoHome(folder: string): void {
   if (!hasHome(folder)) return
   const sentence = `There is already a home in ${folder}. Use --home with another folder.`

@@ -21,6 +21,7 @@ export interface NymchatAccount {
   readonly serverKeys: readonly Uint8Array[] | undefined
 }
 
+/** A message that was sent or received through a nymCHAT server. */
 export interface NymchatText {
   /** Rises with each text; from 1. */
   readonly place: number
@@ -37,6 +38,7 @@ export interface NymchatText {
   readonly isShown: boolean
 }
 
+/** A contact of an account at a nymCHAT server. */
 export interface NymchatContact {
   readonly name: string
   /** SEC1 compressed; undefined: a message was sent, or one came that nobody could verify. */
@@ -55,6 +57,7 @@ export interface NymchatAccounts {
   memory(name: string): NymchatMemory
 }
 
+/** The contacts and messages that a home keeps for one account at a nymCHAT server. */
 export interface NymchatMemory {
   readonly contacts: NymchatContacts
   readonly seen: NymchatSeen

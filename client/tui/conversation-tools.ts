@@ -1,6 +1,6 @@
 /** What one does in a chat with the whole conversation: block, mute, pin, archive, delete, and let people into a group. */
 
-import { normalName } from '../core/names/lookup.js'
+import { normalName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { Command } from './message-tools.js'

@@ -1,9 +1,13 @@
 /** A conversation of a messenger, as the chat's screen sees it. */
 import { counted } from '../../proto/basics/count-with-noun.js'
-import { ClientError } from '../core/errors.js'
-import { normalName } from '../core/names/lookup.js'
-import { isAdminOf, isAllowedTo } from '../library/chats/roles.js'
-import { shownAtMs, titleOf } from '../library/chats/titles.js'
+import {
+  ClientError,
+  isAdminOf,
+  isAllowedTo,
+  normalName,
+  shownAtMs,
+  titleOf,
+} from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import { type HomeCalls, untilDone } from '../rpc/home-calls.js'
 import type { HomeEvent } from '../rpc/server/home-events.js'

@@ -1,8 +1,8 @@
 /** What one does in a chat beside writing: send, save and see files, react, edit, delete. */
 import { readFile } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { FileProgress } from '../messaging/files/progress.js'
-import { historyPageMax } from '../messaging/runtime/limits.js'
+import { historyPageMax } from '../library/helpers.js'
+import type { FileProgress } from '../library/index.js'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
 import { failureOf, UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'

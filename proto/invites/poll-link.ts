@@ -9,6 +9,7 @@
 import { hashBytes } from '../limits.js'
 import { checkBytes, formatLink, readLink, schemeOf } from './checked-link.js'
 
+/** The text with which the link of a poll begins. */
 export const pollScheme = schemeOf('poll')
 
 /** @param fileHash of the poll file */

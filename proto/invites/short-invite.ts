@@ -21,7 +21,7 @@ const checksumBytes = 3
 const frameBytes = 1 + hashBytes + checksumBytes
 const checksumDomain = utf8ToBytes('rookery short invite\n')
 
-/** @returns undefined when an address is none of the Nym mixnet */
+/** Returns the short form of an invite, or undefined if one of its addresses is not a Nym address. */
 export function formatShortInvite(invite: {
   readonly federationId: Uint8Array
   readonly addresses: readonly string[]

@@ -22,6 +22,7 @@ import { type Policy, policyFault, policyToWire, readPolicy } from './policy.js'
 
 export { type Policy, policyFault }
 
+/** A member of the federation, as a manifest lists it. */
 export interface Member {
   readonly nodeKey: Uint8Array
   /** Of this epoch; undefined: announced none in time and cannot vote in it. */
@@ -392,6 +393,7 @@ function expectRising(items: readonly { readonly member: number }[], what: strin
   }
 }
 
+/** Returns the manifest of the newest epoch in the chain. */
 export function newestOf(chain: ManifestChain): CertifiedManifest {
   return chain.at(-1) ?? chain[0]
 }

@@ -47,6 +47,7 @@ export interface PresenceContent {
   readonly loopProbesReturned: number
 }
 
+/** A node's signed statement about itself: its address, role, state and version. */
 export interface Presence extends PresenceContent {
   readonly bytes: Uint8Array
   readonly signature: Uint8Array

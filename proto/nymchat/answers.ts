@@ -3,6 +3,7 @@
 export const success = 'success'
 export const noUserFound = 'No user found'
 
+/** The sentences with which a nymCHAT server refuses a registration. They are the `message` of a NymchatError `refused`. */
 export const registrationErrors = {
   missing: 'error: missing username or public key',
   invalidName: 'error: invalid username format',

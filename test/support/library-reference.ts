@@ -29,6 +29,9 @@ export function makeLibraryReference(types: PackageTypes = packageTypes()): stri
     ['`rookery` and `rookery/browser`', inBoth],
     ['`rookery`', inNode.filter((one) => !isIn(inBoth)(one))],
     ['`rookery/browser`', inPages.filter((one) => !isIn(inBoth)(one))],
+    ['`rookery/helpers`', exportsOf('./helpers')],
+    ['`rookery/home`', exportsOf('./home')],
+    ['`rookery/polls`', exportsOf('./polls')],
     ['`rookery/testing`', exportsOf('./testing')],
     ['`rookery/node`', exportsOf('./node')],
   ] as const

@@ -1,12 +1,13 @@
 /** Prints messages as they come, until Ctrl-C. */
-import { untilAborted } from '../../core/waiting.js'
-import { titleOf } from '../../library/chats/titles.js'
+
+import { titleOf } from '../../library/helpers.js'
 import { type HomeCalls, untilDone } from '../../rpc/home-calls.js'
 import type { HomeEvent } from '../../rpc/server/home-events.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
 import { messageLines } from '../../tui/text/show-messages.js'
 import { expectStoppedByUser, type Running } from '../running.js'
 import type { Terminal } from '../terminal.js'
+import { untilAborted } from '../waiting.js'
 
 /** So many of those that came before are printed at a time. */
 const pageMax = 200

@@ -1,6 +1,6 @@
 /** After a registration: the home nodes get key packages of this device, so that others can begin to write to the name. */
-import { ClientError } from '../../core/errors.js'
-import type { HomeState } from '../../messaging/mail/mail.js'
+import { ClientError } from '../../library/helpers.js'
+import type { HomeState } from '../../library/index.js'
 import { ToldError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { Running } from '../running.js'

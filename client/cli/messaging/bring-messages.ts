@@ -1,8 +1,5 @@
 /** `devices bring`: old messages for another device, and what becomes of them on both. */
-import { ClientError } from '../../core/errors.js'
-import { systemClock } from '../../core/ports.js'
-import { showDuration } from '../../core/show-time.js'
-import { pause } from '../../core/waiting.js'
+import { ClientError, showDuration } from '../../library/helpers.js'
 import { asTyped } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
@@ -11,6 +8,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
+import { pause } from '../waiting.js'
 
 type Transfer = AnswerOf<'devices.bringing'>['transfers'][number]
 
@@ -88,7 +86,7 @@ async function followTransfers(
       feedback.doing('Waiting for messages from your other device')
       isTold = true
     }
-    await pause(lookMs, { clock: systemClock, signal }).catch((error: unknown) => {
+    await pause(lookMs, signal).catch((error: unknown) => {
       if (error instanceof ClientError) feedback.show(goesOn(running))
       throw error
     })

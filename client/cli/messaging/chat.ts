@@ -1,9 +1,7 @@
 /** `chat`: one conversation on the whole terminal, until the user leaves it. */
-import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
+import { ClientError, HomeError, normalName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { HomeError } from '../../store/errors.js'
 import { openConversationView } from '../../tui/conversation-view.js'
 import { messageTools } from '../../tui/message-tools.js'
 import { openChat } from '../../tui/terminal/open-chat.js'

@@ -1,7 +1,6 @@
 /** `contacts`: whom one has talked with, and whether their keys are what they were. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import { normalName } from '../../core/names/lookup.js'
+import { fingerprintOf, normalName } from '../../library/helpers.js'
 import type { contactData } from '../../rpc/answers/answer-data.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { halvesOf, keyChangeTexts } from '../../tui/text/show-messages.js'

@@ -1,7 +1,6 @@
 /** `conversations …`: with whom you talk, and what becomes of that. */
-import { normalName } from '../../core/names/lookup.js'
-import { titleOf } from '../../library/chats/titles.js'
-import type { ConversationMarks } from '../../messaging/events.js'
+import { normalName, titleOf } from '../../library/helpers.js'
+import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'

@@ -1,4 +1,5 @@
 /** `conversations …`: what may be said about whole conversations. */
+
 import type { Argv } from 'yargs'
 import { ours, required } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'

@@ -1,7 +1,7 @@
 /** Conversations as a user names them: a name for two, a title or a few digits of its key for a group. */
 
 import { brief } from '../../../proto/basics/brief.js'
-import type { Conversation } from '../../messaging/events.js'
+import type { Conversation } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import { shortKeyOf } from '../../tui/text/show-messages.js'
 import { seenAs } from './titles.js'

@@ -1,9 +1,12 @@
 /** `devices …`: which devices a name has. Each is a key of its own home; the owner key says which. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { ClientError } from '../../core/errors.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import { normalName } from '../../core/names/lookup.js'
-import { isDeviceCode, nameInDeviceCode } from '../../library/devices/device-code.js'
+import {
+  ClientError,
+  fingerprintOf,
+  isDeviceCode,
+  nameInDeviceCode,
+  normalName,
+} from '../../library/helpers.js'
 import { asTyped } from '../../rpc/failures.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'

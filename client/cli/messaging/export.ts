@@ -1,9 +1,9 @@
 /** `export`: the home as one encrypted file. */
 import { resolve } from 'node:path'
+import { openedBy, type Passphrase, textOf } from '../../library/home.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { hereOrThere } from '../../rpc/connection/home-elsewhere.js'
 import { backUp, expectFree } from '../../rpc/server/back-up.js'
-import { openedBy, type Passphrase, textOf } from '../../store/passphrase.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { knownPassphrase, type Running, withHome } from '../running.js'

@@ -1,6 +1,6 @@
 /** `group admins`: shows or changes the admins of a group, and the rights of its other members. */
-import { normalName } from '../../core/names/lookup.js'
-import type { MemberRight } from '../../messaging/mls/roles.js'
+import { normalName } from '../../library/helpers.js'
+import type { MemberRight } from '../../library/index.js'
 import { shortKeyOf } from '../../tui/text/show-messages.js'
 import type { ExitCode } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'

@@ -1,7 +1,6 @@
 /** `group link`, `group join` and who comes with a link. */
-import { normalName } from '../../core/names/lookup.js'
-import { isInvitingRestricted } from '../../library/chats/roles.js'
-import type { GroupEntry } from '../../messaging/content/group-door.js'
+import { isInvitingRestricted, normalName } from '../../library/helpers.js'
+import type { GroupEntry } from '../../library/index.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import { heedLookAlikes } from '../look-alikes.js'

@@ -1,4 +1,5 @@
 /** `group …`: what may be said about groups and their links. */
+
 import type { Argv } from 'yargs'
 import { named, ours, required } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'

@@ -1,9 +1,6 @@
 /** `group …`: conversations of several. */
 import { counted } from '../../../proto/basics/count-with-noun.js'
-import { normalName } from '../../core/names/lookup.js'
-import { needsSuccessor } from '../../library/chats/roles.js'
-import { showable } from '../../messaging/content/showable.js'
-import { expectTitle } from '../../messaging/groups/change-group.js'
+import { expectTitle, needsSuccessor, normalName, showable } from '../../library/helpers.js'
 import type { conversationData } from '../../rpc/answers/message-data.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'

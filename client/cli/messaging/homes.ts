@@ -1,7 +1,6 @@
 /** `home …`: which nodes keep messages for a name. Each is listed in its registration, which the owner key changes. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { ClientError } from '../../core/errors.js'
-import { shortKey } from '../../library/home-nodes/nodes.js'
+import { ClientError, shortKey } from '../../library/helpers.js'
 import type { homeNodeData } from '../../rpc/answers/answer-data.js'
 import { asTyped, failureOf } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'

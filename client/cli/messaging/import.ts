@@ -3,21 +3,19 @@ import { createReadStream, type ReadStream } from 'node:fs'
 import { resolve } from 'node:path'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { counted } from '../../../proto/basics/count-with-noun.js'
-import { ClientError } from '../../core/errors.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import { showTime } from '../../core/show-time.js'
-import { expectGoingOn } from '../../core/waiting.js'
-import { replaceDevices } from '../../library/devices/replace-devices.js'
-import { makeRestoredHome } from '../../library/homes/restore-home.js'
+import { fingerprintOf, HomeError, showTime } from '../../library/helpers.js'
+import {
+  defaultHome,
+  expectNoHome,
+  openBackup,
+  replaceFormerDevices,
+  requestedCode,
+  textOf,
+  type UnlockedBackup,
+} from '../../library/home.js'
+import type { NewDevice, RestoredHome } from '../../library/index.js'
 import { writingTo } from '../../platform/files/disk.js'
 import { expandedPath } from '../../platform/files/folders.js'
-import { requestedCode } from '../../rpc/server/own-names.js'
-import { type BackupPart, decodeBackup } from '../../store/backup-content.js'
-import { readBackup } from '../../store/backup-file.js'
-import { HomeError } from '../../store/errors.js'
-import { defaultHome, expectNoHome } from '../../store/home.js'
-import { openedBy, textOf } from '../../store/passphrase.js'
-import type { NewDevice, Restored } from '../../store/restoring.js'
 import { table } from '../../tui/text/table.js'
 import { confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -37,8 +35,8 @@ export async function importHome(running: Running, options: ImportOptions): Prom
   const { restored, passphrase } = await readInto(running, folder, options).finally(() => {
     running.feedback.done()
   })
-  const { facts, devices } = restored
-  running.feedback.show(`Restored the backup of ${showTime(facts.madeAtMs)} to ${folder}.`)
+  const { madeAtMs, devices } = restored
+  running.feedback.show(`Restored the backup of ${showTime(madeAtMs)} to ${folder}.`)
   const owned = devices.filter(({ isOwned, former }) => isOwned && former.length > 0)
   const isWanted =
     owned.length > 0 && (options.replaceDevice ?? (await askToReplace(running, owned)))
@@ -51,55 +49,47 @@ async function readInto(
   running: Running,
   folder: string,
   { file, backupPassphraseFile }: ImportOptions,
-): Promise<{ restored: Restored; passphrase: string }> {
+): Promise<{ restored: RestoredHome; passphrase: string }> {
   const { options, terminal, signal, feedback } = running
   const isPiped = file === '-'
   const stream = isPiped ? createReadStream('', { fd: 0 }) : createReadStream(expandedPath(file))
   const what = isPiped ? 'The input on stdin' : file
   try {
-    const backup = await readBackup(bytesOf(stream, signal), what, signal)
+    const backup = await openBackup(bytesOf(stream), what, signal)
     const said = await terminal.passphrase({
       file: backupPassphraseFile ?? options.passphraseFile,
       question: 'Passphrase of the backup: ',
       isNew: false,
     })
     feedback.doing('Decrypting')
-    const opened = await openedBy(said, (passphrase) => backup.open(passphrase))
-    const parts = decodeBackup(backup.format, opened, what)
+    const unlocked = await backup.unlock(said)
     const passphrase = textOf(said)
-    return { restored: await makeHome(running, folder, parts, passphrase), passphrase }
+    return { restored: await makeHome(running, folder, unlocked, passphrase), passphrase }
   } finally {
     stream.destroy()
   }
 }
 
-/** @throws HomeError `backup`, ClientError `aborted` */
-async function* bytesOf(
-  stream: ReadStream,
-  signal: AbortSignal,
-): AsyncGenerator<Uint8Array, void, undefined> {
+/** @throws HomeError `backup` */
+async function* bytesOf(stream: ReadStream): AsyncGenerator<Uint8Array, void, undefined> {
   try {
-    for await (const bytes of stream) {
-      expectGoingOn(signal)
-      yield bytes
-    }
+    yield* stream
   } catch (error) {
-    if (error instanceof ClientError) throw error
     const reason = error instanceof Error ? error.message : String(error)
     throw new HomeError('backup', `The backup cannot be read: ${reason}`)
   }
 }
 
 function makeHome(
-  { feedback, options, signal, passphrase: ofHome }: Running,
+  { feedback, options, passphrase: ofHome }: Running,
   folder: string,
-  parts: AsyncIterable<BackupPart>,
+  backup: UnlockedBackup,
   backupPassphrase: string,
-): Promise<Restored> {
+): Promise<RestoredHome> {
   // One passphrase for both, unless the home is given another one.
   const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : ofHome
   feedback.doing('Restoring the backup')
-  return writingTo(folder, () => makeRestoredHome({ folder, passphrase, signal }, parts))
+  return writingTo(folder, () => backup.restore(folder, passphrase))
 }
 
 async function askToReplace(running: Running, owned: readonly NewDevice[]): Promise<boolean> {
@@ -121,7 +111,7 @@ function replaceFormer(
   return withClient({ ...running, passphrase: own }, { keys: true }, async ({ home, client }) => {
     for (const { name } of owned) {
       feedback.doing('Looking up the name')
-      await replaceDevices(home, client, name, { timeoutMs, signal })
+      await replaceFormerDevices(home, client, name, { timeoutMs, signal })
       feedback.done()
     }
     return owned.map(({ name }) => name)
@@ -131,7 +121,7 @@ function replaceFormer(
 async function report(
   running: Running,
   folder: string,
-  { facts, devices, messages }: Restored,
+  { madeAtMs, devices, messages, nymchatNames }: RestoredHome,
   replaced: readonly string[],
 ): Promise<void> {
   const codes = await withHome(running, { create: false }, (home) =>
@@ -153,12 +143,11 @@ async function report(
       '',
     ]
   })
-  const nymchatNames = facts.nymchat.map(({ name, server }) => ({ name, server }))
   const data = {
     ok: true,
     home: folder,
     nymchatNames,
-    madeAt: showTime(facts.madeAtMs),
+    madeAt: showTime(madeAtMs),
     messages,
     names: devices.map(({ name, publicKey, isOwned }) => ({
       name,

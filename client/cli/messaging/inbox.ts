@@ -1,9 +1,5 @@
 /** `inbox`: fetches, and shows what is new, or what was said before. */
-import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
-import { systemClock } from '../../core/ports.js'
-import { within } from '../../core/waiting.js'
-import { historyPageMax } from '../../messaging/runtime/limits.js'
+import { ClientError, historyPageMax, normalName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
@@ -13,6 +9,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
+import { waitAtMost } from '../waiting.js'
 import { showArrivals } from './arrivals.js'
 import { groupMeant } from './conversations.js'
 import { fetchAll } from './fetch-all.js'
@@ -196,7 +193,7 @@ async function askAfterTexts(
 ): Promise<void> {
   feedback.doing('Checking whether your messages were delivered')
   const asked = conversations.map(({ key }) => ask('checkDeliveries', { conversation: key }))
-  await within(Promise.all(asked), askingMsMax, { clock: systemClock, signal })
+  await waitAtMost(Promise.all(asked), askingMsMax, signal)
   feedback.done()
 }
 

@@ -1,8 +1,6 @@
 /** `login`: this device at all home nodes of its name, for a moment or until Ctrl-C. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import { titleOf } from '../../library/chats/titles.js'
-import { shortKey } from '../../library/home-nodes/nodes.js'
+import { fingerprintOf, shortKey, titleOf } from '../../library/helpers.js'
 import type { homeData } from '../../rpc/answers/answer-data.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { table } from '../../tui/text/table.js'

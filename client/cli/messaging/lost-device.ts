@@ -1,8 +1,8 @@
 /** `devices lost`: a new owner key, and no other device, in one registration. */
 import { resolve } from 'node:path'
+import { openedBy } from '../../library/home.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { openedBy } from '../../store/passphrase.js'
 import { ask as askPerson, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'

@@ -1,11 +1,9 @@
 /** `words` and `recover`: a name on paper, and back. */
-import { normalName } from '../../core/names/lookup.js'
-import { findWordsFault, ownerWordsCount, typedWords } from '../../library/devices/owner-words.js'
+import { HomeError, loadRecoveryWords, normalName } from '../../library/helpers.js'
+import { openedBy } from '../../library/home.js'
 import { asTyped, failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
-import { HomeError } from '../../store/errors.js'
-import { openedBy } from '../../store/passphrase.js'
 import { ask as askPerson } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
@@ -123,6 +121,7 @@ async function paperOf(running: Running): Promise<Paper> {
 
 /** Some at a time, as they stand on the paper. A line with a slip is typed again. */
 async function askForWords(running: Running): Promise<string> {
+  const { findWordsFault, ownerWordsCount, typedWords } = await loadRecoveryWords()
   running.feedback.show(`Type your ${ownerWordsCount} recovery words, on one or more lines.`)
   let text = ''
   for (let count = 0; count < ownerWordsCount; count = typedWords(text).length) {

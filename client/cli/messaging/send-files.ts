@@ -1,8 +1,7 @@
 /** `send --file`: a message for each file, the text with the first. */
 import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
-import { fileWordsLengthMax } from '../../../proto/limits.js'
-import { ClientError } from '../../core/errors.js'
+import { ClientError, fileWordsLengthMax } from '../../library/helpers.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'

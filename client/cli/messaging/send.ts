@@ -1,8 +1,5 @@
 /** `send`: a text or files, and what became of them. */
-import { normalName } from '../../core/names/lookup.js'
-import { enoughFor, reasonOf } from '../../library/chats/sending.js'
-import { expectSendable } from '../../messaging/content/sendable-text.js'
-import { showable } from '../../messaging/content/showable.js'
+import { enoughFor, expectSendable, normalName, reasonOf, showable } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import { fileWords, uploadWords } from '../../tui/text/message-words.js'
 import { deliveryLines, stateText } from '../../tui/text/show-messages.js'

@@ -1,7 +1,6 @@
 /** The commands of a user of a nymCHAT server. Each gives its exit code; what goes wrong is thrown. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import { untilAborted } from '../../core/waiting.js'
+import { fingerprintOf } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import { untilDone } from '../../rpc/home-calls.js'
 import { expectFittingServer, nameAtServer } from '../../rpc/nymchat/names.js'
@@ -10,6 +9,7 @@ import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { forHome } from '../next-steps.js'
 import { expectStoppedByUser } from '../running.js'
+import { untilAborted } from '../waiting.js'
 import { type NymchatCalls, type NymchatRunning, withNymchat } from './with-nymchat.js'
 
 /** What `inbox --all` shows. */

@@ -1,6 +1,6 @@
 /** `greet` and `contacts`: whom one knows at a nymCHAT server, and whether their keys are what they were. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
+import { fingerprintOf } from '../../library/helpers.js'
 import { nameAtServer } from '../../rpc/nymchat/names.js'
 import type { NymchatAnswer } from '../../rpc/nymchat/requests.js'
 import { table } from '../../tui/text/table.js'

@@ -1,6 +1,6 @@
 /** `rookery --nymchat ADDRESS …`: the command line of a user of a nymCHAT server. */
 import yargs from 'yargs'
-import { pastedAddress } from '../../../proto/invites/mixnet-address.js'
+import { pastedAddress } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import { named, ours, ownNamed, runCommandLine } from '../command-line.js'
 import type { ExitCode } from '../exit-codes.js'

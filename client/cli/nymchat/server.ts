@@ -1,6 +1,6 @@
 /** `server`: which key a nymCHAT server signs with. No server tells its key: it is found out from its answers. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
+import { fingerprintOf } from '../../library/helpers.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { type NymchatRunning, withNymchat } from './with-nymchat.js'

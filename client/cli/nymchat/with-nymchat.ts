@@ -1,11 +1,13 @@
 /** Asks an account at a nymCHAT server for one command: here, or through the process that has the home open. */
-import { openHomeForCommand } from '../../library/homes/opened-home.js'
 import {
   type AccountAtHome,
+  type Home,
   type OnlineAccount,
-  withOnlineAccount,
-} from '../../library/nymchat/online-account.js'
-import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
+  openHomeForCommand,
+  storedMixnet,
+  withNymchatAccount,
+} from '../../library/home.js'
+import type { CarrierConfiguration } from '../../library/index.js'
 import { hereOrThere, needsHomeAlone } from '../../rpc/connection/home-elsewhere.js'
 import type { RemoteCalls } from '../../rpc/connection/remote-calls.js'
 import { accountOf } from '../../rpc/nymchat/accounts.js'
@@ -19,8 +21,7 @@ import {
   textData,
 } from '../../rpc/nymchat/requests.js'
 import { unlistedError } from '../../rpc/server/own-names.js'
-import type { Home } from '../../store/home.js'
-import { mixnetOf, storedMixnet } from '../mixnet.js'
+import { mixnetOf } from '../mixnet.js'
 import { type Running, withHome } from '../running.js'
 
 export interface NymchatRunning extends Running {
@@ -109,7 +110,7 @@ async function withClient<T>(
   running.feedback.doing('Connecting to the mixnet')
   const connecting = { mixnet: configuration, signal: running.signal, warn }
   try {
-    return await withOnlineAccount(server, found, connecting, (online) => {
+    return await withNymchatAccount(server, found, connecting, (online) => {
       const calls = callsTo({ account, memory, online: () => online }, running.signal)
       const working =
         staysAs === undefined

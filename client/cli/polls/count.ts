@@ -1,12 +1,8 @@
 /** `poll count`: by its link, when a poll is over, or offline with files of others. */
 import { resolve } from 'node:path'
 import { counted } from '../../../proto/basics/count-with-noun.js'
-import { pollScheme } from '../../../proto/invites/poll-link.js'
-import { writePollResult } from '../../../proto/polls/result-file.js'
-import { countResultFiles } from '../../core/polls/count-result.js'
-import { nativeChecks } from '../../library/polls/count-natively.js'
-import type { PollCount } from '../../library/polls/polls.js'
-import { resultOf } from '../../library/polls/result-of.js'
+import type { PollCount } from '../../library/index.js'
+import { mergePollFiles, pollScheme } from '../../library/offline-polls.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
 import { asTyped, UsageError } from '../../rpc/failures.js'
@@ -57,12 +53,9 @@ async function countFiles(
     readText(path, { what: `The result file ${path}`, bytesMax: fileBytesMax }),
   )
   running.feedback.doing('Verifying the ballots')
-  const checks = await nativeChecks()
-  const counted = await asTyped(() => countResultFiles(texts, checks)).finally(
-    running.feedback.done,
-  )
-  if (place !== undefined) await writeTextAt(place, writePollResult(counted.result))
-  return report(running, resultOf(counted, undefined), place?.path)
+  const merged = await asTyped(() => mergePollFiles(texts)).finally(running.feedback.done)
+  if (place !== undefined) await writeTextAt(place, merged.fileText())
+  return report(running, merged.count, place?.path)
 }
 
 function report(running: Running, count: PollCount, file: string | undefined): ExitCode {

@@ -1,6 +1,6 @@
 /** `pass …`: one for each member and day, for a service that learns no names. */
 import { resolve } from 'node:path'
-import { verifyPass } from '../../library/polls/verify-pass.js'
+import { verifyPass } from '../../library/offline-polls.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
 import { asTyped } from '../../rpc/failures.js'

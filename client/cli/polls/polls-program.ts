@@ -1,4 +1,5 @@
 /** `poll …` and `pass …`: what may be said about votes, and about passes for services. */
+
 import type { Argv } from 'yargs'
 import { last } from '../../platform/command-line/repeated-option.js'
 import { ours, required } from '../command-line.js'

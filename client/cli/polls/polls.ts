@@ -1,7 +1,5 @@
 /** `poll create`, `show` and `vote`. */
 
-import { systemClock } from '../../core/ports.js'
-import { deadlineIn, pause, remainingMs } from '../../core/waiting.js'
 import { asTyped, ToldError, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { typedDayMs } from '../../rpc/server/typed-days.js'
@@ -17,6 +15,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withCalls } from '../home-calls.js'
 import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
+import { pause } from '../waiting.js'
 import { typedCount } from './typed.js'
 
 export interface NewPoll {
@@ -143,10 +142,10 @@ async function opened(running: Running, { ask }: HomeCalls, link: string): Promi
   const { feedback, signal, options } = running
   feedback.doing('Loading the poll')
   let poll = await asTyped(() => ask('polls.open', { link }))
-  const deadline = deadlineIn(systemClock, options.timeoutMs, signal)
+  const untilMs = performance.now() + options.timeoutMs
   feedback.doing('Getting your ballot from the members')
-  while (poll.own.state === 'none' && !poll.isOver && remainingMs(deadline) > 0) {
-    await pause(lookMs, deadline)
+  while (poll.own.state === 'none' && !poll.isOver && performance.now() < untilMs) {
+    await pause(lookMs, signal)
     const { polls } = await ask('polls.list', {})
     poll = polls.find((one) => one.link === poll.link) ?? poll
   }

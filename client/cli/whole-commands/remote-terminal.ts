@@ -1,11 +1,10 @@
 /** The terminal of version 2cf1d87, whose command runs here. */
 import { PassThrough, Writable } from 'node:stream'
-import { ClientError } from '../../core/errors.js'
+import { ClientError, HomeError } from '../../library/helpers.js'
+import type { Passphrase } from '../../library/home.js'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { UsageError } from '../../rpc/failures.js'
-import { HomeError } from '../../store/errors.js'
-import type { Passphrase } from '../../store/passphrase.js'
 import type { Screen } from '../../tui/terminal/tty.js'
 import type { Terminal } from '../terminal.js'
 

@@ -4,10 +4,10 @@
  */
 
 import type { Socket } from 'node:net'
+import { HomeError } from '../../library/helpers.js'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, openRpc, socketStreams } from '../../rpc/connection/rpc-connection.js'
 import { endedError, rpcErrorOf } from '../../rpc/connection/rpc-errors.js'
-import { HomeError } from '../../store/errors.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import type { ProgramOptions } from '../running.js'
 import { lendTerminal } from './lent-terminal.js'

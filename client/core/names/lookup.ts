@@ -20,6 +20,7 @@ import { expectNoOlder } from './trust.js'
  * names, cannot.
  */
 export type Assurance = (typeof assurances)[number]
+/** The values of the option `assurance` of a lookup. */
 export const assurances = ['one', 'quorum'] as const
 
 interface Answered {

@@ -38,6 +38,7 @@ export interface MemberView {
   readonly reason: string | undefined
 }
 
+/** The answer of each member when a lookup has asked a quorum. */
 export interface QuorumView {
   /** Of the newest manifest; every answer that counts names it. */
   readonly epoch: number
@@ -89,4 +90,9 @@ export function failureText({ member, said }: Pick<MemberView, 'member' | 'said'
     'not-asked': 'was not asked',
   }
   return `member ${member} ${texts[said]}`
+}
+
+/** Returns a phrase such as `member 2 does not answer` for each member that was asked and whose answer does not count. */
+export function quorumFailures(members: readonly Pick<MemberView, 'member' | 'said'>[]): string[] {
+  return members.filter((one) => one.said !== 'not-asked' && !counts(one)).map(failureText)
 }

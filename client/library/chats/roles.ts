@@ -6,6 +6,7 @@ interface WithRoles {
   readonly roles?: GroupRoles | undefined
 }
 
+/** Whether the name is an admin of the group. */
 export function isAdminOf(group: WithRoles | undefined, name: string): boolean {
   return group?.roles?.admins.includes(name) ?? false
 }

@@ -1,6 +1,7 @@
 /** What a conversation is called, and when a message is shown to be from. */
 import type { Conversation, Message } from '../../messaging/events.js'
 
+/** Returns the title of a group, or the other person's name for a conversation of two. */
 export function titleOf({
   kind,
   title,

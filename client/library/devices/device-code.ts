@@ -25,6 +25,7 @@ export function deviceCode(code: DeviceCode): string {
   return `${scheme}${code.name}@${bytesToHex(code.key)}.${checkOf(code)}`
 }
 
+/** Whether a text looks like a device code. It does not verify the code. */
 export function isDeviceCode(text: string): boolean {
   return pastedText(text).toLowerCase().includes(scheme)
 }

@@ -3,6 +3,7 @@
  * them, and all of it compressed.
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
+import { chunksOf } from '../../../proto/basics/stream-chunks.js'
 import { ClientError } from '../../core/errors.js'
 import type {
   OldContact,
@@ -15,7 +16,6 @@ import { placeOnShelf } from '../../messaging/store/places.js'
 import { readConversation, readHistory } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'
-import { chunksOf } from '../homes/stream-chunks.js'
 
 export interface PartFacts {
   readonly conversations: readonly OldConversation[]

@@ -19,7 +19,7 @@ export async function homesSettled(
   return messenger.homes
 }
 
-/** Whether what was registered stands all the same: the rest is done later. */
+/** Whether an error that follows a successful registration is temporary: the registration stands, and the rest is done later. */
 export function isPassing(error: unknown): boolean {
   return error instanceof ClientError && !['aborted', 'closed', 'memory'].includes(error.code)
 }

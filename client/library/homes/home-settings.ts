@@ -9,6 +9,7 @@ export function settingsOf(home: Home) {
   return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
 }
 
+/** Returns the mixnet configuration that the home has saved, if any. @throws CarrierError `configuration` */
 export function mixnetFor(home: Home): CarrierConfiguration | undefined {
   const stored = home.setting('mixnet')
   return stored === undefined ? undefined : storedMixnet(stored)

@@ -13,6 +13,7 @@ import {
 import { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { Home } from '../../store/home.js'
 
+/** Functions that open connections to a mixnet, for a program that provides its own. */
 export type Ways = Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'>
 
 export interface ControlledWays extends Required<Ways> {
@@ -49,7 +50,7 @@ export function forCommand(
     : { ...within, mayMove: true, ...configuration }
 }
 
-/** @throws CarrierError `configuration` */
+/** Parses the mixnet setting of a home. @throws CarrierError `configuration` */
 export function storedMixnet(text: string): CarrierConfiguration {
   const configuration: unknown = JSON.parse(text)
   checkCarrierConfiguration(configuration)

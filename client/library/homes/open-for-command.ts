@@ -21,6 +21,7 @@ export interface HomeChoices extends HomeConnection {
   readonly name: string | undefined
 }
 
+/** The options of `openForCommand`. */
 export interface OpeningForCommand
   extends Omit<CommonOptions, 'name' | 'signal'>,
     Pick<HomeOpening, 'passphrase'>,
@@ -33,12 +34,16 @@ export interface OpeningForCommand
   readonly uses: HomeUse
 }
 
+/** An open home together with the Rookery of the chosen name. */
 export interface HomeOfActiveName extends OpenedHome {
   /** The name that was chosen speaks by it. */
   readonly rookery: Rookery
 }
 
-/** @throws HomeError, ClientError, and what `choose` throws */
+/**
+ * Opens an existing home for one command that acts as one name, and connects as far as `uses` requires.
+ * @throws HomeError, ClientError, and what `choose` throws
+ */
 export async function openForCommand({
   folder,
   passphrase,

@@ -26,6 +26,7 @@ export interface HomeConnection {
   readonly invitation?: string | undefined
 }
 
+/** How `openHomeForCommand` connects to the federation. */
 export interface Connecting {
   /** Asked before anything is unlocked or connected. @throws what is wrong with the home */
   readonly choose: (home: Home) => Promise<HomeConnection>
@@ -43,6 +44,7 @@ export interface Connecting {
   readonly ways?: Ways | undefined
 }
 
+/** The options of `openHomeForCommand`. */
 export interface HomeOpening {
   /** A folder, which is `defaultHome()` when undefined; or a home that is open, and stays so. */
   readonly home: Home | string | undefined
@@ -58,6 +60,7 @@ export interface HomeOpening {
   }
 }
 
+/** A home that this process has open, and its connection. `activeName` returns the Rookery of one of its names. */
 export interface OpenedHome extends ActiveNames {
   readonly home: Home
   /** Undefined: nobody can be reached. */
@@ -70,7 +73,10 @@ export interface OpenedHome extends ActiveNames {
   close(): Promise<void>
 }
 
-/** @throws HomeError, ClientError, and what `choose` throws */
+/**
+ * Opens or creates a home without choosing a name, and connects if `connecting` is given.
+ * @throws HomeError, ClientError, and what `choose` throws
+ */
 export async function openHomeForCommand(opening: HomeOpening): Promise<OpenedHome> {
   const { home: asked, create, passphrase, connecting, command } = opening
   const isOpen = typeof asked === 'object'

@@ -1,11 +1,12 @@
 /** From the file of a backup to a new home: what `restoreHome` does alike in Node.js and in pages. */
+
+import { chunksOf } from '../../../proto/basics/stream-chunks.js'
 import { type BackupPart, decodeBackup } from '../../store/backup-content.js'
 import { readBackupBy } from '../../store/backup-format.js'
 import type { Cipher } from '../../store/cipher.js'
 import { HomeError } from '../../store/errors.js'
 import { openedBy, type Passphrase } from '../../store/passphrase.js'
 import type { NewDevice, Restored } from '../../store/restoring.js'
-import { chunksOf } from './stream-chunks.js'
 
 /** A backup as a program has it: a file of a page (a Blob), all of its bytes, or bytes as they come. */
 export type BackupFile = Blob | Uint8Array | AsyncIterable<Uint8Array>

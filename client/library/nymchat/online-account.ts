@@ -16,6 +16,7 @@ import type {
 } from '../../store/nymchat-memory.js'
 import { waysInto } from '../homes/mixnet.js'
 
+/** An account that is connected to its nymCHAT server. */
 export interface OnlineAccount {
   readonly account: NymchatAccount
   readonly memory: NymchatMemory
@@ -40,7 +41,8 @@ export interface AccountAtHome {
   readonly memory: NymchatMemory
 }
 
-interface Server {
+/** The nymCHAT server to connect to. */
+export interface NymchatServer {
   /** In the mixnet. */
   readonly address: string
   /** Whoever answers is taken for the server, and remembered as such. */
@@ -48,7 +50,8 @@ interface Server {
   readonly timeoutMs: number
 }
 
-interface Connecting {
+/** How an account reaches its nymCHAT server. */
+export interface NymchatConnection {
   readonly mixnet: CarrierConfiguration
   /** Ends what the account waits for. */
   readonly signal: AbortSignal
@@ -57,9 +60,9 @@ interface Connecting {
 
 /** Connects for some work, and afterwards lets leave what is on its way. */
 export async function withOnlineAccount<T>(
-  server: Server,
+  server: NymchatServer,
   found: AccountAtHome,
-  { mixnet, signal, warn }: Connecting,
+  { mixnet, signal, warn }: NymchatConnection,
   work: (account: OnlineAccount) => Promise<T>,
 ): Promise<T> {
   let hear = (_frame: Frame) => {}
@@ -84,7 +87,7 @@ export async function withOnlineAccount<T>(
 
 /** @param asker closed by whoever opened it */
 export async function openAccount(
-  server: Server,
+  server: NymchatServer,
   { home, accounts, account: opened, memory }: AccountAtHome,
   asker: Parameters<typeof createNymchatClient>[0]['asker'],
   warn: (sentence: string) => void,

@@ -37,6 +37,7 @@ export interface KnockContent {
   readonly request?: Uint8Array
 }
 
+/** The rules by which the link of a group can admit people. */
 export const groupEntries = ['by-hand', 'known', 'anybody'] as const
 const numbered = [undefined, ...groupEntries] as const
 

@@ -6,7 +6,7 @@ const ending = /(?:\.[\p{L}\p{N}]{1,8}){1,2}$/u
 /** Windows keeps them for devices, with whatever end. */
 const ofDevices = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i
 
-/** @param name as somebody else gave it, or a program @returns one that every system takes; empty stays empty */
+/** Turns a file name from an untrusted source into one that every system accepts. An empty name stays empty. */
 export function harmlessFileName(name: string): string {
   if (name === '') return ''
   const last = name.normalize('NFC').split(/[/\\]/).at(-1) ?? ''

@@ -1,8 +1,12 @@
 /** Whether a text can be sent, told to its writer before anybody is asked. */
-import { textLengthMax } from '../../../proto/limits.js'
-import { ClientError } from '../../core/errors.js'
 
-/** @throws ClientError `invalid-input` for nothing, too much, and half an emoji */
+import { RefusedError } from '../../../proto/errors.js'
+import { groupTitleLengthMax, textLengthMax } from '../../../proto/limits.js'
+import { ClientError } from '../../core/errors.js'
+import { hasVisibleCharacter } from './group-title.js'
+import { expectShowable } from './showable.js'
+
+/** Checks that a text can be sent. @throws ClientError `invalid-input` if it is empty, too long, or contains half an emoji */
 export function expectSendable(text: string): void {
   if (text === '') throw new ClientError('invalid-input', 'The message is empty.')
   const half = halfCharacterIn(text)
@@ -30,4 +34,15 @@ export function halfCharacterIn(text: string): string | undefined {
 
 function shown(count: number): string {
   return count.toLocaleString('en')
+}
+
+/** Returns the title if a group can have it. @throws ClientError `invalid-input` */
+export function expectTitle(title: string): string {
+  try {
+    if (!hasVisibleCharacter(title)) throw new RefusedError('malformed', 'A group needs a title.')
+    return expectShowable(title, groupTitleLengthMax, 'line', 'Title')
+  } catch (cause) {
+    if (!(cause instanceof RefusedError)) throw cause
+    throw new ClientError('invalid-input', cause.message, {}, { cause })
+  }
 }

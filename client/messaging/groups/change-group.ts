@@ -1,12 +1,8 @@
 /** Implements the user's group operations, such as inviting and leaving. `roles/permissions.ts` checks the user's role. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { RefusedError } from '../../../proto/errors.js'
-import { groupTitleLengthMax } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { expectTrusted } from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-door.js'
-import { hasVisibleCharacter } from '../content/group-title.js'
-import { expectShowable } from '../content/showable.js'
 import { putNote } from '../conversations/history.js'
 import { tellLifetime } from '../conversations/set-lifetime.js'
 import { conversationOf } from '../conversations/views.js'
@@ -33,17 +29,6 @@ import { foundPair } from './new-pair.js'
 import { putChange } from './pending-changes.js'
 import { expectAllowed, isAdmin, mayRecreate } from './roles/permissions.js'
 import { firstClaim } from './roles/role-changes.js'
-
-/** @throws ClientError `invalid-input` */
-export function expectTitle(title: string): string {
-  try {
-    if (!hasVisibleCharacter(title)) throw new RefusedError('malformed', 'A group needs a title.')
-    return expectShowable(title, groupTitleLengthMax, 'line', 'Title')
-  } catch (cause) {
-    if (!(cause instanceof RefusedError)) throw cause
-    throw new ClientError('invalid-input', cause.message, {}, { cause })
-  }
-}
 
 /** How a new group is run. */
 export interface GroupOptions {

@@ -1,11 +1,16 @@
 /** Contacts, devices, home nodes and polls as programs read them: `--json` and the answers of `rookery serve` have the same fields. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { showTime } from '../../core/show-time.js'
-import type { OwnBallot, Poll } from '../../library/polls/polls.js'
-import type { Device, HomeNode } from '../../library/rookery.js'
-import type { Contact, HistoryProgress } from '../../messaging/events.js'
-import type { HomeState } from '../../messaging/mail/mail.js'
-import type { Messenger } from '../../messaging/messenger.js'
+import { showTime } from '../../library/helpers.js'
+import type {
+  Contact,
+  Device,
+  HistoryProgress,
+  HomeNode,
+  HomeState,
+  Messenger,
+  OwnBallot,
+  Poll,
+} from '../../library/index.js'
 
 export function contactData(messenger: Pick<Messenger, 'conversation'>, contact: Contact) {
   const { name, state, trustedKey, ownerKey, firstSeenMs, isBlocked, keyChange } = contact

@@ -1,7 +1,7 @@
 /** Messages, conversations and join requests in the JSON form that programs receive. */
 import { base64 } from '@scure/base'
-import { showTime } from '../../core/show-time.js'
-import type { Conversation, Joining, Message } from '../../messaging/events.js'
+import { showTime } from '../../library/helpers.js'
+import type { Conversation, Joining, Message } from '../../library/index.js'
 
 export function messageData(message: Message) {
   const { key, id, conversation, kind, direction, sender, text, note, names, replyTo } = message

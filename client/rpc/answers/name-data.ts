@@ -1,12 +1,12 @@
 /** Certificates and lookup results in the JSON form that programs receive. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import type { ManifestChain } from '../../../proto/members/manifest.js'
-import type { Certificate } from '../../../proto/names/certificate.js'
-import type { Verified } from '../../../proto/signatures/signatures.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import type { LookupResult } from '../../core/names/lookup.js'
-import type { QuorumView } from '../../core/names/quorum-view.js'
-import { showTime } from '../../core/show-time.js'
+import {
+  fingerprintOf,
+  type ManifestChain,
+  type QuorumView,
+  showTime,
+} from '../../library/helpers.js'
+import type { Certificate, LookupResult, Verified } from '../../library/index.js'
 
 export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
   return {

@@ -1,10 +1,14 @@
 /** The nodes of a federation in the JSON form that programs receive. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { type ManifestChain, type Member, newestOf } from '../../../proto/members/manifest.js'
-import type { Presence } from '../../../proto/members/presence.js'
-import type { Verified } from '../../../proto/signatures/signatures.js'
-import { showTime } from '../../core/show-time.js'
-import type { Answer } from '../../library/home-nodes/nodes.js'
+import {
+  type ListedNode,
+  type ManifestChain,
+  type Member,
+  newestOf,
+  type Presence,
+  showTime,
+} from '../../library/helpers.js'
+import type { Verified } from '../../library/index.js'
 
 export function presenceData(presence: Verified<Presence>) {
   return {
@@ -17,14 +21,6 @@ export function presenceData(presence: Verified<Presence>) {
     names: presence.namesCount,
     issuedAt: showTime(presence.issuedAtMs),
   }
-}
-
-export interface Place {
-  readonly presence: Verified<Presence>
-  /** Index in the newest manifest; undefined: no member of that epoch. */
-  readonly member: number | undefined
-  /** Undefined: it was not asked. */
-  readonly answer: Answer | undefined
 }
 
 export interface MissingMember {
@@ -46,7 +42,7 @@ function membersOf(chain: ManifestChain): readonly Member[] {
   return newestOf(chain).manifest.members
 }
 
-export function placeData({ presence, member, answer }: Place) {
+export function placeData({ presence, member, answer }: ListedNode) {
   const said: { answers?: boolean; ms?: number; reason?: string } = answer ?? {}
   return { ...presenceData(presence), member, ...said }
 }

@@ -1,11 +1,7 @@
 /** How the names of a home stand, from what was verified before. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { parseInvite } from '../../../proto/invites/invite.js'
-import { loginKeys } from '../../../proto/names/registration.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import type { KeyEntry } from '../../core/ports.js'
-import { HomeError } from '../../store/errors.js'
-import type { Home } from '../../store/home.js'
+import { HomeError, parseInvite } from '../../library/helpers.js'
+import { type Home, nameStates } from '../../library/home.js'
 
 /** @throws HomeError `missing`: there is no federation yet */
 export async function ownStates(home: Home) {
@@ -14,38 +10,8 @@ export async function ownStates(home: Home) {
     const sentence = `The home in ${home.folder} has not joined a federation yet. Run: rookery init INVITE`
     throw new HomeError('missing', sentence)
   }
-  const keys = await home.keys.list()
-  const names = [...new Set(keys.map(({ name }) => name))].toSorted()
   return {
     federationId: bytesToHex(parseInvite(invite).federationId),
-    names: await Promise.all(names.map((name) => stateOf(home, keys, name))),
-  }
-}
-
-/**
- * held: by a key of this home, as of the newest certificate seen; lost: another key holds it; retired;
- * under way: signed, outcome unknown; unused: a key was made and nothing signed with it.
- */
-type NameStatus = 'held' | 'lost' | 'retired' | 'under way' | 'unused'
-
-async function stateOf({ memory }: Home, keys: readonly KeyEntry[], name: string) {
-  const draft = await memory.loadDraft(name)
-  const registration = (await memory.loadCertificate(name))?.registration
-  const hexes = new Set(keys.map(({ publicKey }) => bytesToHex(publicKey)))
-  const isHere = (key: Uint8Array) => hexes.has(bytesToHex(key))
-  const device = registration && loginKeys(registration).find(isHere)
-  return {
-    name,
-    status: statusNow(),
-    fingerprint: registration && fingerprintOf(registration.ownerKey),
-    sequence: registration?.sequence,
-    device: device && registration?.action !== 'retire' ? fingerprintOf(device) : undefined,
-    underWay: draft?.action,
-  }
-
-  function statusNow(): NameStatus {
-    if (registration === undefined) return draft === undefined ? 'unused' : 'under way'
-    if (!isHere(registration.ownerKey)) return 'lost'
-    return registration.action === 'retire' ? 'retired' : 'held'
+    names: await nameStates(home),
   }
 }

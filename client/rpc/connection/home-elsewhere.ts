@@ -2,10 +2,9 @@
 
 import type { Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
-import { ClientError } from '../../core/errors.js'
+import { ClientError, HomeError } from '../../library/helpers.js'
+import { defaultHome } from '../../library/home.js'
 import { writingTo } from '../../platform/files/disk.js'
-import { HomeError } from '../../store/errors.js'
-import { defaultHome } from '../../store/home.js'
 import type { ProgressOutput } from '../progress.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteFacts } from './remote-calls.js'

@@ -4,7 +4,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { brief } from '../../../proto/basics/brief.js'
-import { HomeError } from '../../store/errors.js'
+import { HomeError } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
 /** The room for a path in a socket's address, without its closing zero: Linux, and everything else. */

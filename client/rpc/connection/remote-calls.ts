@@ -2,8 +2,7 @@
 
 import type { Socket } from 'node:net'
 import { JSONRPCErrorException } from 'json-rpc-2.0'
-import { ClientError } from '../../core/errors.js'
-import { unlessAborted } from '../../core/waiting.js'
+import { ClientError, unlessAborted } from '../../library/helpers.js'
 import { ToldError } from '../failures.js'
 import type { ProgressOutput, Told } from '../progress.js'
 import { type HomeEvent, homeEventKinds } from '../server/home-events.js'

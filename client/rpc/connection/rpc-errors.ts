@@ -1,6 +1,6 @@
 /** What a JSON-RPC client is told when a method fails: the codes of that protocol, and our own stable one in `data`. */
 import { JSONRPCErrorCode, JSONRPCErrorException } from 'json-rpc-2.0'
-import { HomeError } from '../../store/errors.js'
+import { HomeError } from '../../library/helpers.js'
 import { failureOf } from '../failures.js'
 
 /** Of what is in order by the protocol and failed all the same. */

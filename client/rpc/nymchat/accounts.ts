@@ -1,6 +1,6 @@
 /** Which account at a nymCHAT server is meant. */
 import { brief } from '../../../proto/basics/brief.js'
-import type { NymchatAccount } from '../../store/nymchat-memory.js'
+import type { NymchatAccount } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 import { nameAtServer, nameMeant } from './names.js'
 

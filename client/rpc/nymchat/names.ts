@@ -1,6 +1,5 @@
 /** Names at a nymCHAT server: its own rule is wider than ours, and `Bob` is another one than `bob` there. */
-import { nymchatFrameBytesMax } from '../../../proto/limits.js'
-import { copiedName } from '../../../proto/names/names.js'
+import { copiedName, nymchatFrameBytesMax } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
 const nymchatName = /^[A-Za-z0-9_-]{1,64}$/

@@ -1,17 +1,14 @@
 /** What may be asked of an account at a nymCHAT server. docs/serve.md has the table. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { registrationErrors } from '../../../proto/nymchat/answers.js'
-import { showTime } from '../../core/show-time.js'
-import type { OnlineAccount } from '../../library/nymchat/online-account.js'
-import { showable } from '../../messaging/content/showable.js'
-import { NymchatError } from '../../nymchat/ports.js'
+import { NymchatError, registrationErrors, showable, showTime } from '../../library/helpers.js'
 import type {
   NymchatAccount,
   NymchatContact,
   NymchatMemory,
   NymchatText,
-} from '../../store/nymchat-memory.js'
+  OnlineAccount,
+} from '../../library/home.js'
 import {
   listOf,
   optional,

@@ -1,7 +1,6 @@
 /** Answers requests about accounts at nymCHAT servers, in the process that has the home open. */
 
-import type { OnlineAccount } from '../../library/nymchat/online-account.js'
-import type { Home } from '../../store/home.js'
+import type { Home, OnlineAccount } from '../../library/home.js'
 import { needsHomeAlone } from '../connection/home-elsewhere.js'
 import { isObject, type RpcConnection } from '../connection/rpc-connection.js'
 import { answerAt } from '../server/answering.js'

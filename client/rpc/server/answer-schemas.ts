@@ -21,7 +21,7 @@ export const objectSchemas: Schemas = {
 export const answerSchemas: Schemas = {
   "archive": {"$ref":"#/components/schemas/conversation"},
   "attend": {"type":"object"},
-  "backup": {"type":"object","properties":{"file":{"type":"string"},"names":{"type":"array","items":{"type":"string"}},"nymchatNames":{"type":"array","items":{"type":"string"}},"ownerKeys":{"type":"number"},"contacts":{"type":"number"},"messages":{"type":"number"},"bytes":{"type":"number"}},"required":["bytes","contacts","file","messages","names","nymchatNames","ownerKeys"]},
+  "backup": {"type":"object","properties":{"bytes":{"type":"number"},"names":{"type":"array","items":{"type":"string"}},"nymchatNames":{"type":"array","items":{"type":"string"}},"ownerKeys":{"type":"number"},"contacts":{"type":"number"},"messages":{"type":"number"},"file":{"type":"string"}},"required":["bytes","contacts","file","messages","names","nymchatNames","ownerKeys"]},
   "checkDeliveries": {"type":"object"},
   "contacts.accept": {"$ref":"#/components/schemas/contact"},
   "contacts.block": {"$ref":"#/components/schemas/contact"},

@@ -1,6 +1,6 @@
 /** Answers requests at a connection, with the names of a home that is open. */
 
-import type { OpenedHome } from '../../library/homes/opened-home.js'
+import type { OpenedHome } from '../../library/home.js'
 import { isObject, type RpcConnection } from '../connection/rpc-connection.js'
 import type { Told } from '../progress.js'
 import { askedBy } from './asker.js'

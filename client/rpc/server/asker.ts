@@ -1,6 +1,6 @@
 /** Who has asked for what is being done, where several share a connection: what it tells meanwhile is for that one. */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import type { RookeryEvent } from '../../library/rookery.js'
+import type { RookeryEvent } from '../../library/index.js'
 import { toldOf } from '../progress.js'
 import type { Call } from './request.js'
 

@@ -2,12 +2,9 @@
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { expectGoingOn } from '../../core/waiting.js'
+import { HomeError } from '../../library/helpers.js'
+import { createBackup, type Home } from '../../library/home.js'
 import { writingTo } from '../../platform/files/disk.js'
-import { type BackupFacts, type BackupPart, encodeBackup } from '../../store/backup-content.js'
-import { sealBackup } from '../../store/backup-file.js'
-import { HomeError } from '../../store/errors.js'
-import type { Home } from '../../store/home.js'
 import type { Call } from './request.js'
 
 /** Each tells another process, too. */
@@ -38,43 +35,14 @@ export async function backUp(
 ) {
   const { path } = place
   expectFree(place)
-  const { backupParts } = await import('../../library/homes/backing-up.js')
-  const { parts, told } = counting(backupParts(home), (messages) => {
-    expectGoingOn(signal)
-    if (messages % toldEach === 0) tell({ progress: `${messages} messages so far` })
+  const backup = await createBackup(home, passphrase, {
+    signal,
+    onProgress(messages) {
+      if (messages % toldEach === 0) tell({ progress: `${messages} messages so far` })
+    },
   })
-  const file = sealBackup(encodeBackup(parts), passphrase, undefined, signal)
-  const bytes = await writingTo(dirname(path), () => writeDurably(path, file))
-  const { facts, messages } = told()
-  const { ownerKeys, formerDevices, accounts, nymchat } = facts
-  const others = accounts.flatMap((one) => one.contacts.filter(({ key }) => key !== one.name))
-  return {
-    file: path,
-    names: [...new Set([...ownerKeys, ...formerDevices].map(({ name }) => name))],
-    nymchatNames: nymchat.map(({ name }) => name),
-    ownerKeys: ownerKeys.length,
-    contacts: others.length,
-    messages,
-    bytes,
-  }
-}
-
-/** The same parts, and what they were once they have gone by. */
-function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) => void) {
-  let facts: BackupFacts | undefined
-  let messages = 0
-  async function* parts(): AsyncGenerator<BackupPart, void, undefined> {
-    for await (const part of all) {
-      if ('facts' in part) facts = part.facts
-      if ('said' in part) onMessage(++messages)
-      yield part
-    }
-  }
-  const told = () => {
-    if (facts === undefined) throw new Error('A backup without facts.')
-    return { facts, messages }
-  }
-  return { parts: parts(), told }
+  const bytes = await writingTo(dirname(path), () => writeDurably(path, backup.content))
+  return { file: path, ...backup.summary(), bytes }
 }
 
 /** For everybody to read, in the same way. @throws HomeError `exists` */

@@ -1,6 +1,6 @@
 /** A device of a name as people name it: what `rookery devices list` shows, or its code. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
+import { fingerprintOf } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
 const keyDigitsMin = 8

@@ -9,12 +9,14 @@ import {
   statSync,
 } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-import { ClientError } from '../../core/errors.js'
-import { saveFile } from '../../library/chats/save-file.js'
-import { type PictureToSend, pictureToSend } from '../../library/chats/small-picture.js'
-import type { CallOptions } from '../../library/index.js'
-import type { FileContent, Rookery, SendFileOptions } from '../../library/rookery.js'
-import { expectSize } from '../../messaging/files/file-size.js'
+import { ClientError, expectSize } from '../../library/helpers.js'
+import type {
+  CallOptions,
+  FileContent,
+  PictureToSend,
+  Rookery,
+  SendFileOptions,
+} from '../../library/index.js'
 import { writingTo } from '../../platform/files/disk.js'
 import { FileError } from '../../platform/files/errors.js'
 import { expandedPath } from '../../platform/files/folders.js'
@@ -91,6 +93,7 @@ export async function fileToSend({
 
 /** @returns undefined: it is a picture that cannot be drawn here, as a WebP or a GIF */
 async function smallerAt(path: string): Promise<PictureToSend | undefined> {
+  const { pictureToSend } = await import('../../library/index.js')
   try {
     return await pictureToSend(fileAt(path))
   } catch (error) {
@@ -116,6 +119,7 @@ export async function saveFileOf(
     const missing = /[/\\]$/.test(path) ? path : folder
     throw new ClientError('invalid-input', `The folder ${missing} does not exist.`)
   }
+  const { saveFile } = await import('../../library/index.js')
   const message = (await rookery.message(key)) ?? { key }
   return writingTo(folder, async () => ({ path: await saveFile(rookery, message, path, options) }))
 }

@@ -1,7 +1,6 @@
 /** Requests about the roles of a group, its link, and requests to join it. */
 
-import { groupEntries } from '../../messaging/content/group-door.js'
-import { memberRights } from '../../messaging/mls/roles.js'
+import { groupEntries, memberRights } from '../../library/helpers.js'
 import { conversationData, joiningData } from '../answers/message-data.js'
 import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
 import { request } from './request.js'

@@ -1,7 +1,6 @@
 /** What happens in a home, as programs and commands are told of it: docs/serve.md has the table. */
 
-import type { Rookery, RookeryEvent } from '../../library/rookery.js'
-import type { Messenger } from '../../messaging/messenger.js'
+import type { Messenger, Rookery, RookeryEvent } from '../../library/index.js'
 import { contactData, historyData, homeData, pollData } from '../answers/answer-data.js'
 import { conversationData, joiningData } from '../answers/message-data.js'
 import { placedData, progressData } from './methods.js'

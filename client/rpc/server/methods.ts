@@ -1,15 +1,14 @@
 /** What programs may ask of a home that is open. docs/serve.md has the table. */
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
-import { ClientError } from '../../core/errors.js'
-import { fingerprintOf } from '../../core/fingerprint.js'
-import { normalName } from '../../core/names/lookup.js'
-import { parseDeviceCode } from '../../library/devices/device-code.js'
-import { devicesIn } from '../../library/devices/listed-devices.js'
-import { heldIn } from '../../library/devices/registrations.js'
-import { deviceOf } from '../../library/messenger/own-names.js'
-import type { Message } from '../../messaging/events.js'
-import type { FileProgress } from '../../messaging/files/progress.js'
-import { historyPageMax } from '../../messaging/runtime/limits.js'
+import {
+  ClientError,
+  fingerprintOf,
+  historyPageMax,
+  normalName,
+  parseDeviceCode,
+} from '../../library/helpers.js'
+import { listedDevices, loginKeyOf } from '../../library/home.js'
+import type { FileProgress, Message } from '../../library/index.js'
 import {
   contactData,
   deviceData,
@@ -101,9 +100,10 @@ export const requests = {
   ),
   'devices.list': request({ name: text, timeoutMs }, async (said, { rookery, home }) => {
     const { name: asked, ...options } = said
-    const registration = heldIn(await rookery.lookup(asked, options))
-    const { name, sequence } = registration
-    const devices = devicesIn(registration, await home.keys.list())
+    const { name, sequence, devices } = await listedDevices(
+      home,
+      await rookery.lookup(asked, options),
+    )
     return { name, sequence, devices: devices.map(deviceData) }
   }),
   'devices.request': request({ name: text }, async ({ name: asked }, { rookery }) => {
@@ -165,7 +165,7 @@ export const requests = {
   login: request({ timeoutMs }, async (options, { rookery, home }) => {
     const homes = (await rookery.login(options)).map(settledHomeData)
     const { name = '' } = rookery
-    const device = await deviceOf(home, name, undefined, {})
+    const device = await loginKeyOf(home, name)
     return { name, device: bytesToHex(device ?? new Uint8Array()), homes }
   }),
   fetch: request({}, async ({ signal }, { rookery }) => {

@@ -1,13 +1,14 @@
 /** Requests about names and nodes of the federation. */
-import { newestOf } from '../../../proto/members/manifest.js'
-import { nameFault } from '../../../proto/names/names.js'
-import type { CallOptions } from '../../core/connect.js'
-import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
-import { ClientError } from '../../core/errors.js'
-import { assurances, normalName } from '../../core/names/lookup.js'
-import { isPassing } from '../../library/home-nodes/homes.js'
-import { answerTo, memberIndex } from '../../library/home-nodes/nodes.js'
-import type { Rookery } from '../../library/rookery.js'
+import {
+  assurances,
+  ClientError,
+  isPassing,
+  listNodes,
+  nameFault,
+  newestOf,
+  normalName,
+} from '../../library/helpers.js'
+import type { CallOptions, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/answer-data.js'
 import { certificateData, lookupData } from '../answers/name-data.js'
 import { membersWithout, missingData, placeData } from '../answers/node-data.js'
@@ -60,17 +61,10 @@ export const nameRequests = {
     const { ask = false, ...options } = said
     const client = clientOf(rookery)
     rookery.traffic?.noteActivity()
-    const found = await client.nodes(options)
-    const within = Math.min(options.timeoutMs ?? timeoutMsDefault, nodeShareMsDefault)
-    const answerOf = (node: string) =>
-      answerTo(async () => (await client.ping({ ...options, timeoutMs: within, node })).roundTripMs)
-    const places = found.map(async (presence) => ({
-      presence,
-      member: memberIndex(presence.nodeKey, client.manifests),
-      answer: ask ? await answerOf(presence.mixnetAddress) : undefined,
-    }))
+    const nodes = await listNodes(client, { ...options, ping: ask })
+    const found = nodes.map(({ presence }) => presence)
     return {
-      nodes: (await Promise.all(places)).map(placeData),
+      nodes: nodes.map(placeData),
       missing: membersWithout(found, client.manifests).map(missingData),
     }
   }),

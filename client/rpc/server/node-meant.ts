@@ -1,18 +1,9 @@
 /** A node of the federation as people name it: what `rookery nodes` shows. */
 import { brief } from '../../../proto/basics/brief.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { newestOf } from '../../../proto/members/manifest.js'
-import { contextOf } from '../../core/client-context.js'
-import type { CallOptions, Client } from '../../core/connect.js'
-import { memberIndex } from '../../library/home-nodes/nodes.js'
+import { type KnownNode, knownNodes, newestOf } from '../../library/helpers.js'
+import type { CallOptions, Client } from '../../library/index.js'
 import { UsageError } from '../failures.js'
-
-interface KnownNode {
-  readonly nodeKey: Uint8Array
-  readonly mixnetAddress?: string | undefined
-  /** Index in the newest manifest. */
-  readonly member?: number | undefined
-}
 
 const keyDigitsMin = 4
 
@@ -42,14 +33,6 @@ export function homeNodeMeant(
   asked: string,
 ): Uint8Array {
   return nodeMeant(knownNodes(client, homes), asked, 'To see yours: rookery home')
-}
-
-function knownNodes(client: Client, keys: readonly Uint8Array[]): readonly KnownNode[] {
-  const { federation } = contextOf(client)
-  return keys.map((nodeKey) => {
-    const member = memberIndex(nodeKey, client.manifests)
-    return { nodeKey, member, mixnetAddress: federation.addressOf(nodeKey) }
-  })
 }
 
 /**

@@ -1,9 +1,6 @@
 /** Which of a home's names a command is about, and what to say where it does not list this home. */
-import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
-import { requestedCode as requestedOf } from '../../library/devices/device-requests.js'
-import { federationOf } from '../../library/homes/invite-for.js'
-import type { Home } from '../../store/home.js'
+import { ClientError, normalName } from '../../library/helpers.js'
+import { type Home, namesIn, requestedCode } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 
 /**
@@ -12,11 +9,6 @@ import { UsageError } from '../failures.js'
  */
 export async function ownName(home: Home, asked: string | undefined): Promise<string> {
   return nameMeant(await namesIn(home), asked)
-}
-
-/** Each has a key there. */
-export async function namesIn(home: Home): Promise<readonly string[]> {
-  return [...new Set((await home.keys.list()).map(({ name }) => name))].sort()
 }
 
 /** @param names of the home @throws UsageError as `ownName` */
@@ -44,10 +36,4 @@ export async function unlistedError(home: Home, name: string): Promise<ClientErr
       ? `To add it, run: rookery devices request ${name}`
       : `On the device with the owner key, run: rookery devices add ${code}`
   return new ClientError('not-owner', `This device has not been added to '${name}'. ${advice}`)
-}
-
-/** The code of a device key of this home that was made for the name; undefined: there is none. */
-export async function requestedCode(home: Home, name: string): Promise<string | undefined> {
-  const federationId = federationOf(home)
-  return federationId && requestedOf({ keys: home.keys, federationId }, name)
 }

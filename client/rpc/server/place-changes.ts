@@ -1,10 +1,15 @@
 /** Changes of the devices and home nodes of a name: nodes and devices are said as people name them. */
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
-import type { CallOptions, Client } from '../../core/connect.js'
-import { ClientError } from '../../core/errors.js'
-import { isDeviceCode, parseDeviceCode } from '../../library/devices/device-code.js'
-import type { ChangeOptions, Device, LeavingOptions, Rookery } from '../../library/rookery.js'
-import type { HomeState } from '../../messaging/mail/mail.js'
+import { ClientError, isDeviceCode, parseDeviceCode } from '../../library/helpers.js'
+import type {
+  CallOptions,
+  ChangeOptions,
+  Client,
+  Device,
+  HomeState,
+  LeavingOptions,
+  Rookery,
+} from '../../library/index.js'
 import { deviceData, settledHomeData } from '../answers/answer-data.js'
 import { deviceMeant } from './device-meant.js'
 import { homeNodeMeant, memberMeant } from './node-meant.js'

@@ -1,8 +1,8 @@
 /** Requests about votes, and about passes for services. */
 import { resolve } from 'node:path'
 import { dayOf, dayText } from '../../../proto/basics/days.js'
-import { ageDaysMax, choicesMax, passDaysMax } from '../../../proto/limits.js'
-import { verifyPass } from '../../library/polls/verify-pass.js'
+import { ageDaysMax, choicesMax, passDaysMax } from '../../library/helpers.js'
+import { verifyPass } from '../../library/offline-polls.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import { pollData } from '../answers/answer-data.js'
 import { expectFree, writeTextAt } from './back-up.js'

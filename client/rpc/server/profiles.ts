@@ -1,8 +1,6 @@
 /** Display names and pictures, as programs ask for them. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { smallPicture } from '../../library/chats/small-picture.js'
-import type { Rookery } from '../../library/rookery.js'
-import type { Contact, OwnProfile, Profile } from '../../messaging/events.js'
+import type { Contact, OwnProfile, Profile, Rookery } from '../../library/index.js'
 import { fileAt } from './files.js'
 
 export interface ChangeWanted {
@@ -15,6 +13,7 @@ export async function changeProfile(
   rookery: Rookery,
   { displayName, picture: path }: ChangeWanted,
 ) {
+  const { smallPicture } = await import('../../library/index.js')
   const picture = path === '' ? new Uint8Array() : path && (await smallPicture(fileAt(path)))
   const before = await rookery.profiles.own()
   const after = await rookery.profiles.set({

@@ -1,8 +1,7 @@
 /** Answers programs and commands, with what is open in this process. */
 import { resolve } from 'node:path'
-import { settingsOf } from '../../library/homes/home-settings.js'
-import type { OpenedHome } from '../../library/homes/opened-home.js'
-import type { Rookery } from '../../library/rookery.js'
+import { namesIn, type OpenedHome, settingsOf } from '../../library/home.js'
+import type { Rookery } from '../../library/index.js'
 import { expandedPath } from '../../platform/files/folders.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
 import { answerNymchat, type HeldAccount } from '../nymchat/service.js'
@@ -10,7 +9,6 @@ import { activeNamesOf, answerAt, answerRequests } from './answering.js'
 import { backUp } from './back-up.js'
 import { processRequests } from './common-parameters.js'
 import { followHome, type HomeEvent } from './home-events.js'
-import { namesIn } from './own-names.js'
 import { parametersOf } from './parameters.js'
 import { createSubscriptions, type Subscriptions } from './subscriptions.js'
 

@@ -1,7 +1,7 @@
 /** One request that an open home answers: its parameters are checked before anything is done. */
 
-import type { Rookery } from '../../library/rookery.js'
-import type { Home } from '../../store/home.js'
+import type { Home } from '../../library/home.js'
+import type { Rookery } from '../../library/index.js'
 import type { Told } from '../progress.js'
 import { type Kinds, type Parameters, parametersOf } from './parameters.js'
 

@@ -1,6 +1,6 @@
 /** What `rookery serve` answers, for programs: an OpenRPC document, from the same table by which it checks requests. */
 
-import { version } from '../../library/report/version.js'
+import { version } from '../../library/helpers.js'
 import { failedCode } from '../connection/rpc-errors.js'
 import { nymchatRequests } from '../nymchat/requests.js'
 import { answerSchemas, notificationSchemas, objectSchemas } from './answer-schemas.js'

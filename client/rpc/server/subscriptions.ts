@@ -1,6 +1,6 @@
 /** Tells programs what happens, once they have asked for that. */
-import type { MessagesOptions, Rookery, RookeryEvent } from '../../library/rookery.js'
-import type { Message } from '../../messaging/events.js'
+
+import type { Message, MessagesOptions, Rookery, RookeryEvent } from '../../library/index.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
 import { homeEventOf } from './home-events.js'
 import { placedData } from './methods.js'

@@ -1,7 +1,6 @@
 /** Requests about the traffic mode and the data used. */
-import { ClientError } from '../../core/errors.js'
-import type { Traffic } from '../../library/rookery.js'
-import { type TrafficMode, trafficModes } from '../../mixnet/traffic-modes.js'
+import { ClientError, trafficModes } from '../../library/helpers.js'
+import type { Traffic, TrafficMode } from '../../library/index.js'
 import { oneOf } from './parameters.js'
 import { request } from './request.js'
 

@@ -1,4 +1,5 @@
 /** What is being typed, as rows of the screen: those around the cursor, when there are too many for all. */
+
 import type { Editor } from './editor.js'
 import type { Row, RowLook } from './painter.js'
 import { cut, firstGrapheme } from './width.js'

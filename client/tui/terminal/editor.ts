@@ -1,4 +1,5 @@
 /** What is being typed: a text and the place of the cursor in it, changed by one key at a time. */
+
 import type { Key } from './keyboard.js'
 import { firstGrapheme, graphemesOf, harmlessText } from './width.js'
 

@@ -1,4 +1,5 @@
 /** The lines of a conversation, for so many columns: each text is laid out when it first comes into sight. */
+
 import type { ChatItem } from './view.js'
 import { cut, harmlessLine, harmlessText, widthOf } from './width.js'
 import { cutRow, type Piece, wrap } from './wrap.js'

@@ -3,8 +3,7 @@
  * wants to see one, by questions that every terminal answers or leaves out; the screen is drawn anew afterwards.
  */
 import { base64 } from '@scure/base'
-import { ClientError } from '../../core/errors.js'
-import { mediaTypeOf } from '../../messaging/files/media-type.js'
+import { ClientError, mediaTypeOf } from '../../library/helpers.js'
 import { pictureSize } from '../../platform/files/picture-size.js'
 import type { Screen } from './tty.js'
 

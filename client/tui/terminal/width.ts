@@ -4,7 +4,7 @@
  * cuts off what stands at the end of a full line.
  */
 import { eastAsianWidth } from 'get-east-asian-width'
-import { showable } from '../../messaging/content/showable.js'
+import { showable } from '../../library/helpers.js'
 import { forTerminal } from '../text/plain-text.js'
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' })

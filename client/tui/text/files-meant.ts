@@ -1,8 +1,7 @@
 /** Which file of a conversation somebody means: by its number, its name, or as the newest one. */
 import { brief } from '../../../proto/basics/brief.js'
-import { ClientError } from '../../core/errors.js'
-import { harmlessFileName } from '../../messaging/content/harmless-name.js'
-import type { Message } from '../../messaging/events.js'
+import { ClientError, harmlessFileName } from '../../library/helpers.js'
+import type { Message } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import { type DescribedFile, fileWords } from './message-words.js'
 

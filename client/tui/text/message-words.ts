@@ -1,11 +1,7 @@
 /** What people read of the file of a message, and of what became of it: in lines and in the chat. */
 
-import { showDuration } from '../../core/show-time.js'
-import type { AttachedFile } from '../../messaging/content/attached-file.js'
-import { harmlessFileName } from '../../messaging/content/harmless-name.js'
-import type { Message, Reaction } from '../../messaging/events.js'
-import type { FileProgress } from '../../messaging/files/progress.js'
-import type { Upload } from '../../messaging/store/message-store.js'
+import { harmlessFileName, showDuration } from '../../library/helpers.js'
+import type { AttachedFile, FileProgress, Message, Reaction, Upload } from '../../library/index.js'
 
 /** What is said of a file, wherever it was told. */
 export interface DescribedFile extends Pick<AttachedFile, 'name' | 'type' | 'size'> {

@@ -1,5 +1,5 @@
 /** What others wrote may try to move the cursor, forge lines or turn the reading direction. */
-import { showable } from '../../messaging/content/showable.js'
+import { showable } from '../../library/helpers.js'
 
 const lineEnds = /[\n\v\f\r\u0085\u2028\u2029]/g
 

@@ -1,11 +1,17 @@
 /** Messages and conversations as lines for people. */
-import { showTime } from '../../core/show-time.js'
-import type { Progress } from '../../library/chats/sending.js'
-import { shownAtMs, titleOf } from '../../library/chats/titles.js'
-import type { RookeryEvent } from '../../library/rookery.js'
-import type { GroupEntry } from '../../messaging/content/group-door.js'
-import type { Contact, Conversation, Message, Reaction } from '../../messaging/events.js'
-import type { Delivery, KeyChange, NoteKind, Upload } from '../../messaging/store/message-store.js'
+import { type Progress, shownAtMs, showTime, titleOf } from '../../library/helpers.js'
+import type {
+  Contact,
+  Conversation,
+  Delivery,
+  GroupEntry,
+  KeyChange,
+  Message,
+  NoteKind,
+  Reaction,
+  RookeryEvent,
+  Upload,
+} from '../../library/index.js'
 import { type DescribedFile, reactionWords, saidWords, uploadWords } from './message-words.js'
 import { lifetimeText } from './typed-lifetime.js'
 

@@ -1,6 +1,6 @@
 /** How long texts stay, as people type and read it. */
 import { brief } from '../../../proto/basics/brief.js'
-import { durationOf } from '../../library/chats/titles.js'
+import { durationOf } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 
 const hourMs = 3_600_000

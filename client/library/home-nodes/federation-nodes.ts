@@ -1,0 +1,53 @@
+/** Lists the nodes of a federation through a connected client. */
+
+import type { Presence } from '../../../proto/members/presence.js'
+import type { Verified } from '../../../proto/signatures/signatures.js'
+import { contextOf } from '../../core/client-context.js'
+import type { CallOptions, Client } from '../../core/connect.js'
+import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
+import { type Answer, answerTo, memberIndex } from './nodes.js'
+
+/** What a client knows about a node without asking. */
+export interface KnownNode {
+  readonly nodeKey: Uint8Array
+  readonly mixnetAddress?: string | undefined
+  /** Index in the newest manifest. */
+  readonly member?: number | undefined
+}
+
+/** Returns the member number and the mixnet address of each node, as far as the client knows them. It sends no request. */
+export function knownNodes(client: Client, keys: readonly Uint8Array[]): readonly KnownNode[] {
+  const { federation } = contextOf(client)
+  return keys.map((nodeKey) => {
+    const member = memberIndex(nodeKey, client.manifests)
+    return { nodeKey, member, mixnetAddress: federation.addressOf(nodeKey) }
+  })
+}
+
+/** A node as `listNodes` reports it. */
+export interface ListedNode {
+  readonly presence: Verified<Presence>
+  /** Index in the newest manifest; undefined: no member of that epoch. */
+  readonly member: number | undefined
+  /** Undefined: it was not asked. */
+  readonly answer: Answer | undefined
+}
+
+/**
+ * Asks a node which nodes the federation has. With `ping`, it also measures whether each of them answers, and how soon.
+ * @throws ClientError as `client.nodes` does
+ */
+export async function listNodes(
+  client: Client,
+  { ping = false, ...options }: CallOptions & { readonly ping?: boolean },
+): Promise<ListedNode[]> {
+  const timeoutMs = Math.min(options.timeoutMs ?? timeoutMsDefault, nodeShareMsDefault)
+  const answerOf = (node: string) =>
+    answerTo(async () => (await client.ping({ ...options, timeoutMs, node })).roundTripMs)
+  const nodes = (await client.nodes(options)).map(async (presence) => ({
+    presence,
+    member: memberIndex(presence.nodeKey, client.manifests),
+    answer: ping ? await answerOf(presence.mixnetAddress) : undefined,
+  }))
+  return Promise.all(nodes)
+}

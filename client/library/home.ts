@@ -1,0 +1,77 @@
+/**
+ * The entry `rookery/home`: for programs in Node.js that manage a home folder themselves, as the commands do. Every command
+ * loads this file when it starts, so large modules must stay behind `import()`.
+ */
+import type {
+  AccountAtHome,
+  NymchatConnection,
+  NymchatServer,
+  OnlineAccount,
+} from './nymchat/online-account.js'
+
+// Its settings.
+export { checkCarrierConfiguration } from '../mixnet/open-carrier.js'
+// Finding and opening a home.
+export { defaultHome, expectNoHome, type Home, hasHome } from '../store/home.js'
+// Its accounts at nymCHAT servers.
+export type {
+  NymchatAccount,
+  NymchatContact,
+  NymchatMemory,
+  NymchatText,
+} from '../store/nymchat-memory.js'
+// Its passphrase.
+export { openedBy, type Passphrase, textOf } from '../store/passphrase.js'
+export { isDerivingKey } from '../store/sealing.js'
+// Backups and problem reports.
+export {
+  type BackupSummary,
+  createBackup,
+  type LockedBackup,
+  type NewBackup,
+  openBackup,
+  replaceFormerDevices,
+  type UnlockedBackup,
+} from './homes/home-backups.js'
+// Its names and devices.
+export {
+  listedDevices,
+  loginKeyOf,
+  type NameState,
+  nameStates,
+  namesIn,
+  requestedCode,
+} from './homes/home-names.js'
+export { mixnetFor, settingsOf } from './homes/home-settings.js'
+export { type InviteFaults, inviteFor } from './homes/invite-for.js'
+export { storedMixnet, type Ways } from './homes/mixnet.js'
+export {
+  type HomeOfActiveName,
+  type HomeUse,
+  type OpeningForCommand,
+  openForCommand,
+} from './homes/open-for-command.js'
+export {
+  type Connecting,
+  type HomeOpening,
+  type OpenedHome,
+  openHomeForCommand,
+} from './homes/opened-home.js'
+export type {
+  AccountAtHome,
+  NymchatConnection,
+  NymchatServer,
+  OnlineAccount,
+} from './nymchat/online-account.js'
+export { noteProblem } from './report/problems.js'
+
+/** Connects an account of the home to its nymCHAT server, runs `work`, and disconnects once the pending messages have left. */
+export async function withNymchatAccount<T>(
+  server: NymchatServer,
+  account: AccountAtHome,
+  connection: NymchatConnection,
+  work: (account: OnlineAccount) => Promise<T>,
+): Promise<T> {
+  const { withOnlineAccount } = await import('./nymchat/online-account.js')
+  return withOnlineAccount(server, account, connection, work)
+}

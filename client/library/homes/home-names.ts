@@ -1,0 +1,95 @@
+/** Reads from a home which names and devices it has. None of these calls asks a node or needs the passphrase. */
+
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { loginKeys, type Registration } from '../../../proto/names/registration.js'
+import { fingerprintOf } from '../../core/fingerprint.js'
+import type { LookupResult } from '../../core/names/lookup.js'
+import type { KeyEntry } from '../../core/ports.js'
+import type { Home } from '../../store/home.js'
+import type { Device } from '../rookery.js'
+import { federationOf } from './invite-for.js'
+
+/** Returns the sorted names for which the home has a key. */
+export async function namesIn(home: Home): Promise<readonly string[]> {
+  return [...new Set((await home.keys.list()).map(({ name }) => name))].sort()
+}
+
+/** The code of a device key of this home that was made for the name; undefined: there is none. */
+export async function requestedCode(home: Home, name: string): Promise<string | undefined> {
+  const federationId = federationOf(home)
+  const { requestedCode: codeOf } = await import('../devices/device-requests.js')
+  return federationId && codeOf({ keys: home.keys, federationId }, name)
+}
+
+/**
+ * held: by a key of this home, as of the newest certificate seen; lost: another key holds it; retired;
+ * under way: signed, outcome unknown; unused: a key was made and nothing signed with it.
+ */
+type NameStatus = 'held' | 'lost' | 'retired' | 'under way' | 'unused'
+
+/** The state of one name of a home. */
+export interface NameState {
+  readonly name: string
+  /** `held` by a key of this home, `lost` to another key, `retired`, `under way` (signed, with unknown outcome) or `unused`. */
+  readonly status: NameStatus
+  /** The fingerprint of the owner key. */
+  readonly fingerprint: string | undefined
+  readonly sequence: number | undefined
+  /** The fingerprint of the key with which this home logs in. */
+  readonly device: string | undefined
+  /** The action of a registration that is signed but not confirmed yet. */
+  readonly underWay: Registration['action'] | undefined
+}
+
+async function stateOf(
+  { memory }: Home,
+  keys: readonly KeyEntry[],
+  name: string,
+): Promise<NameState> {
+  const draft = await memory.loadDraft(name)
+  const registration = (await memory.loadCertificate(name))?.registration
+  const hexes = new Set(keys.map(({ publicKey }) => bytesToHex(publicKey)))
+  const isHere = (key: Uint8Array) => hexes.has(bytesToHex(key))
+  const device = registration && loginKeys(registration).find(isHere)
+  return {
+    name,
+    status: statusNow(),
+    fingerprint: registration && fingerprintOf(registration.ownerKey),
+    sequence: registration?.sequence,
+    device: device && registration?.action !== 'retire' ? fingerprintOf(device) : undefined,
+    underWay: draft?.action,
+  }
+
+  function statusNow(): NameStatus {
+    if (registration === undefined) return draft === undefined ? 'unused' : 'under way'
+    if (!isHere(registration.ownerKey)) return 'lost'
+    return registration.action === 'retire' ? 'retired' : 'held'
+  }
+}
+
+/** Returns the state of each name of the home, sorted by name, according to the newest certificates that the home has verified. */
+export async function nameStates(home: Home): Promise<NameState[]> {
+  const keys = await home.keys.list()
+  return Promise.all((await namesIn(home)).map((name) => stateOf(home, keys, name)))
+}
+
+/** Returns the public key with which this home logs in for the name, or undefined if the name lists no device of this home. */
+export async function loginKeyOf(home: Home, name: string): Promise<Uint8Array | undefined> {
+  const { deviceOf } = await import('../messenger/own-names.js')
+  return deviceOf(home, name, undefined, {})
+}
+
+/**
+ * Returns the devices that a lookup has found, and marks those whose keys are in this home.
+ * @throws ClientError `unknown-name`, `pending`
+ */
+export async function listedDevices(
+  home: Home,
+  found: LookupResult,
+): Promise<{ name: string; sequence: number; devices: readonly Device[] }> {
+  const { heldIn } = await import('../devices/registrations.js')
+  const { devicesIn } = await import('../devices/listed-devices.js')
+  const registration = heldIn(found)
+  const { name, sequence } = registration
+  return { name, sequence, devices: devicesIn(registration, await home.keys.list()) }
+}
