@@ -6,7 +6,7 @@ import type { TrafficMode } from '../library/index.js'
 import { last } from '../platform/command-line/repeated-option.js'
 import { expandedPath } from '../platform/files/folders.js'
 import { UsageError } from '../rpc/failures.js'
-import { type MixnetKind, mixnetKinds } from './mixnet.js'
+import { type MixnetKind, mixnetKinds } from './mixnet-options.js'
 
 const timeoutSecondsDefault = 60
 const timeoutSecondsMax = 86_400

@@ -23,7 +23,8 @@ import { type AnswerOf, type Method, requests } from '../rpc/server/methods.js'
 import { nameMeant, unlistedError } from '../rpc/server/own-names.js'
 import { changeWarning, warningOf } from '../tui/text/show-messages.js'
 import { mixnetOf } from './mixnet.js'
-import { inviteFaults, noteFailure, type Running } from './running.js'
+import { inviteFaults, noteFailure } from './open-home.js'
+import type { Running } from './running.js'
 
 export interface CallsWanted {
   /** Which of our names; undefined: the only one. */

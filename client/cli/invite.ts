@@ -5,7 +5,8 @@ import { UsageError } from '../rpc/failures.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withCalls } from './home-calls.js'
 import { friendLink } from './inviter.js'
-import { type Running, settingsFor } from './running.js'
+import { settingsFor } from './open-home.js'
+import type { Running } from './running.js'
 
 /** One node may be down when the invite is used; with more the QR code leaves the screen. */
 const shortAddressesMax = 2

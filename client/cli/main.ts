@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** `rookery`: the client on the command line. */
 import { readFileSync } from 'node:fs'
-import { isDerivingKey } from '../library/home.js'
+import { isDerivingKey } from '../library/helpers.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { openOutput } from './output.js'
 import { runToExitCode } from './reporting.js'

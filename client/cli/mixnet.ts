@@ -1,19 +1,8 @@
 /** Which mixnet a command uses: what it is told, or else what the home was made with. */
 import { checkCarrierConfiguration } from '../library/home.js'
-import type { CarrierConfiguration, TrafficMode } from '../library/index.js'
+import type { CarrierConfiguration } from '../library/index.js'
 import { UsageError } from '../rpc/failures.js'
-
-export const mixnetKinds = ['nym', 'local', 'nym-client'] as const
-export type MixnetKind = (typeof mixnetKinds)[number]
-
-export interface MixnetOptions {
-  readonly mixnet?: MixnetKind | undefined
-  readonly mixnetApi?: string | readonly string[] | undefined
-  readonly nymClient?: string | undefined
-  readonly gateway?: string | undefined
-  readonly tls?: boolean | undefined
-  readonly traffic?: TrafficMode | undefined
-}
+import type { MixnetOptions } from './mixnet-options.js'
 
 /**
  * What is told stands over what the home was made with, and an address over one of the same kind of

@@ -2,7 +2,7 @@
 import yargs from 'yargs'
 import { completionAdvice, completionCommand } from '../platform/command-line/completion.js'
 import { settingsIn } from '../platform/files/environment.js'
-import { HomeElsewhere } from '../rpc/connection/home-elsewhere.js'
+import { HomeElsewhere } from '../rpc/failures.js'
 import { runCommandLine } from './command-line.js'
 import type { CommandsContext } from './commands-context.js'
 import type { ExitCode } from './exit-codes.js'

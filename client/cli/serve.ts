@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises'
 import { HomeError, unlessAborted } from '../library/helpers.js'
 import { defaultHome, type Home } from '../library/home.js'
 import { expandedPath } from '../platform/files/folders.js'
-import { HomeElsewhere, hereOrThere } from '../rpc/connection/home-elsewhere.js'
+import { hereOrThere } from '../rpc/connection/home-elsewhere.js'
 import {
   homeSocketPath,
   type OpenSocket,
@@ -14,11 +14,12 @@ import {
   unreachableSocket,
 } from '../rpc/connection/home-socket.js'
 import { socketStreams } from '../rpc/connection/rpc-connection.js'
-import { UsageError } from '../rpc/failures.js'
+import { HomeElsewhere, UsageError } from '../rpc/failures.js'
 import type { Sharing } from '../rpc/server/home-server.js'
 import { ownName } from '../rpc/server/own-names.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { type Running, withClient } from './running.js'
+import { withClient } from './open-home.js'
+import type { Running } from './running.js'
 import { shareHome } from './share-home.js'
 import { ownStreams } from './terminal.js'
 import { untilAborted } from './waiting.js'

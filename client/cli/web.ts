@@ -10,7 +10,8 @@ import { PortError, type ServingOptions, serveSite } from '../web/serve-site.js'
 import { readSite, type SiteConfiguration } from '../web/site-files.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { mixnetOf } from './mixnet.js'
-import { type Running, settingsFor } from './running.js'
+import { settingsFor } from './open-home.js'
+import type { Running } from './running.js'
 import { untilAborted } from './waiting.js'
 
 export interface WebOptions extends Required<ServingOptions> {

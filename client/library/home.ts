@@ -1,6 +1,6 @@
 /**
- * The entry `rookery/home`: for programs in Node.js that manage a home folder themselves, as the commands do. Every command
- * loads this file when it starts, so large modules must stay behind `import()`.
+ * The entry `rookery/home`: for programs in Node.js that manage a home folder themselves, as the commands do. Almost every
+ * command loads this file, so large modules must stay behind `import()`.
  */
 import type {
   AccountAtHome,
@@ -22,7 +22,6 @@ export type {
 } from '../store/nymchat-memory.js'
 // Its passphrase.
 export { openedBy, type Passphrase, textOf } from '../store/passphrase.js'
-export { isDerivingKey } from '../store/sealing.js'
 // Backups and problem reports.
 export {
   type BackupSummary,

@@ -1,4 +1,6 @@
 /** Describes an error by a stable code and a sentence. JSON-RPC answers, commands and the chat all report errors this way. */
+
+import type { Socket } from 'node:net'
 import { briefSentence } from '../../proto/basics/brief.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
@@ -136,4 +138,12 @@ function carrierFailure({ code, message }: CarrierError): Failure {
   }
   const sentence = `The mixnet cannot be reached: ${message}.`
   return { code: 'unreachable', message: sentence }
+}
+
+/** Another process keeps the home open, and answers at this socket. */
+export class HomeElsewhere extends Error {
+  override readonly name = 'HomeElsewhere'
+  constructor(readonly socket: Socket) {
+    super('Another process uses this home.')
+  }
 }

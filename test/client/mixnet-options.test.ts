@@ -1,6 +1,7 @@
 /** Which mixnet a command uses, by what it is told and what its home was made with. */
 import t from 'tap'
-import { type MixnetOptions, mixnetOf } from '../../client/cli/mixnet.js'
+import { mixnetOf } from '../../client/cli/mixnet.js'
+import type { MixnetOptions } from '../../client/cli/mixnet-options.js'
 import type { CarrierConfiguration } from '../../client/mixnet/open-carrier.js'
 
 const api = 'http://127.0.0.1:1/api'

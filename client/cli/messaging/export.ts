@@ -6,7 +6,8 @@ import { hereOrThere } from '../../rpc/connection/home-elsewhere.js'
 import { backUp, expectFree } from '../../rpc/server/back-up.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { knownPassphrase, type Running, withHome } from '../running.js'
+import { withHome } from '../open-home.js'
+import { knownPassphrase, type Running } from '../running.js'
 
 export interface ExportOptions {
   readonly file: string

@@ -20,7 +20,8 @@ import { table } from '../../tui/text/table.js'
 import { confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { forHome } from '../next-steps.js'
-import { type Running, withClient, withHome } from '../running.js'
+import { withClient, withHome } from '../open-home.js'
+import type { Running } from '../running.js'
 
 export interface ImportOptions {
   readonly file: string

@@ -22,7 +22,8 @@ import {
 } from '../../rpc/nymchat/requests.js'
 import { unlistedError } from '../../rpc/server/own-names.js'
 import { mixnetOf } from '../mixnet.js'
-import { type Running, withHome } from '../running.js'
+import { withHome } from '../open-home.js'
+import type { Running } from '../running.js'
 
 export interface NymchatRunning extends Running {
   /** Mixnet address of the server. */

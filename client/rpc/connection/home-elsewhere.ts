@@ -1,21 +1,13 @@
 /** A home that another process has open: a command waits until it is free, or asks that process. */
 
-import type { Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import { ClientError, HomeError } from '../../library/helpers.js'
 import { defaultHome } from '../../library/home.js'
 import { writingTo } from '../../platform/files/disk.js'
+import { HomeElsewhere } from '../failures.js'
 import type { ProgressOutput } from '../progress.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteFacts } from './remote-calls.js'
-
-/** Another process keeps the home open, and answers at this socket. */
-export class HomeElsewhere extends Error {
-  override readonly name = 'HomeElsewhere'
-  constructor(readonly socket: Socket) {
-    super('Another process uses this home.')
-  }
-}
 
 /** What is needed of a command. */
 interface Waiting {
