@@ -1,5 +1,6 @@
 /** What can go wrong for somebody who asks the federation. Codes are stable; sentences may change. */
 import { briefSentence } from '../../proto/basics/brief.js'
+import { describeReason, parseReason, type Reason } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
 
@@ -72,14 +73,33 @@ export interface ClientErrorDetails {
 /** Why a call failed: `code` for programs, `message` for people, `details` where there are some. */
 export class ClientError extends Error {
   override readonly name = 'ClientError'
+  readonly #reason: Reason | undefined
   constructor(
     readonly code: ClientErrorCode,
-    sentence: string,
+    sentence: string | Reason,
     readonly details: ClientErrorDetails = {},
     options?: ErrorOptions,
   ) {
-    super(briefSentence(sentence), options)
+    const isText = typeof sentence === 'string'
+    super(briefSentence(isText ? sentence : describeReason(sentence)), options)
+    this.#reason = isText ? undefined : sentence
   }
+
+  /** The specific code and the parameters of `message`, for translating it. Rare errors have none. */
+  get reason(): Reason | undefined {
+    // An error that passes on a node's refusal or a stored reason was made from the text alone.
+    return this.#reason ?? parseReason(this.message)
+  }
+}
+
+/**
+ * Returns the code and parameters of an error, or of an English text from the library, such as the `reason` of a delivery or the
+ * `sentence` of a warning. Returns undefined if it has no code.
+ */
+export function reasonOf(source: unknown): Reason | undefined {
+  if (source instanceof ClientError) return source.reason
+  const text = source instanceof Error ? source.message : source
+  return typeof text === 'string' ? parseReason(text) : undefined
 }
 
 /** A node said something that does not hold. */

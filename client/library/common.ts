@@ -1,6 +1,13 @@
 /** What the entries for Node and for pages have in common, beside `openRookery`. */
 export type { Certificate } from '../../proto/names/certificate.js'
 export type { CheckSigners } from '../../proto/polls/poll-checks.js'
+export {
+  describeReason,
+  type Reason,
+  type ReasonCode,
+  type ReasonTranslations,
+  reasonTemplates,
+} from '../../proto/reasons.js'
 export type { RingPlace } from '../../proto/requests/rings.js'
 export type { Verified } from '../../proto/signatures/signatures.js'
 export type { CallOptions, Client, LookupOptions } from '../core/connect.js'
@@ -9,6 +16,7 @@ export {
   type ClientErrorCode,
   type ClientErrorDetails,
   type Holder,
+  reasonOf,
 } from '../core/errors.js'
 export type { ClientEvent } from '../core/events.js'
 export { fingerprintOf } from '../core/fingerprint.js'

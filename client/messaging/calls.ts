@@ -77,7 +77,7 @@ export function writing(parts: MessengerParts, seekHomes: () => void) {
     async send(to: string, text: string, options: WriteOptions = {}): Promise<Message> {
       const peer = expectName(to)
       if (peer === parts.name) {
-        throw new ClientError('invalid-input', 'You cannot send messages to yourself.')
+        throw new ClientError('invalid-input', { code: 'message-to-self' })
       }
       const asked = expectText(text, options)
       const written =

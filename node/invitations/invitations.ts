@@ -13,6 +13,7 @@ import { invitationSecretBytes, invitationsOfMonthMax } from '../../proto/limits
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
+import { describeReason, type Reason } from '../../proto/reasons.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { monthOf } from '../limits/months.js'
 import { LateTables } from '../store/late-tables.js'
@@ -132,8 +133,11 @@ export class Invitations {
     )
     const room = isStopped > 0 ? 0 : invitationsOfMonthMax - left
     if (fresh.length > room) {
-      const more = room === 0 ? 'no more invitations' : `${room} more of them`
-      throw notInvited(`This name can create ${more} this month.`)
+      const reason: Reason =
+        room === 0
+          ? { code: 'invitations-used-up' }
+          : { code: 'invitations-limited', count: String(room) }
+      throw notInvited(describeReason(reason))
     }
     if (fresh.length === 0) return room
     this.#tables.together(() => {
@@ -185,18 +189,16 @@ export class Invitations {
     const hash = invitationHash(code)
     const row = this.#row(hash)
     if (row === undefined) {
-      throw notInvited(
-        'This invitation is not valid. Ask the person who gave it to you for another one.',
-      )
+      throw notInvited(describeReason({ code: 'invitation-invalid' }))
     }
-    if (row.state === 'stopped') throw notInvited('This invitation was cancelled.')
+    if (row.state === 'stopped') throw notInvited(describeReason({ code: 'invitation-cancelled' }))
     const last = row.last_registration
     const isSame = last !== null && equalBytes(last, registrationId)
     if (row.state === 'open' && last !== null && !isSame)
       this.#expectOver(row, last, replaced, nowMs)
     if (row.state === 'used' && !isSame) throw used()
     if (!isSame && row.registrations >= registrationsOfCodeMax) {
-      throw notInvited('This invitation was tried with too many names. Ask for another one.')
+      throw notInvited(describeReason({ code: 'invitation-tried-too-often' }))
     }
     return this.#numbers.vouchFor(
       registrationId,
@@ -244,9 +246,7 @@ export class Invitations {
       const winner = names.certificateAt(replaced.name, replaced.sequence)?.certificate.registration
       if (winner !== undefined && !equalBytes(winner.id, last)) return
     }
-    throw notInvited(
-      'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.',
-    )
+    throw notInvited(describeReason({ code: 'invitation-in-use' }))
   }
 
   /** A code is used up when a registration that it vouched for is certified. */
@@ -285,7 +285,5 @@ export class Invitations {
 }
 
 function used(): RefusedError {
-  return notInvited(
-    'This invitation was already used. Each works for one name. Ask for another one.',
-  )
+  return notInvited(describeReason({ code: 'invitation-used' }))
 }

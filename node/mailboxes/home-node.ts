@@ -1,8 +1,10 @@
 /** This node as the home of names: which messages it keeps, whether they come by the mixnet or from a node. */
+
 import type { Known } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
+import { describeReason } from '../../proto/reasons.js'
 import type { ContactWord, ContactWordsAnswer } from '../../proto/requests/contact-words.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
@@ -173,7 +175,7 @@ function registrationOf(name: string, known: Known): Registration {
       throw new RefusedError('unknown-name', `The name '${name}' is retired.`)
     }
     case 'absent':
-      throw new RefusedError('unknown-name', `'${name}' is not registered.`)
+      throw new RefusedError('unknown-name', describeReason({ code: 'name-not-registered', name }))
     case 'pending':
       throw new RefusedError(
         'not-ready',

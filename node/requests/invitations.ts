@@ -5,9 +5,11 @@
  * Limits: those of node/invitations/invitations.ts; only names that are a month old leave codes, at one node a month.
  * Refusals: `not-invited`, `busy`; LeaveInvitations also `no-session`, `not-home`, `not-ready`.
  */
+
 import { notInvited } from '../../cluster/rules/vouching.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
+import { describeReason } from '../../proto/reasons.js'
 import { expectCountingNode } from '../invitations/counting-node.js'
 import type { Handler, HandlerParts } from './context.js'
 import { expectSession } from './context.js'
@@ -29,7 +31,7 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (parts, aske
   if (isHome !== true)
     throw new RefusedError('not-home', 'You can only create invitations at a home node.')
   if (!parts.ages.isOwnedSince(name, asked.nowMs - inviterAgeMs, asked.nowMs)) {
-    throw notInvited('You can invite friends when your name is 30 days old.')
+    throw notInvited(describeReason({ code: 'inviter-too-new' }))
   }
   const { members } = federation.current
   expectCountingNode({ names, members, nodeKey: federation.nodeKey.publicKey }, name, asked.nowMs)
@@ -42,7 +44,7 @@ function expectVouching({ federation }: HandlerParts): void {
   const isMember = members.some(({ nodeKey }) => equalBytes(nodeKey, federation.nodeKey.publicKey))
   if (isMember && policy.isByInvitation) return
   const why = isMember
-    ? 'Nobody needs an invitation here. Registration is open.'
-    : 'This node is not a member.'
+    ? describeReason({ code: 'registration-open' })
+    : describeReason({ code: 'node-not-member' })
   throw notInvited(why)
 }

@@ -1,8 +1,9 @@
 /** Whether a year would find a text that breaks its promise. */
+
 import t from 'tap'
 import type { Conversation } from '../../client/messaging/events.js'
-import { undeliveredReasons } from '../../client/messaging/mail/undelivered-reasons.js'
 import type { Change, HistoryRow } from '../../client/messaging/store/message-store.js'
+import { describeReason } from '../../proto/reasons.js'
 import { changeMsMax, GroupChanges, type Progress } from '../../tools/year/group-changes.js'
 import { needlessRows, workGrowth } from '../../tools/year/growth.js'
 import {
@@ -23,7 +24,10 @@ const told = (state: Told['state'], reason?: string, atMs = 20 * dayMs): Told =>
   reason,
   atMs,
 })
-const unconfirmed = told('stored', undeliveredReasons['not-confirmed-yet']('bob'))
+const unconfirmed = told(
+  'stored',
+  describeReason({ code: 'received-not-yet-confirmed', name: 'bob' }),
+)
 const shownOn = (...devices: readonly string[]) => new Map(devices.map((one) => [one, 1]))
 const at = (days: number, ...devices: readonly string[]) => ({
   nowMs: 30 * dayMs,

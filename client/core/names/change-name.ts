@@ -1,8 +1,10 @@
 /** What owners do with names: register, update, rotate, retire. docs/protocol/names.md, "Actions". */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { nameFault } from '../../../proto/names/names.js'
 import type { Registration } from '../../../proto/names/registration.js'
+import { describeReason } from '../../../proto/reasons.js'
 import type { Signer, Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
@@ -125,9 +127,15 @@ function expectNotQuarantined(
   const { quarantineMs } = federation.newest.policy
   const leftMs = issuedAtMs + quarantineMs - nowMs
   if (leftMs <= issuedAheadMsMax || issuedAtMs > nowMs + issuedAheadMsMax) return
-  const sentence = `'${name}' was retired on ${showTime(issuedAtMs)}. It can be registered again in ${showDuration(leftMs)}.`
+  const reason = {
+    code: 'name-retired',
+    name,
+    date: showTime(issuedAtMs),
+    wait: showDuration(leftMs),
+  } as const
+  const sentence = describeReason(reason)
   const refusal = { code: 'quarantined', sentence, retry: true, retryAfterMs: leftMs } as const
-  throw new ClientError('refused', sentence, { refusal })
+  throw new ClientError('refused', reason, { refusal })
 }
 
 /** The newest key made for this name: left by a run that did not get far, or from before the name was given up. */
@@ -276,8 +284,11 @@ function shownBy(certificate: Verified<Certificate>, { address: node }: Introduc
 
 function expectDecided(found: LookupResult): Truth {
   if (found.status !== 'pending') return found
-  const sentence = `'${found.name}' is being registered right now. Try again in a moment.`
-  throw new ClientError('pending', sentence, { node: found.node })
+  throw new ClientError(
+    'pending',
+    { code: 'name-being-registered', name: found.name },
+    { node: found.node },
+  )
 }
 
 /** @throws ClientError `unknown-name`, `not-owner` */
@@ -286,7 +297,7 @@ async function expectHeld(
   truth: Truth,
 ): Promise<{ certificate: Verified<Certificate>; owner: Signer }> {
   if (truth.status === 'absent') {
-    throw new ClientError('unknown-name', `'${truth.name}' is not registered.`)
+    throw new ClientError('unknown-name', { code: 'name-not-registered', name: truth.name })
   }
   const { certificate, holder, name } = truth
   if (truth.status === 'retired') {

@@ -90,9 +90,7 @@ export async function voucherFor(
   }
   const member = memberOf(federation.newest.members, read.node)
   if (member === undefined) {
-    const sentence =
-      'This invitation is from a node that does not belong to this federation. Ask for another one.'
-    throw new ClientError('not-invited', sentence)
+    throw new ClientError('not-invited', { code: 'invitation-of-other-federation' })
   }
   const before = kept.shown.filter(({ id }) => !equalBytes(id, draft.id))
   await memory.saveInvitation?.({ code: kept.code, shown: [draft, ...before].slice(0, shownMax) })
@@ -132,8 +130,7 @@ async function show(
 
 function awayError({ nodeKey }: Member): ClientError {
   const node = bytesToHex(nodeKey).slice(0, 8)
-  const sentence = `Your invitation is only valid at node ${node}, which cannot be reached right now. Try again later.`
-  return new ClientError('not-invited', sentence)
+  return new ClientError('not-invited', { code: 'invitation-node-unreachable', node })
 }
 
 function isRefused(error: unknown): error is ClientError {

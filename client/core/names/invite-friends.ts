@@ -31,7 +31,8 @@ export async function inviteFriends(
 ): Promise<FriendInvites> {
   const { federation, random } = context
   const found = await lookup(context, name, deadline)
-  if (found.status !== 'held') throw new ClientError('unknown-name', `'${name}' is not registered.`)
+  if (found.status !== 'held')
+    throw new ClientError('unknown-name', { code: 'name-not-registered', name })
   const { members, policy } = federation.newest
   const federationId = federation.id
   if (!policy.isByInvitation) {

@@ -119,7 +119,8 @@ async function deviceOf(
   deadline: Deadline,
 ): Promise<Signer> {
   const found = await lookupAt(context, node, name, deadline)
-  if (found.status !== 'held') throw new ClientError('unknown-name', `'${name}' is not registered.`)
+  if (found.status !== 'held')
+    throw new ClientError('unknown-name', { code: 'name-not-registered', name })
   for (const key of loginKeys(found.certificate.registration)) {
     const signer = await context.keys.signer(key)
     if (signer !== undefined) return signer

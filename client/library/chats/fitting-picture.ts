@@ -17,9 +17,9 @@ export async function fittingPicture(
       if (bare !== undefined) return bare
     }
   }
-  throw new ClientError('invalid-input', 'This picture is too large, even when scaled down.')
+  throw new ClientError('invalid-input', { code: 'picture-too-large' })
 }
 
 export function noPicture(cause: unknown): ClientError {
-  return new ClientError('invalid-input', 'This file is not a readable picture.', {}, { cause })
+  return new ClientError('invalid-input', { code: 'picture-unreadable' }, {}, { cause })
 }

@@ -99,10 +99,7 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
       const one = await messenger()
       const { standing, title } = groupIn(one, key)
       if (standing === 'request') return one.dismissRequest(key)
-      throw new ClientError(
-        'invalid-input',
-        `You are a member of the group '${title}'. Leave it first.`,
-      )
+      throw new ClientError('invalid-input', { code: 'still-group-member', title })
     },
     async recreate(key, reason) {
       const one = await messenger()

@@ -42,10 +42,7 @@ export function parseDeviceCode(text: string, federationId: Uint8Array): DeviceC
   const { check, ...said } = partsOfCode(text)
   const code = { federationId, ...said }
   if (checkOf(code) === check) return code
-  throw new ClientError(
-    'invalid-input',
-    'This device code has a typo, or belongs to another federation.',
-  )
+  throw new ClientError('invalid-input', { code: 'device-code-invalid' })
 }
 
 /** For whoever does not know the federation yet. Does not look for slips. @throws ClientError as `parseDeviceCode` */

@@ -33,8 +33,11 @@ export function devicesWith(
 ): readonly Uint8Array[] | undefined {
   if (before.some((one) => equalBytes(one, key))) return undefined
   if (before.length < devicesMax) return [...before, key]
-  const sentence = `'${name}' already has ${devicesMax} devices, which is the limit. Remove one first.`
-  throw new ClientError('invalid-input', sentence)
+  throw new ClientError('invalid-input', {
+    code: 'too-many-devices',
+    name,
+    limit: String(devicesMax),
+  })
 }
 
 /** @throws ClientError `invalid-input` for one that is not listed, the only one, and the one that is here */
@@ -50,13 +53,10 @@ export function devicesWithout(
     throw new ClientError('invalid-input', `'${name}' has no such device.`)
   }
   if (before.length === 1) {
-    const sentence = `This is the only device of '${name}'. Add another one first.`
-    throw new ClientError('invalid-input', sentence)
+    throw new ClientError('invalid-input', { code: 'only-device', name })
   }
   if (gone.isHere) {
-    const sentence =
-      'You cannot remove the device that you are using. Remove it from another device.'
-    throw new ClientError('invalid-input', sentence)
+    throw new ClientError('invalid-input', { code: 'device-in-use' })
   }
   return before.filter((one) => one !== gone).map((one) => one.key)
 }

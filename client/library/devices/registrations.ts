@@ -20,12 +20,9 @@ export function heldIn(found: LookupResult): Registration {
   if (found.status === 'held') return found.certificate.registration
   const { name } = found
   if (found.status === 'pending') {
-    throw new ClientError(
-      'pending',
-      `'${name}' is being registered right now. Try again in a moment.`,
-    )
+    throw new ClientError('pending', { code: 'name-being-registered', name })
   }
-  throw new ClientError('unknown-name', `'${name}' is not registered.`)
+  throw new ClientError('unknown-name', { code: 'name-not-registered', name })
 }
 
 /** @throws ClientError `not-owner` besides */

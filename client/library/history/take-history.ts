@@ -55,10 +55,7 @@ async function fetchFile(work: TransferWork, file: AttachedFile): Promise<Uint8A
   const { parts, signal } = work
   const { clock, name, homesOf } = parts
   if (file.size > fileSizeMax || file.pieces !== countPieces(file.size)) {
-    throw new ClientError(
-      'refused',
-      'The other device runs a newer version of Rookery. Update this one.',
-    )
+    throw new ClientError('refused', { code: 'other-device-newer' })
   }
   const taker = new PieceTaker({
     clock,

@@ -114,7 +114,7 @@ export async function ownRegistration(
 ): Promise<Registration> {
   const found = await lookup(context, name, deadline)
   if (found.status === 'held') return found.certificate.registration
-  throw new ClientError('unknown-name', `'${name}' is not registered.`)
+  throw new ClientError('unknown-name', { code: 'name-not-registered', name })
 }
 
 /** Runs a check of proto on what a user has given. @throws ClientError `invalid-input` */

@@ -69,7 +69,7 @@ function expectDisplayName(
   const others = chats.filter(isKnown).map(({ key }) => key.slice(1))
   const alike = alikeAmong(others, text)
   if (alike === undefined) return text
-  throw new ClientError('invalid-input', `This name looks like that of your contact '${alike}'.`)
+  throw new ClientError('invalid-input', { code: 'display-name-like-contact', name: alike })
 }
 
 const sentences = {

@@ -4,16 +4,18 @@ import { ClientError } from '../../core/errors.js'
 
 /** @throws ClientError `invalid-input` for nothing, too much, and half an emoji */
 export function expectSendable(text: string): void {
-  if (text === '') throw new ClientError('invalid-input', 'The message is empty.')
+  if (text === '') throw new ClientError('invalid-input', { code: 'message-empty' })
   const half = halfCharacterIn(text)
   if (half !== undefined) throw new ClientError('invalid-input', `This text has ${half}.`)
   // In UTF-16 units, as `String.length` counts.
   if (text.length <= textLengthMax) return
   const characters = [...text].length
-  const counted = characters === text.length ? '' : ` (emoji count twice: ${shown(text.length)})`
+  const sizes = { characters: shown(characters), limit: shown(textLengthMax) }
   throw new ClientError(
     'invalid-input',
-    `The message is too long: ${shown(characters)} characters${counted}, the limit is ${shown(textLengthMax)}. Send it in parts.`,
+    characters === text.length
+      ? { code: 'message-too-long', ...sizes }
+      : { code: 'message-too-long-with-emoji', ...sizes, units: shown(text.length) },
   )
 }
 

@@ -3,7 +3,7 @@
  * minutes. It is kept until then, among the letters that are known.
  */
 
-import { undeliveredReasons } from '../mail/undelivered-reasons.js'
+import { describeReason } from '../../../proto/reasons.js'
 import type { Delivery } from '../store/message-store.js'
 import { seenShelf, type Transaction } from '../store/transactions.js'
 
@@ -43,6 +43,6 @@ export function deliveryBy(answer: Answer, name: string): Delivery {
     case 'held':
       return { state: 'held', reason: `'${name}' has not accepted your message request yet.` }
     case 'refused':
-      return { state: 'failed', reason: undeliveredReasons['not-shown'](name) }
+      return { state: 'failed', reason: describeReason({ code: 'recipient-cannot-show', name }) }
   }
 }

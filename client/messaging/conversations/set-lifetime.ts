@@ -47,8 +47,7 @@ export async function setLifetime(
       throw new ClientError('unknown-name', 'Conversation not found.')
     }
     if (row.standing !== 'open') {
-      const sentence = 'You are not in this conversation, or have not accepted it.'
-      throw new ClientError('refused', sentence)
+      throw new ClientError('refused', { code: 'not-in-conversation' })
     }
     const group = writingGroup(transaction, row)
     if (group) expectAllowed(group, parts.name, 'timer', 'set how long messages stay')

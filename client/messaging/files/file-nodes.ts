@@ -89,14 +89,14 @@ export class FileNodes {
     if (nodes.length === 0) {
       throw new ClientError('no-mailbox', `'${owner}' has no home node and cannot receive files.`)
     }
-    throw new ClientError('refused', `The home nodes of '${owner}' do not support files yet.`)
+    throw new ClientError('refused', { code: 'files-unsupported', name: owner })
   }
 
   /** Opens a lane for one transfer, once fewer than `transfersMax` lanes are open in that direction. */
   async openLane(direction: 'up' | 'down', signal: AbortSignal): Promise<FreshClient> {
     const { context, clock } = this.#parts
     if (context === undefined) {
-      throw new ClientError('refused', 'You are offline, and this file is not downloaded yet.')
+      throw new ClientError('refused', { code: 'file-not-downloaded' })
     }
     const giveBack = await this.#places[direction](signal)
     try {

@@ -4,8 +4,11 @@ import { fileSizeMax } from './sealed-pieces.js'
 /** @throws ClientError `invalid-input` if a file of this many bytes is too large to send */
 export function expectSize(size: number): void {
   if (size <= fileSizeMax) return
-  const sentence = `This file is too large: ${megabytes(size)} MB, the limit is ${megabytes(fileSizeMax)} MB.`
-  throw new ClientError('invalid-input', sentence)
+  throw new ClientError('invalid-input', {
+    code: 'file-too-large',
+    megabytes: megabytes(size),
+    limit: megabytes(fileSizeMax),
+  })
 }
 
 function megabytes(bytes: number): string {

@@ -165,10 +165,7 @@ export class FileTransfers {
     const message = await this.#expectFile(key)
     const row = this.#kept.get(key)
     if (row === undefined || message.direction === 'in') {
-      throw new ClientError(
-        'refused',
-        'This file is no longer on this device. Send it in a new message.',
-      )
+      throw new ClientError('refused', { code: 'file-not-on-device' })
     }
     await this.#kept.put({ ...row, keptAtMs: this.#parts.clock.nowMs(), isLeaving: true })
     await this.#parts.messenger.noteUpload(key, { state: 'waiting' })
@@ -304,8 +301,5 @@ export class FileTransfers {
 /** What others say of a file may be anything. @throws ClientError `refused` */
 function expectReadable({ size, pieces }: AttachedFile): void {
   if (size >= 0 && size <= fileSizeMax && pieces === countPieces(size)) return
-  throw new ClientError(
-    'refused',
-    'This file was sent with a newer version of Rookery. Update Rookery to open it.',
-  )
+  throw new ClientError('refused', { code: 'file-needs-newer-version' })
 }

@@ -119,7 +119,7 @@ export class FileUploader {
   async #expectPiece(key: string, number: number): Promise<Uint8Array> {
     const piece = await this.#kept.piece(key, number)
     if (piece !== undefined) return piece
-    throw new ClientError('refused', 'This file is no longer available.')
+    throw new ClientError('refused', { code: 'file-gone' })
   }
 }
 

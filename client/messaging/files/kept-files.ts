@@ -131,8 +131,12 @@ export class KeptFiles {
       await this.#memory.commit(changes)
     } catch (cause) {
       if (!(cause instanceof NothingSavedError)) throw cause
-      const sentence = `Not enough free space for this file: ${cause.message}`
-      throw new ClientError('memory', sentence, {}, { cause })
+      throw new ClientError(
+        'memory',
+        { code: 'file-no-space', detail: cause.message },
+        {},
+        { cause },
+      )
     }
   }
 

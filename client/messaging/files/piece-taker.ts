@@ -162,8 +162,9 @@ export class PieceTaker {
     this.#lastMs ??= nowMs
     const leftMs = this.#lastMs + patienceMs - nowMs
     if (leftMs <= 0) {
-      const sentence = cause instanceof Error ? cause.message : 'The file could not be downloaded.'
-      throw new ClientError('timeout', sentence, {}, { cause })
+      const reason =
+        cause instanceof Error ? cause.message : ({ code: 'file-download-failed' } as const)
+      throw new ClientError('timeout', reason, {}, { cause })
     }
     const pauseMs = Math.min(downloadRetryMs.max, downloadRetryMs.first * 2 ** attempt)
     await pause(Math.min(pauseMs, leftMs), this.#parts)
@@ -171,6 +172,5 @@ export class PieceTaker {
 }
 
 function notThere(): ClientError {
-  const sentence = 'The file is not available: it has expired, or the sender is still uploading it.'
-  return new ClientError('pending', sentence)
+  return new ClientError('pending', { code: 'file-not-available' })
 }

@@ -124,7 +124,7 @@ export async function removeMember(
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
     expectAllowed(group, parts.name, 'manage', 'remove members')
     if (!namesOf(group).includes(name) && !isAwaited(group, name)) {
-      throw new ClientError('unknown-name', `'${name}' is not in this group.`)
+      throw new ClientError('unknown-name', { code: 'name-not-in-group', name })
     }
     await removeName(parts, transaction, group, name)
   })
@@ -237,7 +237,7 @@ export async function recreate(
     const before = transaction.find('conversations', key)
     const current = transaction.find('groups', old.key)
     if (before === undefined || current === undefined) {
-      throw new ClientError('refused', 'The conversation has changed in the meantime. Try again.')
+      throw new ClientError('refused', { code: 'conversation-changed' })
     }
     if (row.kind === 'pair') {
       transaction.put('groups', { ...current, isSuperseded: true })

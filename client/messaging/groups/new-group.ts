@@ -47,7 +47,10 @@ export async function gatherPackages(
   const own = await parts.nameCache.ask(parts.name, deadline)
   if (own.devices.length > 1) gathered.push(...(await packagesOf(parts, own, deadline)).addable)
   if (gathered.length < groupDevicesMax) return gathered
-  throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
+  throw new ClientError('invalid-input', {
+    code: 'group-too-large',
+    limit: String(groupDevicesMax),
+  })
 }
 
 /**

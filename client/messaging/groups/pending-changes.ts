@@ -39,7 +39,7 @@ export function putChange(
     transaction.list('wishes').filter((change) => change.group === group).length >=
     changesOfGroupMax
   ) {
-    throw new ClientError('refused', 'Too many changes of this group are waiting. Try again later.')
+    throw new ClientError('refused', { code: 'too-many-group-changes' })
   }
   transaction.put('wishes', {
     key,

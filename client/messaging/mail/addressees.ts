@@ -7,7 +7,6 @@ import type { Clock } from '../../core/ports.js'
 import { SharedWork } from '../../core/requests/shared-work.js'
 import type { Deadline } from '../../core/waiting.js'
 import type { Addressee, Mail, RememberedName } from './mail.js'
-import { undeliveredReasons } from './undelivered-reasons.js'
 
 /** A conversation does not look its partner up at every message; a new device waits no longer than this. */
 const keptMs = 5 * 60_000
@@ -73,7 +72,7 @@ export function createAddressees(context: Context): Addressees {
     }
     if (found.status !== 'held') {
       names.keepUnheld(name)
-      throw new ClientError('unknown-name', undeliveredReasons['not-registered'](name))
+      throw new ClientError('unknown-name', { code: 'name-not-registered', name })
     }
     const { registration } = found.certificate
     const { sequence, issuedAtMs, ownerKey, homeNodes } = registration

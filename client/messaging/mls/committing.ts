@@ -1,4 +1,5 @@
 /** Changes of a group: who is in it, and fresh keys. */
+
 import type { ClientState, CreateCommitResult, KeyPackage, Proposal } from 'ts-mls'
 import { createCommit } from 'ts-mls/createCommit.js'
 import { encodeMlsMessage } from 'ts-mls/message.js'
@@ -6,6 +7,7 @@ import { consumeRatchet } from 'ts-mls/secretTree.js'
 import { leafToNodeIndex, toLeafIndex } from 'ts-mls/treemath.js'
 import { RefusedError, refusedBy } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
+import { describeReason } from '../../../proto/reasons.js'
 import { expectAddable } from './additions.js'
 import { encodeCommitData } from './commit-data.js'
 import { CertificationUnknown, type Engine } from './engine.js'
@@ -88,7 +90,10 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
   }
   const { newState, welcome } = result
   if (leavesOf(newState.ratchetTree) > groupDevicesMax) {
-    throw new RefusedError('oversized', `A group can have at most ${groupDevicesMax} devices.`)
+    throw new RefusedError(
+      'oversized',
+      describeReason({ code: 'group-too-large', limit: String(groupDevicesMax) }),
+    )
   }
   expectStillSound(state.ratchetTree, newState.ratchetTree)
   // A copy of its own, so that either can be forgotten while the other lives.

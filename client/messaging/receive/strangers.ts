@@ -275,8 +275,5 @@ function setBlocked(
 /** @throws ClientError `refused` */
 export function expectNotBlocked(reading: Reading, name: string): void {
   if (!reading.find('contacts', name)?.isBlocked) return
-  throw new ClientError(
-    'refused',
-    `You have blocked '${name}'. Unblock this contact to send a message.`,
-  )
+  throw new ClientError('refused', { code: 'contact-blocked', name })
 }

@@ -27,7 +27,7 @@ async function expectSaid(transaction: Transaction, key: string): Promise<Histor
   }
   const conversation = transaction.find('conversations', row.conversation)
   if (conversation?.standing !== 'open') {
-    throw new ClientError('refused', 'You are not in this conversation, or have not accepted it.')
+    throw new ClientError('refused', { code: 'not-in-conversation' })
   }
   return row
 }
@@ -74,7 +74,7 @@ async function expectOwnText(
 ): Promise<HistoryRow> {
   const row = await expectSaid(transaction, key)
   if (row.sender === name) return row
-  throw new ClientError('refused', 'You can only edit your own messages.')
+  throw new ClientError('refused', { code: 'edit-not-own' })
 }
 
 /** Those who were to get a text, and are still there. */
@@ -117,7 +117,7 @@ export function deleteForAll(parts: MessengerParts, key: string): Promise<Histor
     const isOwn = writer === parts.name
     const group = writingGroup(transaction, transaction.find('conversations', conversation))
     if (!isOwn && !isAdmin(group, parts.name)) {
-      throw new ClientError('refused', 'You can only delete your own messages.')
+      throw new ClientError('refused', { code: 'delete-not-own' })
     }
     const names = isOwn
       ? readersOf(parts, transaction, row)

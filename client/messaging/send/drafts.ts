@@ -3,10 +3,10 @@
  * wait to leave. A draft is small, a letter for each of a hundred people is not.
  */
 
+import { describeReason } from '../../../proto/reasons.js'
 import { tellProfile } from '../contacts/tell-profile.js'
 import { putDelivery } from '../conversations/history.js'
 import { namesOf, writingGroup } from '../groups/group-states.js'
-import { undeliveredReasons } from '../mail/undelivered-reasons.js'
 import { draftsAtOnceMax, lettersOfGroupMax } from '../runtime/limits.js'
 import type { MessengerParts } from '../runtime/messenger-parts.js'
 import type { DraftRow, GroupRow, HistoryRow } from '../store/message-store.js'
@@ -105,7 +105,7 @@ export async function runGroupDrafts(parts: MessengerParts, conversation: string
   await parts.transactions.step(async (transaction) => {
     const isOpen = transaction.find('conversations', conversation)?.standing === 'open'
     if (isOpen && (await queueDrafts(parts, transaction, conversation))) return
-    const reason = undeliveredReasons['own-leave']()
+    const reason = describeReason({ code: 'own-leave' })
     for (const draft of draftsOf(transaction, conversation)) {
       transaction.remove('drafts', draft.key)
       const row = await transaction.get('history', draft.key)

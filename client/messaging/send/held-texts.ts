@@ -3,6 +3,7 @@
  * them, or shows otherwise that it holds nothing back any more.
  */
 
+import { describeReason } from '../../../proto/reasons.js'
 import { deliveryBy } from '../conversations/early-answers.js'
 import { putDelivery, rowsOf } from '../conversations/history.js'
 import { answeringGroup } from '../groups/group-states.js'
@@ -101,7 +102,7 @@ async function resendHeld(
     const rest = heldBy.filter((one) => one !== name)
     transaction.put('conversations', rest.length > 0 ? { ...others, heldBy: rest } : others)
   }
-  const reason = `'${name}' accepts your messages now. Sending it again.`
+  const reason = describeReason({ code: 'recipient-accepts-now', name })
   for (const { key, place = 0 } of all) {
     const isOnItsWay =
       isLeaving(transaction, key, name) ||

@@ -2,7 +2,9 @@
  * Invitations to groups, after they have left. Home nodes keep a Welcome for 14 days. If nobody fetched it, the device is taken
  * out and comes in again by one commit, with a fresh key package: whoever is back after months is in the group by himself.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { describeReason } from '../../../proto/reasons.js'
 import { isChanged } from '../contacts/contacts.js'
 import { hasKey, leavesOf, openGroup } from '../groups/group-states.js'
 import { livingGroups, othersBefore, putChange } from '../groups/pending-changes.js'
@@ -58,8 +60,8 @@ export async function takeBack(
     if (isUnread) await settleUnread(transaction, letter)
   }
   const sentence = may(group, parts.name, 'manage')
-    ? `'${name}' could not be added: the invitation expired. You can invite '${name}' again.`
-    : `'${name}' could not be added: the invitation expired. An admin can remove '${name}' and invite them again.`
+    ? describeReason({ code: 'group-invitation-expired', name })
+    : describeReason({ code: 'group-invitation-expired-needs-admin', name })
   transaction.tell({
     kind: 'warning',
     code: 'not-changed',

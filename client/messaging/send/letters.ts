@@ -30,8 +30,12 @@ export async function sealLetter(
     return { messageId: letterId(parts, recipient, receiptKey), receiptKey, envelope }
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
-    const sentence = `The message to '${recipient}' is too large.`
-    throw new ClientError('invalid-input', sentence, {}, { cause })
+    throw new ClientError(
+      'invalid-input',
+      { code: 'envelope-too-large', name: recipient },
+      {},
+      { cause },
+    )
   }
 }
 

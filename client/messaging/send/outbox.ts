@@ -3,12 +3,12 @@
  * next. Texts are watched until their recipient's own program says what became of them, or a node says that nobody
  * fetched them; `repeats.ts` has what happens when neither comes.
  */
+import { describeReason } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { expectTrusted } from '../contacts/contacts.js'
 import { beginEnding } from '../conversations/endings.js'
 import { putDelivery } from '../conversations/history.js'
 import type { Posted } from '../mail/mail.js'
-import { undeliveredReasons } from '../mail/undelivered-reasons.js'
 import { timesAgainMax } from '../runtime/limits.js'
 import {
   callDeadline,
@@ -298,7 +298,7 @@ async function takeExpired(
 ): Promise<void> {
   // Before its time: the devices that it waited for are no longer those of the name.
   if (!isExpiring(parts, row) && isToResend(row)) return resend(parts, transaction, row)
-  const reason = undeliveredReasons.away(row.recipient)
+  const reason = describeReason({ code: 'recipient-away', name: row.recipient })
   await putEnd(parts, transaction, row, { state: 'expired', reason })
   await giveUp(parts, transaction, row)
 }
@@ -310,7 +310,7 @@ async function takeFetched(
   row: OutboxRow,
 ): Promise<void> {
   if (row.text === undefined) return transaction.remove('outbox', row.key)
-  const reason = `Confirmed by the home node of '${row.recipient}', not yet by '${row.recipient}'.`
+  const reason = describeReason({ code: 'node-confirmed-recipient-pending', name: row.recipient })
   const members = transaction.find('groups', row.group)?.members
   const text = await transaction.get('history', row.text)
   const isOfGroup = text !== undefined && !text.conversation.startsWith('@')
@@ -338,7 +338,7 @@ async function settleAfterLeaving(
     state: isHere ? 'delivered' : 'stored',
     reason: isHere
       ? `Confirmed by the home node of '${recipient}'.`
-      : `'${recipient}' received it, but cannot confirm it: you are no longer in the group.`,
+      : describeReason({ code: 'received-after-own-leave', name: recipient }),
   })
 }
 

@@ -1,5 +1,6 @@
 /** What we say: encrypted for a group, written into the history, and put into the outbox, in one step. */
 
+import { describeReason } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
 import { isReacting, reactingNames } from '../contacts/reacting-devices.js'
 import { type Content, encodeContent, type TextContent } from '../content/content.js'
@@ -21,7 +22,6 @@ import { isRemoved } from '../groups/membership.js'
 import { putChange } from '../groups/pending-changes.js'
 import { repeatOwnUpdates } from '../groups/resync/missed-updates.js'
 import { keepSetting } from '../groups/sent-settings.js'
-import { undeliveredReasons } from '../mail/undelivered-reasons.js'
 import type { Group } from '../mls/group.js'
 import { encrypt } from '../mls/messages.js'
 import { takesWholeTexts } from '../mls/versions.js'
@@ -97,7 +97,7 @@ async function withoutRemoved(
   const removed = includesRemoved ? [] : names.filter((name) => isRemoved(current, name))
   if (text !== undefined) {
     for (const name of removed) {
-      const reason = undeliveredReasons.left(name)
+      const reason = describeReason({ code: 'recipient-left', name })
       await putDelivery(transaction, text, name, { state: 'failed', reason })
     }
   }
@@ -205,9 +205,9 @@ export function expectWriting(transaction: Transaction, conversation: Conversati
   // Any member can say so of a group that nobody is in: then this one goes on.
   const { successor } = conversation
   if (successor !== undefined && transaction.find('conversations', successor) !== undefined) {
-    throw new ClientError('refused', 'This group was replaced by another one.')
+    throw new ClientError('refused', { code: 'group-replaced' })
   }
   const group = writingGroup(transaction, conversation)
   if (conversation.standing === 'open' && group !== undefined) return group
-  throw new ClientError('refused', 'You are not in this group.')
+  throw new ClientError('refused', { code: 'not-in-group' })
 }

@@ -4,11 +4,11 @@
  * not understand us any more, that happens in a pair made anew.
  */
 
+import { describeReason } from '../../../proto/reasons.js'
 import type { Reporter } from '../conversations/delivery-states.js'
 import { putDelivery } from '../conversations/history.js'
 import { hasKey, leavesOf, openGroup, writingGroup } from '../groups/group-states.js'
 import { activeNames } from '../groups/membership.js'
-import { undeliveredReasons } from '../mail/undelivered-reasons.js'
 import type { Member } from '../mls/group.js'
 import { knowsTextStates } from '../mls/versions.js'
 import { timesAgainMax } from '../runtime/limits.js'
@@ -37,7 +37,7 @@ export async function resend(
   if (text === undefined || conversation === undefined) return
   if (conversation.standing !== 'open') {
     if (conversation.kind === 'pair') return
-    const reason = undeliveredReasons['own-leave-unconfirmed'](row.recipient)
+    const reason = describeReason({ code: 'unconfirmed-after-own-leave', name: row.recipient })
     const unsure = { state: 'stored', reason } as const
     // Its home node has said that it was fetched. Whoever had not come into the group by then could not read it.
     const reporter = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
@@ -54,7 +54,7 @@ export async function resend(
   const isMember = activeNames(group).includes(row.recipient)
   if (isMember) return queueText(parts, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return settleUnread(transaction, row)
-  const reason = undeliveredReasons.left(row.recipient)
+  const reason = describeReason({ code: 'recipient-left', name: row.recipient })
   await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
 }
 
@@ -91,7 +91,7 @@ export async function putEnd(
   if (!((await wasFetched(transaction, row)) && (await isAnswering(parts, transaction, row)))) {
     return putDelivery(transaction, text, recipient, delivery)
   }
-  const reason = undeliveredReasons['received-unconfirmed'](recipient)
+  const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
   await putDelivery(transaction, text, recipient, { state: 'expired', reason }, 'recipient')
 }
 
@@ -100,7 +100,7 @@ export function putUnconfirmed(
   transaction: Transaction,
   { text = '', recipient }: OutboxRow,
 ): Promise<void> {
-  const reason = undeliveredReasons['not-confirmed-yet'](recipient)
+  const reason = describeReason({ code: 'received-not-yet-confirmed', name: recipient })
   return putDelivery(transaction, text, recipient, { state: 'stored', reason }, 'recipient')
 }
 
@@ -116,18 +116,18 @@ export async function settleUnconfirmed(
   const tell = (delivery: Delivery, reporter?: Reporter) =>
     putDelivery(transaction, text, recipient, delivery, reporter)
   if (stage !== 'fetched') {
-    const reason = undeliveredReasons.unconfirmed(recipient)
+    const reason = describeReason({ code: 'recipient-unconfirmed', name: recipient })
     return putEnd(parts, transaction, row, { state: 'expired', reason })
   }
   if (await isAnswering(parts, transaction, row)) {
-    const reason = undeliveredReasons['received-unconfirmed'](recipient)
+    const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
     await tell({ state: 'expired', reason }, 'recipient')
     const group = transaction.find('groups', row.group)
     const isInVain = group?.conversation === pairKey(recipient) && !group.isConfirmed
     // Perhaps nobody there knows this pair: the next text makes another one.
     return isInVain && !group.isSuperseded ? beginAnew(parts, transaction, group) : undefined
   }
-  const reason = `Confirmed by the home node of '${recipient}', but never by '${recipient}'.`
+  const reason = describeReason({ code: 'node-confirmed-recipient-never', name: recipient })
   return tell({ state: 'delivered', reason })
 }
 
@@ -152,7 +152,7 @@ export async function settleUnread(transaction: Transaction, row: OutboxRow): Pr
   transaction.remove('outbox', row.key)
   if (row.text === undefined) return
   const { recipient } = row
-  const reason = undeliveredReasons['left-unread'](recipient)
+  const reason = describeReason({ code: 'recipient-left-unread', name: recipient })
   await putDelivery(transaction, row.text, recipient, { state: 'failed', reason }, 'recipient')
 }
 
@@ -189,7 +189,7 @@ export async function resendToReturned(
       transaction.put('outbox', { ...row, dueAtMs: parts.clock.nowMs() })
     } else if (row.stage === 'taken' && isOld) {
       transaction.remove('outbox', row.key)
-      const reason = undeliveredReasons.away(row.recipient)
+      const reason = describeReason({ code: 'recipient-away', name: row.recipient })
       await putEnd(parts, transaction, row, { state: 'expired', reason })
     } else if (!isOld) {
       const { recipient, timesAgain } = row

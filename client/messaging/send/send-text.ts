@@ -40,10 +40,7 @@ async function putOwnText(
   { text, replyTo, file, upload, id = parts.random(messageIdBytes) }: Written,
 ): Promise<HistoryRow> {
   if (countUnsent(transaction) >= unsentMax) {
-    throw new ClientError(
-      'refused',
-      `There are already ${unsentMax} unsent messages. Wait until some are sent.`,
-    )
+    throw new ClientError('refused', { code: 'too-many-unsent', limit: String(unsentMax) })
   }
   const waiting: Delivery = { state: 'waiting' }
   return putText(parts, transaction, {
@@ -130,7 +127,7 @@ export async function retryText(parts: MessengerParts, key: string): Promise<voi
     }
     const conversation = transaction.find('conversations', row.conversation)
     if (conversation === undefined)
-      throw new ClientError('refused', 'The conversation was deleted.')
+      throw new ClientError('refused', { code: 'conversation-deleted' })
     for (const name of lost) {
       await putDelivery(transaction, row.key, name, { state: 'waiting' }, 'user')
     }
@@ -141,8 +138,7 @@ export async function retryText(parts: MessengerParts, key: string): Promise<voi
     const group = expectWriting(transaction, conversation)
     const members = activeNames(group)
     const names = lost.filter((name) => members.includes(name))
-    if (names.length === 0)
-      throw new ClientError('refused', 'The people who did not get it have left.')
+    if (names.length === 0) throw new ClientError('refused', { code: 'recipients-left' })
     expectTrusted(transaction, names)
     await queueText(parts, transaction, group, row, names)
   })

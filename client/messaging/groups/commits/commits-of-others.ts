@@ -1,5 +1,6 @@
 /** Commits of others: taken as they come, or shown by the sequencer in place of ours. */
 
+import { describeReason } from '../../../../proto/reasons.js'
 import { pinContact } from '../../contacts/contacts.js'
 import { putNote } from '../../conversations/history.js'
 import { tellLifetime } from '../../conversations/set-lifetime.js'
@@ -196,7 +197,7 @@ export async function takeConflict(
     if (change.group !== pending.key) continue
     const attempts = change.attempts + 1
     if (attempts >= commitTriesMax) {
-      const sentence = 'Other members changed the group at the same time. Try again.'
+      const sentence = describeReason({ code: 'concurrent-group-change' })
       giveUpChange(parts, transaction, change, sentence)
     } else transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, 0) })
   }

@@ -205,7 +205,10 @@ async function putPending(
     throw new ClientError('invalid-input', 'The group would have no admin.')
   }
   if (staying.length + added.length > groupDevicesMax) {
-    throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
+    throw new ClientError('invalid-input', {
+      code: 'group-too-large',
+      limit: String(groupDevicesMax),
+    })
   }
   const unlisted = remove
     .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))

@@ -67,7 +67,10 @@ export async function gatherSuccessorMembers(
   if (members.length === 0 && failures.length > 0) throw failures[0]
   members.push(...(await gatherPackages(parts, [], callDeadline(parts))))
   if (members.length < groupDevicesMax) return { members, absent }
-  throw new ClientError('invalid-input', `A group can have at most ${groupDevicesMax} devices.`)
+  throw new ClientError('invalid-input', {
+    code: 'group-too-large',
+    limit: String(groupDevicesMax),
+  })
 }
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */

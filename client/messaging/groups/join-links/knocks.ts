@@ -356,7 +356,7 @@ export async function turnAway(parts: MessengerParts, key: string, name: string)
 function expectKnock(transaction: Transaction, key: string, name: string): WithDoor {
   const { row, knock } = knockOf(transaction, key, name)
   if (row !== undefined && knock !== undefined) return row
-  throw new ClientError('unknown-name', `There is no request from '${name}' to join this group.`)
+  throw new ClientError('unknown-name', { code: 'no-join-request', name })
 }
 
 /** Names have come into a group, or are out of it. */

@@ -39,7 +39,7 @@ export function may(group: Pick<GroupRow, 'roles'>, name: string, action: Action
 /** @param what completes the sentence "Only admins of this group can …" @throws ClientError `refused` */
 export function expectAllowed(group: GroupRow, name: string, action: Action, what: string): void {
   if (!may(group, name, action)) {
-    throw new ClientError('refused', `Only admins of this group can ${what}.`)
+    throw new ClientError('refused', { code: 'admins-only', action: what })
   }
 }
 

@@ -1,4 +1,5 @@
 /** Our own changes of roles, and the limits that roles put on our other changes. Both end in commits (`../commits/own-commits.ts`). */
+import { describeReason } from '../../../../proto/reasons.js'
 import { ClientError } from '../../../core/errors.js'
 import { expectTrusted } from '../../contacts/contacts.js'
 import {
@@ -70,10 +71,7 @@ export async function changeRoles(
     const group = expectWriting(transaction, expectGroup(transaction, key))
     expectAllowed(group, parts.name, 'manage', 'change roles')
     if (group.roles === undefined && group.creator !== parts.name) {
-      throw new ClientError(
-        'refused',
-        `Only '${group.creator}', who created this group, can turn admins on.`,
-      )
+      throw new ClientError('refused', { code: 'creator-only', name: group.creator })
     }
     expectValid(group, { promote, demote, allow, restrict })
     expectTrusted(transaction, promote)
@@ -81,10 +79,7 @@ export async function changeRoles(
     const newAdmins = group.roles === undefined ? [parts.name, ...promote] : promote
     for (const { name, deviceKey } of group.members) {
       if (!newAdmins.includes(name) || parts.nameCache.isListed(name, deviceKey)) continue
-      throw new ClientError(
-        'refused',
-        `A device of '${name}' is being removed. Try again in a few minutes.`,
-      )
+      throw new ClientError('refused', { code: 'device-being-removed', name })
     }
     const wanted = Object.entries({ promote: newAdmins, demote, allow, restrict }).flatMap(
       ([want, names]) => names.map((name) => ({ want: want as keyof typeof opposites, name })),
@@ -95,10 +90,7 @@ export async function changeRoles(
     }
     const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
     if (settingsAfter(group, parts.name, waiting).admins.length === 0) {
-      throw new ClientError(
-        'refused',
-        'A group needs at least one admin. Appoint another one first.',
-      )
+      throw new ClientError('refused', { code: 'last-admin' })
     }
   })
 }
@@ -107,7 +99,7 @@ function expectValid(group: GroupRow, change: Record<keyof RoleChange, readonly 
   const { promote, demote, allow, restrict } = change
   const stranger = [...promote, ...demote].find((name) => !namesOf(group).includes(name))
   if (stranger !== undefined) {
-    throw new ClientError('unknown-name', `'${stranger}' is not in this group.`)
+    throw new ClientError('unknown-name', { code: 'name-not-in-group', name: stranger })
   }
   const unknown = [...allow, ...restrict].find(
     (one) => !memberRights.some((right) => right === one),
@@ -171,7 +163,12 @@ export function keepAllowed(
   const allowed = changes.filter((change) => isAllowed(parts, transaction, group, change))
   for (const change of changes.filter((one) => !allowed.includes(one))) {
     if (isByUser(group, parts.name, change)) {
-      giveUpChange(parts, transaction, change, 'Only admins of this group can do that.')
+      giveUpChange(
+        parts,
+        transaction,
+        change,
+        describeReason({ code: 'admins-only', action: 'do that' }),
+      )
     } else transaction.remove('wishes', change.key)
   }
   // A successor's commit may change nothing else.

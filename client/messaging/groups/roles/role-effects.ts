@@ -1,5 +1,6 @@
 /** Handles accepted and refused commits in a group with admins: adds notes, and queues the changes that an admin must make. */
 
+import { describeReason } from '../../../../proto/reasons.js'
 import { putNote } from '../../conversations/history.js'
 import type { Member } from '../../mls/group.js'
 import type { Commit } from '../../mls/messages.js'
@@ -69,7 +70,7 @@ export function noteRefusedCommit(
   { committer, summary }: Commit,
 ): void {
   const { conversation, olderDevices = [] } = group
-  const sentence = `'${committer.name}' tried a change of this group that only admins can make. It was ignored.`
+  const sentence = describeReason({ code: 'change-needs-admin', name: committer.name })
   transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
   const unaware = [...olderDevices, ...(summary.claim === undefined ? [committer.deviceKey] : [])]
   if (unaware.length === 0 || !isAdmin(group, parts.name)) return

@@ -1,13 +1,9 @@
 import type { NameFault, NameGrammar } from '../../../../proto/names/names.js'
+import { describeReason, type Reason, type ReasonTranslations } from '../../../library/browser.js'
 import type { WordsFault } from '../../../library/devices/owner-words.js'
 import type { HistoryTrouble } from '../../../messaging/events.js'
-import {
-  type UndeliveredReason,
-  undeliveredReasons,
-} from '../../../messaging/mail/undelivered-reasons.js'
 import type { KeyChange } from '../../../messaging/store/message-store.js'
 import type { Reminder } from '../account/safe-keeping.js'
-import type { Sentences } from './library-sentences.js'
 
 /** A name, or undefined for the reader. */
 export type Who = string | undefined
@@ -15,9 +11,13 @@ export type Who = string | undefined
 const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
 
 /** Names have no quotes on this page. */
-const undelivered = Object.entries(undeliveredReasons).map(([code, say]) => {
-  return [code, (name: string) => say(name).replace(`'${name}'`, name)]
-})
+const withoutQuotes = (reason: Reason & { readonly name: string }) =>
+  describeReason(reason).replace(`'${reason.name}'`, reason.name)
+
+const invitationUsed = () => 'This invitation was already used. Ask for a new one.'
+const invitationInvalid = () => 'This invitation is not valid, or was cancelled. Ask for a new one.'
+const cannotInvite = () =>
+  'You cannot invite anyone right now. Ask the people who run your community.'
 
 /**
  * What the page says. `german.ts` has the same in German: a further language is one more such file, and a line in `words.ts`.
@@ -290,10 +290,8 @@ export const english = {
     expired: 'Delivery not confirmed',
     failed: 'Failed',
   },
-  /** Behind some of them: why. */
-  undelivered: Object.fromEntries(undelivered) as Readonly<
-    Record<UndeliveredReason, (name: string) => string>
-  >,
+  /** Follows the state of a delivery. The other explanations are in `reasons`. */
+  recipientNotRegistered: (name: string) => withoutQuotes({ code: 'name-not-registered', name }),
   deliveredTo: (arrived: number, all: number) => `Delivered to ${arrived} of ${all}`,
   /** Of states that depend on somebody. */
   heldBy: (name: string) => `${name} has not accepted your message request yet`,
@@ -658,34 +656,33 @@ export const english = {
     'no-quorum': 'Too few nodes answered. Try again later.',
     clock: 'Check the date and time of this device. They may be wrong.',
   } as Readonly<Record<string, string>>,
-  /** For a reason that neither `problems` nor `sentences` has. */
+  /** For a reason that neither `problems` nor `reasons` has. */
   otherProblem: (_code: string, reason: string) => reason,
-  /** Reasons of the library that the page says in other words. */
-  sentences: {
-    'This invitation was already used. Each works for one name. Ask for another one.':
-      'This invitation was already used. Ask for a new one.',
-    'This invitation was tried with too many names. Ask for another one.':
-      'This invitation was already used. Ask for a new one.',
-    'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.':
-      'This invitation is being used right now. If that was you, continue on the device where you started, or try again tomorrow.',
-    'This invitation is not valid. Ask the person who gave it to you for another one.':
-      'This invitation is not valid, or was cancelled. Ask for a new one.',
-    'This invitation was cancelled.':
-      'This invitation is not valid, or was cancelled. Ask for a new one.',
-    'Your invitation is only valid at node {}, which cannot be reached right now. Try again later.':
+  /** The page's wording of the library's reasons. An entry here takes precedence over `problems`. */
+  reasons: {
+    'invitation-used': invitationUsed,
+    'invitation-tried-too-often': invitationUsed,
+    'invitation-in-use': describeReason,
+    'invitation-invalid': invitationInvalid,
+    'invitation-cancelled': invitationInvalid,
+    'invitation-node-unreachable': () =>
       'The node that made this invitation is not responding. Try again later.',
-    'This invitation is from a node that does not belong to this federation. Ask for another one.':
-      'This invitation is for another community.',
-    'You can invite friends when your name is 30 days old.':
-      'You can invite friends when your name is 30 days old.',
-    'This node is not a member.':
-      'You cannot invite anyone right now. Ask the people who run your community.',
-    'Nobody needs an invitation here. Registration is open.':
-      'You cannot invite anyone right now. Ask the people who run your community.',
-    'This name can create {} this month.':
-      'You cannot invite anyone right now. Ask the people who run your community.',
-    "'{}' is not registered.": 'No one has the name $1.',
-  } as Sentences,
+    'invitation-of-other-federation': () => 'This invitation is for another community.',
+    'inviter-too-new': describeReason,
+    'node-not-member': cannotInvite,
+    'registration-open': cannotInvite,
+    'invitations-used-up': cannotInvite,
+    'invitations-limited': cannotInvite,
+    'name-not-registered': ({ name }) => `No one has the name ${name}.`,
+    'recipient-away': withoutQuotes,
+    'recipient-unconfirmed': withoutQuotes,
+    'received-never-confirmed': withoutQuotes,
+    'received-not-yet-confirmed': withoutQuotes,
+    'recipient-cannot-show': withoutQuotes,
+    'recipient-left': withoutQuotes,
+    'recipient-left-unread': withoutQuotes,
+    'unconfirmed-after-own-leave': withoutQuotes,
+  } as Partial<ReasonTranslations>,
 }
 
 export type Words = typeof english

@@ -1,9 +1,9 @@
 /** Was die Seite sagt, auf Deutsch. */
 import type { ClientErrorCode } from '../../../core/errors.js'
 import type { Who, Words } from './english.js'
-import { germanSentences } from './german-sentences.js'
+import { germanReasons } from './german-reasons.js'
 
-/** Each stands for many reasons: `germanSentences` has the usual ones. */
+/** Each stands for many reasons: `germanReasons` has the usual ones. */
 const kindsOfReasons = {
   refused: 'Das wurde abgelehnt.',
   'invalid-input': 'Diese Eingabe ist ungültig.',
@@ -285,21 +285,7 @@ export const german: Words = {
     expired: 'Zustellung nicht bestätigt',
     failed: 'Fehlgeschlagen',
   },
-  undelivered: {
-    'not-registered': (name) => `${name} ist nicht registriert.`,
-    away: (name) => `${name} war zu lange offline, um sie zu empfangen.`,
-    unconfirmed: (name) => `${name} hat sie nicht bestätigt, obwohl sie erneut gesendet wurde.`,
-    'received-unconfirmed': (name) =>
-      `Ein Gerät von ${name} hat sie empfangen, aber nie bestätigt, obwohl sie erneut gesendet wurde.`,
-    'not-confirmed-yet': (name) =>
-      `Ein Gerät von ${name} hat sie empfangen, aber noch nicht bestätigt, dass es sie lesen kann.`,
-    'not-shown': (name) => `Die Version von Rookery, die ${name} nutzt, kann sie nicht anzeigen.`,
-    left: (name) => `${name} ist nicht mehr in der Gruppe.`,
-    'left-unread': (name) => `${name} hat sie nicht gelesen und ist nicht mehr in der Gruppe.`,
-    'own-leave': () => 'Du bist nicht mehr in dieser Gruppe.',
-    'own-leave-unconfirmed': (name) =>
-      `${name} hat sie vielleicht, kann das aber nicht bestätigen: Du bist nicht mehr in der Gruppe.`,
-  },
+  recipientNotRegistered: (name) => `${name} ist nicht registriert.`,
   deliveredTo: (arrived, all) => `An ${arrived} von ${all} zugestellt`,
   heldBy: (name) => `${name} hat deine Nachrichtenanfrage noch nicht angenommen`,
   heldLater: (name) =>
@@ -685,5 +671,5 @@ export const german: Words = {
     const kind = Object.entries(kindsOfReasons).find(([one]) => one === code)
     return kind === undefined ? reason : `${kind[1]} Der Grund auf Englisch: ${reason}`
   },
-  sentences: germanSentences,
+  reasons: germanReasons,
 }

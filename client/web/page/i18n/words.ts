@@ -1,9 +1,9 @@
 /** The words of the language that the user reads. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
+import { describeReason, reasonOf } from '../../../library/browser.js'
 import { isNoRoom } from '../../../library/page/disk-room.js'
 import { changeSettings, settings } from '../account/settings.js'
 import { english, type Words } from './english.js'
-import { reworded } from './library-sentences.js'
 
 interface Language {
   /** As its readers call it. */
@@ -50,13 +50,22 @@ export const locale: ReadonlySignal<string> = computed(
 
 export const words: ReadonlySignal<Words> = computed(() => shown.value.words)
 
+/** Returns undefined if the error or text has no code, or the user's language has no entry for it. */
+function translatedReason(source: unknown): string | undefined {
+  const reason = reasonOf(source)
+  const { reasons } = words.value
+  return reason !== undefined && reason.code in reasons
+    ? describeReason(reason, reasons)
+    : undefined
+}
+
 /** What went wrong, in the user's language where it is a known kind, or else as it was told. */
 export function problemText(error: unknown): string {
   if (isNoRoom(error)) return words.value.diskFull.problem
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const message = error instanceof Error ? error.message : String(error)
-  const { sentences, problems, otherProblem } = words.value
-  return reworded(message, sentences) ?? problems[code] ?? otherProblem(code, message)
+  const { problems, otherProblem } = words.value
+  return translatedReason(error) ?? problems[code] ?? otherProblem(code, message)
 }
 
 /** Reasons that are in the user's language already. There are few different ones. */
@@ -72,5 +81,5 @@ export function ownReason(error: unknown): string {
 /** A reason that the library gives beside a state. Undefined: the user's language does not have it. */
 export function reasonText(sentence: string): string | undefined {
   const isReadable = language.value === 'en' || ownReasons.has(sentence)
-  return reworded(sentence, words.value.sentences) ?? (isReadable ? sentence : undefined)
+  return translatedReason(sentence) ?? (isReadable ? sentence : undefined)
 }

@@ -1,7 +1,7 @@
 /** How far a text of ours has come. */
 
+import { reasonOf } from '../../../library/browser.js'
 import type { Message } from '../../../messaging/events.js'
-import { undeliveredReasonOf } from '../../../messaging/mail/undelivered-reasons.js'
 import type { Delivery } from '../../../messaging/store/message-store.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { ownReason, reasonText, words } from '../i18n/words.js'
@@ -58,12 +58,13 @@ export function Deliveries({ progress: { deliveries = {} } }: { readonly progres
 }
 
 function deliveryText(name: string, { state, reason }: Delivery): string {
-  const { states, heldLater, toldByNode, undelivered } = words.value
+  const { states, heldLater, toldByNode, recipientNotRegistered } = words.value
   if (state === 'held') return heldLater(name)
   if (reason === undefined) return states[state]
   if (state === 'delivered') return toldByNode(name)
-  const code = undeliveredReasonOf(reason, name)
-  const why = code === undefined ? reasonText(reason) : undelivered[code](name)
+  const coded = reasonOf(reason)
+  const isUnregistered = coded?.code === 'name-not-registered' && coded.name === name
+  const why = isUnregistered ? recipientNotRegistered(name) : reasonText(reason)
   return why === undefined ? states[state] : `${states[state]}. ${why}`
 }
 
