@@ -8,16 +8,18 @@ import { expectShowable } from './showable.js'
 
 /** Checks that a text can be sent. @throws ClientError `invalid-input` if it is empty, too long, or contains half an emoji */
 export function expectSendable(text: string): void {
-  if (text === '') throw new ClientError('invalid-input', 'The message is empty.')
+  if (text === '') throw new ClientError('invalid-input', { code: 'message-empty' })
   const half = halfCharacterIn(text)
   if (half !== undefined) throw new ClientError('invalid-input', `This text has ${half}.`)
   // In UTF-16 units, as `String.length` counts.
   if (text.length <= textLengthMax) return
   const characters = [...text].length
-  const counted = characters === text.length ? '' : ` (emoji count twice: ${shown(text.length)})`
+  const sizes = { characters: shown(characters), limit: shown(textLengthMax) }
   throw new ClientError(
     'invalid-input',
-    `The message is too long: ${shown(characters)} characters${counted}, the limit is ${shown(textLengthMax)}. Send it in parts.`,
+    characters === text.length
+      ? { code: 'message-too-long', ...sizes }
+      : { code: 'message-too-long-with-emoji', ...sizes, units: shown(text.length) },
   )
 }
 
