@@ -1,7 +1,9 @@
 /** Puts together all parts that handle messages: mailboxes, this node as a home node, and the relay to others. */
+
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Known, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
+import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
@@ -181,7 +183,16 @@ async function take(
 ): Promise<SendOutcome> {
   const { recipient } = message
   const nowMs = now()
-  const registration = home.registration(recipient)
+  let registration: Registration
+  try {
+    registration = home.registration(recipient)
+  } catch (error) {
+    // Members who were away still need the commits of a group whose creator has retired her name.
+    const isGone = error instanceof RefusedError && error.code === 'unknown-name'
+    const known = isGone && order !== undefined ? home.placed(message, order) : undefined
+    if (known === undefined) throw error
+    return known
+  }
   if (home.isHomeOf(registration)) return home.keep(registration, message, nowMs, order)
   if (registration.homeNodes.length === 0) {
     throw notHome('This name has no home node and cannot receive messages.')

@@ -417,3 +417,14 @@ t.test('nothing is pushed into reply blocks that have ended, and no login mends 
   await device.ask({ kind: 'ping' })
   matches(t, pushed, [{ kind: 'arrived', waiting: 2 }], 'the ping has brought others')
 })
+
+t.test('a node shows the slots that it gave to a retired name, and gives no more', async (t) => {
+  const { node, clock, supersede, owner } = await adaAtHome(t)
+  const ask = (body: SendBody) => new Caller(node, clock).ask(body)
+  const order = { group: new Uint8Array(32), epoch: 1 }
+  const { messageId, envelope } = sendTo('ada')
+  await ask(sendTo('ada', { order, messageId, envelope }))
+  await supersede('retire', [owner])
+  matches(t, await ask(sendTo('ada', { order })), { outcome: 'conflict', messageId, envelope })
+  t.equal(await codeOf(ask(sendTo('ada', { order: { ...order, epoch: 2 } }))), 'unknown-name')
+})
