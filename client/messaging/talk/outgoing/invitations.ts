@@ -70,7 +70,8 @@ export async function takeBack(
 
 /**
  * A member has fetched a text long ago and confirms nothing. If we have never heard of her in this group, she has probably never
- * been in it: her invitation expired, and whoever made it is no longer there to repeat it.
+ * been in it: her invitation expired, and whoever made it is no longer there to repeat it. The same holds if we have not heard
+ * of her since she got a new device: a lost device may have added that one, which then refused the Welcome or never got it.
  */
 export async function inviteUnheard(
   parts: MessengerParts,
@@ -79,7 +80,8 @@ export async function inviteUnheard(
 ): Promise<void> {
   const row = livingGroups(transaction).find((one) => one.key === key)
   if (row === undefined || row.conversation.startsWith('@')) return
-  if (await isHeard(transaction, row.conversation, name)) return
+  const sinceMs = transaction.find('contacts', name)?.devicesSinceMs
+  if (await isHeard(transaction, row.conversation, name, sinceMs)) return
   const group = await openGroup(parts, transaction, key)
   const delayMs = othersBefore(row, '', leavesOf(row, name)) * parts.timings.turnMs
   for (const leaf of row.members) {
@@ -95,9 +97,11 @@ export async function isHeard(
   transaction: Transaction,
   conversation: string,
   name: string,
+  sinceMs = 0,
 ): Promise<boolean> {
   const newest = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
-  return newest.some(({ kind, sender, deliveries }) => {
+  return newest.some(({ kind, sender, deliveries, arrivedAtMs, isAfterRemoval }) => {
+    if (arrivedAtMs < sinceMs || isAfterRemoval) return false
     const told = deliveries?.[name]
     const isConfirmed = told?.state === 'delivered' && told.reason === undefined
     return isConfirmed || (kind === 'text' && sender === name)

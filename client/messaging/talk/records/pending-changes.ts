@@ -110,6 +110,8 @@ export function followRegistration(
   contact: ContactRow,
 ): void {
   if (contact.sequence === unseenSequence) return
+  // A device that was replaced must not add the new ones: they would refuse its Welcome.
+  if (contact.key === parts.name && !hasKey(contact.devices, parts.engine.deviceKey)) return
   const isTrusted = equalBytes(contact.pinnedKey, contact.ownerKey)
   for (const { key, want, name, deviceKey } of transaction.list('wishes')) {
     const isUnlisted = deviceKey && contact.unlistedAtMs?.[bytesToHex(deviceKey)] !== undefined
