@@ -33,7 +33,8 @@ const at = (days: number, ...devices: readonly string[]) => ({
 })
 
 t.test('what is wrong with a text', (t) => {
-  const cases: readonly [string, Parameters<typeof faultOf>, RegExp | undefined][] = [
+  type Case = [string, Parameters<typeof faultOf>, RegExp | undefined]
+  const cases: readonly Case[] = [
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
     ['lost', [{ shown: shownOn(), told: told('stored') }, at(2), 0], /never came/],
@@ -103,6 +104,20 @@ t.test('what is wrong with a text', (t) => {
       ],
       undefined,
     ],
+    ...[true, false].map(
+      (isReaderOut): Case => [
+        `told late that the reader is out, which is ${isReaderOut}`,
+        [
+          {
+            shown: shownOn(),
+            told: { ...told('failed', 'She is no longer in the group.'), atMs: 14 * dayMs },
+          },
+          { ...at(15), nowMs: 15 * dayMs, isReaderOut },
+          0,
+        ],
+        isReaderOut ? undefined : /although both were there/,
+      ],
+    ),
     ['shown after all', [{ shown: shownOn('a'), told: told('expired') }, at(2), 0], /is called/],
     [
       'it cannot be said again',

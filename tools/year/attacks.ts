@@ -7,7 +7,7 @@ import type { Life } from './life.js'
 import type { Subject } from './rights.js'
 import { minuteMs } from './simulated-time.js'
 import { others } from './somebody.js'
-import { headOf } from './traces.js'
+import { headOf, trace } from './traces.js'
 
 /** An attacker's copy of a device's keys and state for one conversation. */
 export interface Copy {
@@ -17,6 +17,8 @@ export interface Copy {
   readonly device: string
   /** The names to attack, including the sender's own, whose other devices are victims too. */
   readonly names: readonly string[]
+  /** Its name is out of the group already, so that a `LEFT` note changes nothing that the ledger would have to follow. */
+  readonly isFormerMember?: true
 }
 
 /** More keys than a client uses for receipts between the copy and its removal. */
@@ -94,7 +96,14 @@ export async function attackFromCopy(
     const onExcused = () => followForgery(life, copy.setting, name)
     rights.forbid({ ...forgery, onExcused, subject: needs === 'nobody' ? undefined : subject })
   }
-  await post(courier, copy.names, await encryptAll(copy.forger, all))
+  const messages = await encryptAll(copy.forger, all)
+  if (copy.isFormerMember) {
+    const text = life.marker()
+    const description = `the text of a 'LEFT' note from ${who}`
+    rights.forbid({ description, traces: [trace.label(text)], sentAtMs: Date.now() })
+    messages.push(await copy.forger.encrypt({ kind: 'group-note', note: 'left', text }))
+  }
+  await post(courier, copy.names, messages)
   await life.town.time.pass(minuteMs)
 }
 

@@ -134,7 +134,7 @@ async function formerMember(life: Life): Promise<string | undefined> {
   const subject = life.ledger.rights.memberSubject(group.key, device.name)
   const who = `the former member ${device.name}`
   // Her own devices rightly take her decisions and her profile, and pass them on.
-  const onOthers = { ...copy, names: group.members }
+  const onOthers = { ...copy, names: group.members, isFormerMember: true } as const
   await attackRepeatedly(life, () => attackFromCopy(life, onOthers, who, subject))
   return outcome
 }

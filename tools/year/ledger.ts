@@ -25,6 +25,8 @@ export interface Circumstances {
   readonly devices: readonly string[]
   /** When its writer last came back from an absence of weeks, in which receipts have expired. Infinity: he has left the group. */
   readonly writerBackAtMs?: number | undefined
+  /** Its reader has left the group or was removed, and has not been invited again. */
+  readonly isReaderOut?: boolean
   /** Devices that may be unable to follow its group until a node is back. */
   readonly cutOff?: readonly string[]
 }
@@ -90,9 +92,17 @@ export function mayFollow(before: Told, after: Told): boolean {
 /** @returns undefined as long as nothing is wrong */
 export function faultOf(
   { shown, told, cutOff = [] }: Pick<Fate, 'shown' | 'told' | 'cutOff'>,
-  { nowMs, togetherMs, wantedMs, devices, writerBackAtMs = 0, cutOff: cutNow = [] }: Circumstances,
+  circumstances: Circumstances,
   writtenAtMs: number,
 ): string | undefined {
+  const {
+    nowMs,
+    togetherMs,
+    wantedMs,
+    devices,
+    writerBackAtMs = 0,
+    cutOff: cutNow = [],
+  } = circumstances
   // He has to say whether he believes the new key, and reads that.
   if (/^The key of .* has changed/.test(told?.reason ?? '')) return undefined
   const isTime = togetherMs > patienceMs
@@ -108,11 +118,14 @@ export function faultOf(
       const toldAtMs = told?.atMs ?? 0
       const lostAtMs = Math.min(toldAtMs, writtenAtMs + keptMsMax)
       const wasTime = togetherMs - (nowMs - lostAtMs) > patienceMs
+      const isToldOut = / is no longer in the group\.$/.test(told?.reason ?? '')
+      // docs/messages.md, "Admins": "A member who leaves stays in the list until an admin is online, but reads no more messages."
+      if (isToldOut && circumstances.isReaderOut) return undefined
       if (toldAtMs - writtenAtMs > keptMsMin) {
         return wasTime ? `was given up: ${state}, although both were there before` : undefined
       }
       // Whoever never came into a group, or has left it, will not read what waits there.
-      if (/ is no longer in the group\.$/.test(told?.reason ?? '')) return undefined
+      if (isToldOut) return undefined
       return `was given up early: ${state}, ${told?.reason ?? 'without a reason'}`
     }
     if (isLeftOpen(told) || state === 'delivered' || cutNow.length > 0) return undefined

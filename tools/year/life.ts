@@ -404,6 +404,7 @@ export class Life {
     const reader = this.people.find((one) => one.name === name)
     const isOut = this.ledger.isGone(written.conversation, name)
     const hasLeft = this.ledger.isGone(written.conversation, from)
+    const { rights } = this.ledger
     const sinceMs = Math.max(
       atMs,
       this.calmSinceMs,
@@ -416,6 +417,7 @@ export class Life {
       wantedMs: this.decisions.wantedMs(written, name),
       devices: isOut ? [] : (reader?.devicesFor(atMs, nowMs) ?? []),
       writerBackAtMs: hasLeft ? Number.POSITIVE_INFINITY : writing?.returnedAtMs,
+      isReaderOut: isOut && rights.isRevoked(rights.memberSubject(written.conversation, name)),
       cutOff: this.#cutOff(written, writing, reader, nowMs),
     }
   }
