@@ -1,6 +1,7 @@
 /** A removal takes effect before its commit, which waits while the sequencer is down. */
 import t, { type Test } from 'tap'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
+import { takeOver } from './hostile.js'
 import { type Device, one, world } from './people.js'
 import { closeAll, notesOf, three } from './three-members.js'
 
@@ -135,4 +136,12 @@ t.test('an older client gets no announcement, and follows the commit', async (t)
   await place.clock.pass(hourMs)
   t.strictSame(bob.warnings(), [])
   t.strictSame(await removals(bob, key), ['alice removed carol'])
+})
+
+t.test('a member who leaves adds one note, and cannot choose its text', async (t) => {
+  const { bob, carol, key } = await duringOutage(t, 5009)
+  const forge = await takeOver(carol, key)
+  for (const text of ['no-device', 'Pay to 6666'])
+    await forge(bob, { kind: 'group-note', note: 'left', text })
+  t.strictSame((await notesOf(bob, key)).slice(1), ['carol left carol'])
 })

@@ -6,6 +6,7 @@ import { unprovenMax } from '../../../client/messaging/talk/state/limits.js'
 import { matches } from '../../support/matches.js'
 import { type Device, one, type World, world } from './people.js'
 import { noFaults } from './post-office.js'
+import { notesOf } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -88,6 +89,7 @@ t.test('who took a commit whose place another has goes back, and loses no text',
   const isHealed = () => seen(bob, key) === 'alice,carol,dave,mallory'
   await place.clock.until(isHealed, 'bob is back')
   matches(t, bob.warnings(), [/^change-undone/])
+  t.strictSame((await notesOf(bob, key)).slice(-2), ['mallory removed carol', 'alice added dave'])
   const both = ['Is anybody there?', 'To the lake?']
   const isBoth = async (each: Device) => (await each.texts(key)).sort().join() === both.join()
   for (const each of [alice, bob]) await place.clock.until(() => isBoth(each), each.name)

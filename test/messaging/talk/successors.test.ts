@@ -1,6 +1,8 @@
 /** A group continues in a new one when nobody can order its commits any more. */
 import t, { type Test } from 'tap'
+import { replacedIdOf } from '../../../client/messaging/talk/groups/missed-successors.js'
 import { sequencerGoneReason } from '../../../client/messaging/talk/groups/successors.js'
+import { takeOver } from './hostile.js'
 import { Device, one, register, world } from './people.js'
 import { closeAll, notesOf, three } from './three-members.js'
 
@@ -172,4 +174,42 @@ t.test('a member who leaves a successor also leaves the group that it replaced',
   t.equal(carol.messenger.conversation(key)?.standing, 'left')
   for (const group of [key, next])
     t.strictSame(alice.messenger.conversation(group)?.members, ['bob'])
+})
+
+for (const outage of ['retired', 'silent'] as const) {
+  t.test(`a member who is behind finds the successor: the sequencer is ${outage}`, async (t) => {
+    const { clock, office, alice, bob, carol, dave, key, current } = await walks(t, 5041)
+    await carol.messenger.close()
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(15 * dayMs)
+    alice.kill()
+    office.areMovesForgotten = true
+    if (outage === 'retired') office.forget('alice')
+    else office.silent.add('alice')
+    await bob.messenger.remove(key, 'dave')
+    await clock.pass(2 * dayMs)
+    t.not(current(bob), key)
+    await carol.open()
+    await clock.pass(outage === 'retired' ? 2 * hourMs : 2 * dayMs)
+    t.equal(current(carol), current(bob))
+    t.equal(dave.messenger.conversation(current(bob)), undefined)
+  })
+}
+
+t.test('a member who is no admin cannot name a successor in its answer', async (t) => {
+  const place = world(5042)
+  const { alice, bob, carol } = await three(place)
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+  const other = await carol.messenger.createGroup('Club', ['bob'])
+  await place.clock.pass(hourMs)
+  await closeAll([alice, bob])
+  const forge = await takeOver(carol, other)
+  const request = place.random(16)
+  const nowMs = place.clock.nowMs()
+  const doubt = { key, sinceMs: nowMs, asked: [request], isForgotten: true, attempts: 1 }
+  await bob.memory.commit([{ table: 'doubts', put: { ...doubt, dueAtMs: nowMs + hourMs } }])
+  await bob.open()
+  t.teardown(() => closeAll([bob]))
+  await forge(bob, { kind: 'receipt', ids: [replacedIdOf(request)], knowsReactions: true })
+  t.equal(bob.messenger.currentGroup(key), key)
 })

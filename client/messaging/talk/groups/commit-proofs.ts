@@ -30,7 +30,7 @@ import { askForSlot } from './commit-slots.js'
 import { takeCommit, wake } from './commits-of-others.js'
 import { isOnlyUnlisted } from './departures.js'
 import { fallBehind } from './doubts.js'
-import { goOnElsewhere, silentSinceMs } from './left-sequencer.js'
+import { goOnElsewhere, needsMembers, silentSinceMs } from './left-sequencer.js'
 import { isKeptUpdate } from './missed-updates.js'
 import { byName } from './new-group.js'
 
@@ -59,6 +59,8 @@ export async function runProofs(parts: MessengerParts, key: string): Promise<voi
       !row.isOwn && parts.transactions.list('wishes').some((one) => one.group === key)
     if ((isBlocking && (await goOnElsewhere(parts, group, error, sinceMs))) || signal.aborted)
       return
+    if (needsMembers(parts, group, error, sinceMs))
+      await parts.transactions.step(async (transaction) => fallBehind(parts, transaction, key))
     await putOff(parts, { ...row, silentSinceMs: sinceMs }, canRepeat(error), sentenceOf(error))
   }
 }
@@ -102,7 +104,10 @@ async function goBack(
     const { conversation } = group
     transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
   }
-  await takeCommit(parts, transaction, group, received)
+  const { members, roles } = describe(decodeGroup(parts.engine, row.before))
+  const { roles: _, ...rest } = group
+  const origin = { ...rest, members, ...(roles && { roles }) }
+  await takeCommit(parts, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
   if (row.isOwn) putChangesAgain(parts, transaction, row, group)
   for (const letter of lost) await resend(parts, transaction, letter)

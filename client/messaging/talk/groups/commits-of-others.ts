@@ -30,16 +30,20 @@ import { noteReturns } from './rejoin-requests.js'
 import { beRemoved } from './removals.js'
 import { followRoles, sendMissedRoles } from './role-effects.js'
 
-/**
- * @param message the commit's bytes, which are kept for absent members if it changes no membership
- * @throws NotAsked
- */
+interface CommitContext {
+  /** The commit's bytes, which are kept for absent members if it changes no membership. */
+  readonly message?: Uint8Array | undefined
+  /** The group that the commit was made for, if we have since applied another commit that it undoes. */
+  readonly origin?: GroupRow
+}
+
+/** @throws NotAsked */
 export async function takeCommit(
   parts: MessengerParts,
   transaction: Transaction,
   before: GroupRow,
   received: Commit,
-  message?: Uint8Array,
+  { message, origin = before }: CommitContext = {},
 ): Promise<void> {
   dropCommits(transaction, before.key)
   if (received.isSelfRenewed)
@@ -80,7 +84,7 @@ export async function takeCommit(
   postponeDoubt(parts, transaction, after.key)
   const departure = departureOf(parts, transaction, before, after, received)
   const explained = followDepartures(parts, transaction, before, after, departure)
-  noteMembers(parts, transaction, received.committer.name, before, after, explained)
+  noteMembers(parts, transaction, received.committer.name, before, after, explained, { origin })
   sendMissedRoles(parts, transaction, after, received)
   replaceInvitations(transaction, before.key, received.added)
   await resendToNewDevices(parts, transaction, before, after, received.added)
@@ -140,6 +144,7 @@ export function wake(transaction: Transaction, group: string): void {
 /**
  * Tells which names came and went; devices of a name that stays are not told one by one.
  * @param explained names whose departure has another cause than `sender`
+ * @param origin the notes state the changes since this state, because `sender` has not undone another member's commit
  */
 export function noteMembers(
   parts: MessengerParts,
@@ -148,17 +153,14 @@ export function noteMembers(
   before: GroupRow,
   after: GroupRow,
   explained: readonly string[],
-  admissions: readonly Admission[] = [],
+  { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
 ): void {
   recordCommit(parts, transaction, before, after)
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
-  const had = namesOf(before)
-  const has = namesOf(after)
-  const added = has.filter((name) => !had.includes(name))
-  const removed = had.filter((name) => !has.includes(name))
-  const conversation = settleKnocks(transaction, known, after.key, { added, removed })
-  followRoles(parts, transaction, sender, before, after)
+  const conversation = settleKnocks(transaction, known, after.key, changedNames(before, after))
+  const { added, removed } = changedNames(origin, after)
+  followRoles(parts, transaction, sender, origin, after)
   const { key } = conversation
   const adding = { conversation: key, note: 'added', sender } as const
   const invited = added.filter((name) => !admissions.some((one) => one.name === name))
@@ -174,6 +176,14 @@ export function noteMembers(
     kind: 'group-changed',
     conversation: conversationOf(transaction, conversation, parts.name),
   })
+}
+
+function changedNames(before: GroupRow, after: GroupRow): { added: string[]; removed: string[] } {
+  const [had, has] = [namesOf(before), namesOf(after)]
+  return {
+    added: has.filter((name) => !had.includes(name)),
+    removed: had.filter((name) => !has.includes(name)),
+  }
 }
 
 /**
@@ -200,7 +210,8 @@ export async function takeConflict(
       giveUpChange(parts, transaction, change, sentence)
     } else transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, 0) })
   }
-  if (received?.kind === 'commit') return takeCommit(parts, transaction, row, received, winner)
+  if (received?.kind === 'commit')
+    return takeCommit(parts, transaction, row, received, { message: winner })
   // Ours, whose outcome we no longer have; or one of another branch, which a member follows who can add us again.
   fallBehind(parts, transaction, row.key)
 }

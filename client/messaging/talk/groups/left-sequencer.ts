@@ -18,6 +18,7 @@ import { callDeadline, isOnline, type MessengerParts } from '../state/messenger-
 import type { GroupRow, PendingRow, UnprovenRow } from '../storage/message-store.js'
 import { recreate } from './change-group.js'
 import { dropChanges, placeOf } from './commit-order.js'
+import { isBehind } from './missed-commits.js'
 import { sequencerGoneReason } from './successors.js'
 
 /** Of several devices one makes a pair anew, and the others hear of it. */
@@ -126,6 +127,22 @@ export async function goOnElsewhere(
   }
   await parts.transactions.step(async (transaction) => dropChanges(transaction, key))
   return true
+}
+
+/**
+ * Whether we have missed commits of a group that its sequencer will not show: it refuses for good, or has been silent for a day.
+ * Only the members can help then.
+ */
+export function needsMembers(
+  parts: MessengerParts,
+  { key, conversation }: GroupRow,
+  error: unknown,
+  sinceMs: number | undefined,
+): boolean {
+  const { transactions } = parts
+  if (conversation.startsWith('@') || transactions.find('doubts', key)?.isForgotten) return false
+  const isLost = isNotHome(error) || isUnknownName(error) || isGone(parts, sinceMs)
+  return isLost && isBehind(parts, transactions, key)
 }
 
 async function isPairOver(

@@ -42,7 +42,7 @@ import { followDepartures, isOnlyUnlisted } from './departures.js'
 import { fallBehind, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { nextLeafUpdate } from './leaf-updates.js'
-import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
+import { goOnElsewhere, isGone, needsMembers, silentSinceMs } from './left-sequencer.js'
 import { isBehind } from './missed-commits.js'
 import { keepUpdate, pruneUpdates } from './missed-updates.js'
 import { resendToNewDevices } from './new-devices.js'
@@ -275,7 +275,8 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
     if (parts.signal.aborted) return
     const sinceMs = silentSinceMs(parts, error, pending.silentSinceMs)
     if ((await goOnElsewhere(parts, row, error, sinceMs)) || parts.signal.aborted) return
-    if (isForgotten(error)) return parts.transactions.step(loseTrack)
+    if (isForgotten(error) || needsMembers(parts, row, error, sinceMs))
+      return parts.transactions.step(loseTrack)
     const silent = { ...pending, silentSinceMs: sinceMs }
     return putOffPending(parts, silent, canRepeat(error), sentenceOf(error))
   }
@@ -333,7 +334,7 @@ async function takeOwnCommit(
   }
   await distribute(parts, transaction, before, pending)
   const admissions = admissionsOf(transaction, after)
-  noteMembers(parts, transaction, parts.name, before, after, explained, admissions)
+  noteMembers(parts, transaction, parts.name, before, after, explained, { admissions })
   await tellAdmissions(parts, transaction, after.key, admissions)
   await resendToNewDevices(parts, transaction, before, after, pending.added)
   await tellNewOwnDevices(parts, transaction, after.key, pending.added)

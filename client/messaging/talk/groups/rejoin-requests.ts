@@ -10,6 +10,7 @@ import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { isChanged } from '../records/contacts.js'
 import { hasKey, leavesOf, openGroup } from '../records/group-states.js'
+import { currentGroupOf } from '../records/membership.js'
 import { livingGroups, putChange } from '../records/pending-changes.js'
 import type { MessengerParts } from '../state/messenger-parts.js'
 import type { GroupRow } from '../storage/message-store.js'
@@ -17,6 +18,7 @@ import type { Transaction } from '../storage/transactions.js'
 import { owe } from '../texts/receipts.js'
 import { returnKey } from './doubts.js'
 import { tellLink } from './group-link.js'
+import { answerInSuccessor } from './missed-successors.js'
 import { sendMissedUpdates } from './missed-updates.js'
 import { queueRemovalNotice } from './removals.js'
 
@@ -46,7 +48,9 @@ async function answer(
 ): Promise<void> {
   const { name, deviceKey, sentAtMs } = request
   const key = bytesToHex(request.groupId)
-  const row = livingGroups(transaction).find((one) => one.key === key)
+  const isReplaced = currentGroupOf(transaction, key) !== key
+  const groups = isReplaced ? transaction.list('groups') : livingGroups(transaction)
+  const row = groups.find((one) => one.key === key)
   if (row === undefined || equalBytes(deviceKey, parts.engine.deviceKey)) return
   const isOut = leavesOf(row, name).length === 0
   // A device that its name has listed since is added without being asked for.
@@ -54,6 +58,11 @@ async function answer(
   const known = transaction.find('returns', returnKey(key, deviceKey))
   const isOver = known !== undefined && sentAtMs <= known.atMs
   if (isOver || Math.abs(parts.timeMs() - sentAtMs) > ageMsMax) return
+  if (isReplaced) {
+    if (isOut) return
+    transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    return answerInSuccessor(parts, transaction, row, request)
+  }
   if (isOut) {
     if (transaction.find('doubts', key) !== undefined) return
     transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })

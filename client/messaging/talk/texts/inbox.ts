@@ -222,7 +222,7 @@ async function takeUnproven(
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
   const unproven = withLater(earlier, await unprovenOf(parts, transaction, row, message, isHeld))
-  if (!isHeld) await takeCommit(parts, transaction, row, received, message)
+  if (!isHeld) await takeCommit(parts, transaction, row, received, { message })
   const after = transaction.find('groups', row.key)
   if (after === undefined) return
   transaction.put('unproven', unproven)

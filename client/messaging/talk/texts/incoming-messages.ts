@@ -26,6 +26,7 @@ import { hearMember } from '../groups/doubts.js'
 import { takeGroupLink } from '../groups/group-link.js'
 import { takeKnockOf } from '../groups/knocks.js'
 import { releaseLeafUpdate } from '../groups/leaf-updates.js'
+import { takeSuccessorAnswer } from '../groups/missed-successors.js'
 import { confirmUpdates } from '../groups/missed-updates.js'
 import { newPair } from '../groups/new-pair.js'
 import { offerSuccessor, sequencerGoneReason } from '../groups/successors.js'
@@ -44,7 +45,7 @@ import { keepAfterMessage, leavesOf, namesOf } from '../records/group-states.js'
 import { putDelivery, putNote } from '../records/history.js'
 import { forgetAdditionsOf, othersBefore, putChange } from '../records/pending-changes.js'
 import { noteReacting } from '../records/reacting-devices.js'
-import { recordRemoval } from '../records/removed-senders.js'
+import { recordRemoval, removedAtMs } from '../records/removed-senders.js'
 import { conversationOf } from '../records/views.js'
 import { type MessengerParts, textKey } from '../state/messenger-parts.js'
 import type { ConversationRow, GroupRow } from '../storage/message-store.js'
@@ -116,6 +117,7 @@ export async function takeApplication(
   }
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
+  if (content.kind === 'receipt') takeSuccessorAnswer(transaction, group, sender.name, content.ids)
   if (sender.name !== parts.name) {
     releaseLeafUpdate(parts, transaction, group.key)
     confirmUpdates(transaction, group.key, epoch)
@@ -364,7 +366,10 @@ async function takeGroupNote(
   content: GroupNoteContent,
 ): Promise<void> {
   const { group, conversation, sender } = scene
-  putNoteOf(parts, transaction, scene, content)
+  if (content.note !== 'left') putNoteOf(parts, transaction, scene, content)
+  // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
+  else if (removedAtMs(transaction, group, sender) === undefined)
+    putNoteOf(parts, transaction, scene, { ...content, text: '' })
   const changed = afterNote(parts, conversation, sender.name, content)
   transaction.put('conversations', changed)
   transaction.tell({
