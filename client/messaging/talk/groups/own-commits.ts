@@ -282,7 +282,10 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
   }
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The others may have gone on from this place so long ago that the node has forgotten it. Then nobody follows our commit.
-    const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
+    // After an absence we may also have passed over a valid takeover, because the note that justifies it never reached us.
+    const mayBeWrong =
+      !ordered.isLater || parts.transactions.find('doubts', row.key)?.isAfterAbsence
+    const isSuspect = mayBeWrong && isBehind(parts, parts.transactions, row.key)
     await parts.transactions.step(async (transaction) => {
       if (!isSuspect || isHarmless(transaction, row.key))
         await takeOwnCommit(parts, transaction, pending)
