@@ -30,6 +30,8 @@ interface Decision {
 
 /** A device that was away longer may have missed it for good. */
 const toldWithinMs = 10 * dayMs
+/** A decision waits for ten minutes on average before it leaves for the other devices. */
+const unsentMs = 3_600_000
 const isPair = (conversation: string) => conversation.startsWith('@')
 const keyOf = (person: string, conversation: string) => `${person} ${conversation}`
 
@@ -79,6 +81,22 @@ export class Decisions {
   forget(person: string): void {
     for (const map of [this.#made, this.#wantedSinceMs]) {
       for (const key of map.keys()) if (key.startsWith(`${person} `)) map.delete(key)
+    }
+  }
+
+  /**
+   * A person repeats on the remaining devices what she has just decided on a lost one. docs/messages.md, "A lost or stolen
+   * device": "What you did on it in the last hour, such as blocking somebody, may not have reached your other devices."
+   */
+  async repeatAfterLoss(person: Resident, lost: Device): Promise<void> {
+    for (const [key, { answer, atMs, known, open }] of this.#made) {
+      const [first] = known
+      if (first !== lost || this.#life.town.time.elapsedMs - atMs > unsentMs) continue
+      const conversation = key.slice(person.name.length + 1)
+      for (const device of person.open.filter((one) => open.has(one))) {
+        if ((await isKnown(device, conversation, answer)) === false)
+          await this.answer(person, conversation, answer, device)
+      }
     }
   }
 

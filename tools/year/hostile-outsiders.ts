@@ -110,6 +110,7 @@ async function steal(life: Life, person: Resident): Promise<string> {
   person.remove(device)
   await (hasOwnerKey ? recover(life, person, device) : reportLoss(life, person))
   revokeDevices(life, [device])
+  await life.decisions.repeatAfterLoss(person, device)
   // One contact hears of it at once. The others may have to wait for their own check.
   const contact = life.here.find(({ name }) => name === copies[0]?.setting.member)
   for (const one of contact?.open ?? [])

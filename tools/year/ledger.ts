@@ -263,6 +263,11 @@ export class Ledger {
     return this.#gone.has(`${this.rights.originOf(conversation)} ${name}`)
   }
 
+  /** Records that a text was not addressed to a name, because its writer knew of that name's removal. */
+  skip(text: string, name: string): void {
+    settle(this.find(text)?.fates.get(name))
+  }
+
   /** Its writer has deleted it: nobody needs it any more. */
   delete(text: string): void {
     for (const fate of this.find(text)?.fates.values() ?? []) settle(fate)

@@ -239,6 +239,11 @@ export class Life {
     try {
       await device.trusting(async (rookery) => {
         const message = await say(rookery, to, text, file)
+        // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
+        for (const name of isGroup ? readers : []) {
+          const isOut = revoked.has(this.ledger.rights.memberSubject(to, name))
+          if (isOut && message.deliveries?.[name] === undefined) this.ledger.skip(head, name)
+        }
         const all = await rookery.conversations()
         const lifetimeMs = all.find(({ key }) => key === conversation)?.lifetimeMs ?? 0
         this.lifetimes.wrote(device, message, lifetimeMs)

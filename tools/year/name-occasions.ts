@@ -59,6 +59,7 @@ async function dropDevices(life: Life, person: Resident, kept?: Device): Promise
     await device.close()
   }
   revokeDevices(life, dropped)
+  for (const device of dropped) await life.decisions.repeatAfterLoss(person, device)
 }
 
 /** Runs `devices lost` on the device that has the owner key. */
