@@ -233,7 +233,9 @@ export class Life {
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
-    const revoked = this.ledger.rights.knownTo(this.#witness(device))
+    const revoked = new Set(this.ledger.rights.knownTo(this.#witness(device)))
+    if (group !== undefined && this.#isUnanswered(from, device, group.members))
+      revoked.delete(this.ledger.rights.memberSubject(to, from.name))
     const readers = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
     this.ledger.write({ ...facts, revoked }, readers)
     try {
@@ -258,6 +260,18 @@ export class Life {
       this.fault({ kind: 'not written', sentence, about: `${device.id} ${code} ${to}` })
       return undefined
     }
+  }
+
+  /**
+   * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
+   * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
+   */
+  #isUnanswered({ owned }: Resident, device: Device, members: readonly string[]): boolean {
+    const sinceMs = this.town.time.elapsedMs - patienceMs
+    const isAnswering = ({ name, hereSinceMs = Number.POSITIVE_INFINITY }: Resident) =>
+      members.includes(name) && hereSinceMs < sinceMs
+    const isBack = owned.some((one) => one.device === device && Boolean(one.returnedAtMs))
+    return isBack && !this.here.some(isAnswering)
   }
 
   /** Something that people do: that it fails is a fault. */
