@@ -2,6 +2,7 @@
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
 import { one, world } from './people.js'
+import { closeAll, three } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -18,4 +19,29 @@ t.test('the last admin who has left accepts her successor', async (t) => {
   t.strictSame(bob.messenger.conversation(key)?.roles?.admins, ['bob'])
   t.strictSame(alice.warnings(), [])
   t.strictSame(await alice.memory.all('states'), [], 'she has followed her removal')
+})
+
+t.test('a member who has missed that the admin left does not split the group', async (t) => {
+  const dayMs = 24 * hourMs
+  const place = world(5061)
+  const { clock, office } = place
+  office.placesKnownMs = 400 * dayMs
+  const { alice, bob, carol } = await three(place)
+  const dave = await one(place, 'dave')
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+  await clock.pass(2 * hourMs)
+  await carol.messenger.close()
+  await alice.messenger.leave(key)
+  await clock.pass(2 * hourMs)
+  await closeAll([alice, bob])
+  await clock.pass(15 * dayMs)
+  await carol.open()
+  await carol.messenger.invite(key, ['dave'])
+  await clock.pass(3 * dayMs)
+  t.equal(dave.messenger.conversation(key), undefined, 'dave is not added to a second branch')
+  await bob.open()
+  t.teardown(() => closeAll([bob, carol, dave]))
+  await clock.pass(3 * dayMs)
+  for (const each of [bob, carol, dave])
+    t.strictSame(each.messenger.conversation(key)?.roles?.admins, ['bob'], each.name)
 })

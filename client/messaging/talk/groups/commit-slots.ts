@@ -13,8 +13,9 @@ import type { MessengerParts } from '../state/messenger-parts.js'
 import { stepAsking } from '../state/step-asking.js'
 import type { GroupRow, PendingRow, UnprovenRow } from '../storage/message-store.js'
 import { openOrdered, placeOf } from './commit-order.js'
+import { isUnconfirmedAfterAbsence } from './doubts.js'
 import { askForPlace } from './left-sequencer.js'
-import { isCommitAllowed } from './permissions.js'
+import { isCommitAllowed, isTakeover } from './permissions.js'
 
 /** Each slot costs a request. A member who fills more of them stops all changes, until an admin recreates the group. */
 const slotsMax = 16
@@ -23,6 +24,11 @@ const slotDomain = new TextEncoder().encode('rookery next slot\n')
 export type Slot = Ordered & {
   /** Earlier slots of the epoch hold forbidden commits. That shows that the sequencer has not forgotten the epoch. */
   readonly isLater: boolean
+  /**
+   * The slot holds a takeover that looks forbidden, but the `LEFT` or `REMOVED` note that justifies it may have expired during our
+   * absence. Passing over it could split the group. Only set for our own commit.
+   */
+  readonly isDisputed: boolean
 }
 
 /** Asks for a slot for the commit, or for the commit that counts instead. @throws ClientError as `askForPlace` */
@@ -36,9 +42,10 @@ export async function askForSlot(
     const ordered = await askForPlace(parts, group, { ...commit, order })
     const isOther =
       ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)
-    const isPassed =
-      isOther && group.roles && (await isForbidden(parts, group, commit, ordered.envelope))
-    if (!isPassed) return { ...ordered, isLater: slot > 0 }
+    const verdict =
+      isOther && group.roles ? await judge(parts, group, commit, ordered.envelope) : 'counts'
+    if (verdict !== 'forbidden')
+      return { ...ordered, isLater: slot > 0, isDisputed: verdict === 'disputed' }
     order = nextSlot(order)
   }
   throw new ClientError('refused', 'A member blocks all changes. An admin can recreate the group.')
@@ -49,26 +56,27 @@ function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
 }
 
 /** Judges the commit in a slot by a copy of the state that our commit was made for. */
-function isForbidden(
+function judge(
   parts: MessengerParts,
   group: GroupRow,
   commit: PendingRow | UnprovenRow,
   envelope: Uint8Array,
-): Promise<boolean> {
+): Promise<'counts' | 'forbidden' | 'disputed'> {
   return stepAsking(parts, async (transaction) => {
     const bytes =
       'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
-    if (bytes === undefined) return false
+    if (bytes === undefined) return 'counts'
     const state = decodeGroup(parts.engine, bytes)
     const { members, roles, olderDevices } = describe(state)
     const winner = await openOrdered(parts, state, group.creator, envelope)
     // Another member may have offered the same commit, and it has been judged already.
     if (roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
-      return false
+      return 'counts'
     const received = await receive(parts.engine, state, winner)
     const before = { ...group, members, roles, olderDevices }
-    return (
-      received.kind === 'commit' && !isCommitAllowed(parts, transaction, before, received.summary)
-    )
+    if (received.kind !== 'commit' || isCommitAllowed(parts, transaction, before, received.summary))
+      return 'counts'
+    const isUnsure = !('before' in commit) && isUnconfirmedAfterAbsence(transaction, group.key)
+    return isUnsure && isTakeover(roles, received.summary) ? 'disputed' : 'forbidden'
   })
 }

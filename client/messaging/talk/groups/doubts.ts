@@ -32,7 +32,7 @@ import {
 import { backoffMs } from '../state/timings.js'
 import type { WorkQueue } from '../state/work-queues.js'
 import type { DoubtRow, GroupRow, LeafRow } from '../storage/message-store.js'
-import type { Transaction } from '../storage/transactions.js'
+import type { Reading, Transaction } from '../storage/transactions.js'
 import { recreate } from './change-group.js'
 import { dropChanges } from './commit-order.js'
 import { groupsLeftSince } from './left-notes.js'
@@ -86,6 +86,31 @@ export function fallBehind(parts: MessengerParts, transaction: Transaction, key:
   transaction.put('doubts', { ...doubt, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
 }
 
+// The row is in the table `returns`, and is deleted with its group.
+const absenceKey = (group: string): string => `${group}/unconfirmed-absence`
+
+/** Whether neither a member nor the sequencer has confirmed our state since a long absence. */
+export function isUnconfirmedAfterAbsence(reading: Reading, key: string): boolean {
+  const hasTimedOut = reading.find('returns', absenceKey(key)) !== undefined
+  return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
+}
+
+export function forgetAbsence(transaction: Transaction, key: string): void {
+  if (transaction.find('returns', absenceKey(key))) transaction.remove('returns', absenceKey(key))
+}
+
+/** Stops our changes until a member answers, also if we had stopped waiting for an answer after our absence. */
+export function askAboutAbsence(
+  parts: MessengerParts,
+  transaction: Transaction,
+  key: string,
+): void {
+  if (transaction.find('groups', key) === undefined) return
+  fallBehind(parts, transaction, key)
+  const doubt = transaction.find('doubts', key)
+  if (doubt !== undefined) transaction.put('doubts', { ...doubt, isAfterAbsence: true })
+}
+
 /** A missed commit has arrived after all. The state is judged again once those behind it have had time to arrive. */
 export function postponeDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
   const doubt = transaction.find('doubts', key)
@@ -97,6 +122,7 @@ export function postponeDoubt(parts: MessengerParts, transaction: Transaction, k
 export function settleDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
   if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(parts, transaction, key)
   transaction.remove('doubts', key)
+  forgetAbsence(transaction, key)
   const nowMs = parts.clock.nowMs()
   for (const change of transaction.list('wishes')) {
     if (change.group === key && change.dueAtMs > nowMs)
@@ -254,6 +280,8 @@ async function workOff(
   if (!doubt.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
     // Nobody answers, and nothing says that we are behind. Our own changes do not wait for ever.
     settleDoubt(parts, transaction, key)
+    if (doubt.isAfterAbsence && group.roles)
+      transaction.put('returns', { key: absenceKey(key), shelf: key, atMs: timeMs() })
     return undefined
   }
   await ask(parts, transaction, group, next)

@@ -39,7 +39,7 @@ import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-o
 import { askForSlot, type Slot } from './commit-slots.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
 import { followDepartures, isOnlyUnlisted } from './departures.js'
-import { fallBehind, mayChange } from './doubts.js'
+import { askAboutAbsence, fallBehind, forgetAbsence, mayChange } from './doubts.js'
 import { tellLink } from './group-link.js'
 import { nextLeafUpdate } from './leaf-updates.js'
 import { goOnElsewhere, isGone, needsMembers, silentSinceMs } from './left-sequencer.js'
@@ -280,12 +280,13 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
     const silent = { ...pending, silentSinceMs: sinceMs }
     return putOffPending(parts, silent, canRepeat(error), sentenceOf(error))
   }
-  if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
+  if (ordered.isDisputed) {
+    await parts.transactions.step(async (transaction) =>
+      askAboutAbsence(parts, transaction, row.key),
+    )
+  } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The others may have gone on from this place so long ago that the node has forgotten it. Then nobody follows our commit.
-    // After an absence we may also have passed over a valid takeover, because the note that justifies it never reached us.
-    const mayBeWrong =
-      !ordered.isLater || parts.transactions.find('doubts', row.key)?.isAfterAbsence
-    const isSuspect = mayBeWrong && isBehind(parts, parts.transactions, row.key)
+    const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
     await parts.transactions.step(async (transaction) => {
       if (!isSuspect || isHarmless(transaction, row.key))
         await takeOwnCommit(parts, transaction, pending)
@@ -323,6 +324,7 @@ async function takeOwnCommit(
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(parts) }
   const after = keepGroup(transaction, next, { ...before, encrypted: 0, ...schedule })
   pruneUpdates(transaction, before.key, before.epoch)
+  forgetAbsence(transaction, before.key)
   if (!isRemoving && added.length === 0)
     keepUpdate(parts, transaction, before, pending.commit, parts.engine)
   forget(current)

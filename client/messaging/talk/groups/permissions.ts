@@ -80,8 +80,9 @@ export function isCommitAllowed(
   parts: MessengerParts,
   reading: Reading,
   group: GroupRow,
-  { sender, added, removed, claim }: CommitSummary,
+  commit: CommitSummary,
 ): boolean {
+  const { sender, added, removed, claim } = commit
   const { roles, members } = group
   if (roles === undefined) return true
   if (claim === 'malformed') return false
@@ -90,9 +91,7 @@ export function isCommitAllowed(
   if (!staying.some(({ name }) => admins.includes(name))) return false
   if (isAdmin(group, sender)) return true
   if (claim !== undefined && !areSameSettings(claim, roles)) {
-    const isTakeover = areSameSettings(claim, { admins: [sender], rights: roles.rights })
-    if (!isTakeover || added.length + removed.length > 0) return false
-    return isSuccessor(parts, reading, group, sender)
+    return isTakeover(roles, commit) && isSuccessor(parts, reading, group, sender)
   }
   // Without its request, a member could lock a device out by adding it again and withholding the Welcome.
   const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(parts, group, bytes))
@@ -105,6 +104,16 @@ export function isCommitAllowed(
     removed.every((device) => device.name === sender || isRenewed(device)) &&
     added.every((device) => device.name === sender || isRenewed(device) || isInvited(device))
   )
+}
+
+/** Whether a commit makes its sender the only admin, and changes nothing else. */
+export function isTakeover(
+  { rights }: Roles,
+  { sender, added, removed, claim }: CommitSummary,
+): boolean {
+  if (claim === undefined || claim === 'malformed' || added.length + removed.length > 0)
+    return false
+  return areSameSettings(claim, { admins: [sender], rights })
 }
 
 /** The successor may recreate a group too: the sequencer that would confirm her takeover may be gone. @throws NotAsked */
