@@ -260,3 +260,15 @@ t.test('a member who has missed its own removal does not take over as admin', as
   await clock.pass(dayMs)
   t.equal(bob.messenger.conversation(key)?.standing, 'removed')
 })
+
+t.test('the owner cannot edit a marked message of her lost device', async (t) => {
+  const { clock, alice, key } = await walks(t, 5033)
+  const sent = await alice.messenger.sendGroup(key, 'Pay to 6666')
+  await clock.pass(hourMs)
+  await alice.messenger.close()
+  const row = await alice.memory.get('history', sent.key)
+  if (row === undefined) throw new Error('The message is missing.')
+  await alice.memory.commit([{ table: 'history', put: { ...row, isAfterRemoval: true } }])
+  await alice.open()
+  await t.rejects(alice.messenger.edit(sent.key, 'Do not pay'), { code: 'refused' })
+})

@@ -333,7 +333,9 @@ async function settleAfterLeaving(
 ): Promise<void> {
   transaction.remove('outbox', row.key)
   const { recipient } = row
-  const isHere = await isHeard(transaction, conversation, recipient)
+  // Members drop a message that reaches them after its sender's removal, and we cannot tell which came first.
+  const isRemoved = transaction.find('conversations', conversation)?.standing === 'removed'
+  const isHere = !isRemoved && (await isHeard(transaction, conversation, recipient))
   await putDelivery(transaction, key, recipient, {
     state: isHere ? 'delivered' : 'stored',
     reason: isHere

@@ -91,6 +91,12 @@ export function edit(parts: MessengerParts, key: string, text: string): Promise<
     const row = await expectOwnText(parts, transaction, key)
     expectText(text, { file: row.file })
     if (text === row.text) return row
+    // The edit would bring its file to members who never got the original, without the mark.
+    if (row.isAfterRemoval)
+      throw new ClientError(
+        'refused',
+        'This message came from a removed device. You can only delete it.',
+      )
     if (!isEditable(row.text, text)) {
       throw new ClientError('refused', 'A poll cannot be edited. Send a new one instead.')
     }
