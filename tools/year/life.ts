@@ -95,6 +95,10 @@ export class Life {
   readonly #appointments: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
   /** By the keys of groups. */
   readonly #creators = new Map<string, string>()
+  /** By the keys of groups, as the last writer saw them. */
+  readonly #admins = new Map<string, readonly string[] | undefined>()
+  /** Each entry is a device and the key of a group that it has ever joined. */
+  readonly #joined = new Set<string>()
   #markers = 0
   #names = firstNames.split(' ')
 
@@ -176,6 +180,9 @@ export class Life {
     if (followed.length > 0) follow(device, followed, { elapsedMs, tell })
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
+      for (const change of changes)
+        if (change.table === 'groups' && 'put' in change)
+          this.#joined.add(`${id} ${change.put.key}`)
       observeChanges(this.ledger.rights, changes, name, this.#witness(device))
     }
     return device
@@ -229,7 +236,10 @@ export class Life {
     const isGroup = /^[0-9a-f]{32,}$/.test(to)
     const group = isGroup ? (await groupsOf(device)).find(({ key }) => key === to) : undefined
     if (isGroup && group === undefined) return undefined
-    if (group !== undefined) this.#creators.set(to, group.creator)
+    if (group !== undefined) {
+      this.#creators.set(to, group.creator)
+      this.#admins.set(to, group.roles?.admins)
+    }
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
@@ -437,8 +447,22 @@ export class Life {
       devices: isOut ? [] : (reader?.devicesFor(atMs, nowMs) ?? []),
       writerBackAtMs: hasLeft ? Number.POSITIVE_INFINITY : writing?.returnedAtMs,
       isReaderOut: isOut && rights.isRevoked(rights.memberSubject(written.conversation, name)),
-      cutOff: this.#cutOff(written, writing, reader, nowMs),
+      cutOff: [
+        ...this.#cutOff(written, writing, reader, nowMs),
+        ...this.#awaitingAdmin(written, reader),
+      ],
     }
+  }
+
+  /**
+   * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
+   * admin's program repeats an invitation that has expired after 14 days."
+   */
+  #awaitingAdmin({ conversation }: Written, reader: Resident | undefined): string[] {
+    const admins = this.#admins.get(conversation)
+    if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
+    const devices = reader?.owned.map(({ device }) => device.id) ?? []
+    return devices.some((id) => this.#joined.has(`${id} ${conversation}`)) ? [] : devices
   }
 
   /** A device that comes to a group while the node is off that orders its changes may have to wait for that node. */
