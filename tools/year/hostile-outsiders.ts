@@ -110,6 +110,7 @@ async function steal(life: Life, person: Resident): Promise<string> {
   person.remove(device)
   await (hasOwnerKey ? recover(life, person, device) : reportLoss(life, person))
   revokeDevices(life, [device])
+  await life.decisions.repeatAfterLoss(person, device)
   // One contact hears of it at once. The others may have to wait for their own check.
   const contact = life.here.find(({ name }) => name === copies[0]?.setting.member)
   for (const one of contact?.open ?? [])
@@ -134,7 +135,7 @@ async function formerMember(life: Life): Promise<string | undefined> {
   const subject = life.ledger.rights.memberSubject(group.key, device.name)
   const who = `the former member ${device.name}`
   // Her own devices rightly take her decisions and her profile, and pass them on.
-  const onOthers = { ...copy, names: group.members }
+  const onOthers = { ...copy, names: group.members, isFormerMember: true } as const
   await attackRepeatedly(life, () => attackFromCopy(life, onOthers, who, subject))
   return outcome
 }

@@ -95,6 +95,10 @@ export class Life {
   readonly #appointments: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
   /** By the keys of groups. */
   readonly #creators = new Map<string, string>()
+  /** By the keys of groups, as the last writer saw them. */
+  readonly #admins = new Map<string, readonly string[] | undefined>()
+  /** Each entry is a device and the key of a group that it has ever joined. */
+  readonly #joined = new Set<string>()
   #markers = 0
   #names = firstNames.split(' ')
 
@@ -176,6 +180,9 @@ export class Life {
     if (followed.length > 0) follow(device, followed, { elapsedMs, tell })
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
+      for (const change of changes)
+        if (change.table === 'groups' && 'put' in change)
+          this.#joined.add(`${id} ${change.put.key}`)
       observeChanges(this.ledger.rights, changes, name, this.#witness(device))
     }
     return device
@@ -229,16 +236,26 @@ export class Life {
     const isGroup = /^[0-9a-f]{32,}$/.test(to)
     const group = isGroup ? (await groupsOf(device)).find(({ key }) => key === to) : undefined
     if (isGroup && group === undefined) return undefined
-    if (group !== undefined) this.#creators.set(to, group.creator)
+    if (group !== undefined) {
+      this.#creators.set(to, group.creator)
+      this.#admins.set(to, group.roles?.admins)
+    }
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
-    const revoked = this.ledger.rights.knownTo(this.#witness(device))
+    const revoked = new Set(this.ledger.rights.knownTo(this.#witness(device)))
+    if (group !== undefined && this.#isUnanswered(from, device, group.members))
+      revoked.delete(this.ledger.rights.memberSubject(to, from.name))
     const readers = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
     this.ledger.write({ ...facts, revoked }, readers)
     try {
       await device.trusting(async (rookery) => {
         const message = await say(rookery, to, text, file)
+        // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
+        for (const name of isGroup ? readers : []) {
+          const isOut = revoked.has(this.ledger.rights.memberSubject(to, name))
+          if (isOut && message.deliveries?.[name] === undefined) this.ledger.skip(head, name)
+        }
         const all = await rookery.conversations()
         const lifetimeMs = all.find(({ key }) => key === conversation)?.lifetimeMs ?? 0
         this.lifetimes.wrote(device, message, lifetimeMs)
@@ -253,6 +270,18 @@ export class Life {
       this.fault({ kind: 'not written', sentence, about: `${device.id} ${code} ${to}` })
       return undefined
     }
+  }
+
+  /**
+   * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
+   * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
+   */
+  #isUnanswered({ owned }: Resident, device: Device, members: readonly string[]): boolean {
+    const sinceMs = this.town.time.elapsedMs - patienceMs
+    const isAnswering = ({ name, hereSinceMs = Number.POSITIVE_INFINITY }: Resident) =>
+      members.includes(name) && hereSinceMs < sinceMs
+    const isBack = owned.some((one) => one.device === device && Boolean(one.returnedAtMs))
+    return isBack && !this.here.some(isAnswering)
   }
 
   /** Something that people do: that it fails is a fault. */
@@ -404,6 +433,7 @@ export class Life {
     const reader = this.people.find((one) => one.name === name)
     const isOut = this.ledger.isGone(written.conversation, name)
     const hasLeft = this.ledger.isGone(written.conversation, from)
+    const { rights } = this.ledger
     const sinceMs = Math.max(
       atMs,
       this.calmSinceMs,
@@ -416,8 +446,23 @@ export class Life {
       wantedMs: this.decisions.wantedMs(written, name),
       devices: isOut ? [] : (reader?.devicesFor(atMs, nowMs) ?? []),
       writerBackAtMs: hasLeft ? Number.POSITIVE_INFINITY : writing?.returnedAtMs,
-      cutOff: this.#cutOff(written, writing, reader, nowMs),
+      isReaderOut: isOut && rights.isRevoked(rights.memberSubject(written.conversation, name)),
+      cutOff: [
+        ...this.#cutOff(written, writing, reader, nowMs),
+        ...this.#awaitingAdmin(written, reader),
+      ],
     }
+  }
+
+  /**
+   * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
+   * admin's program repeats an invitation that has expired after 14 days."
+   */
+  #awaitingAdmin({ conversation }: Written, reader: Resident | undefined): string[] {
+    const admins = this.#admins.get(conversation)
+    if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
+    const devices = reader?.owned.map(({ device }) => device.id) ?? []
+    return devices.some((id) => this.#joined.has(`${id} ${conversation}`)) ? [] : devices
   }
 
   /** A device that comes to a group while the node is off that orders its changes may have to wait for that node. */

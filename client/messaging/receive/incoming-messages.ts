@@ -36,9 +36,10 @@ import { keepAfterMessage, leavesOf, namesOf } from '../groups/group-states.js'
 import { takeAdmission } from '../groups/join-links/admissions.js'
 import { takeGroupLink } from '../groups/join-links/group-link.js'
 import { takeKnockOf } from '../groups/join-links/knocks.js'
+import { takeSuccessorAnswer } from '../groups/missed-successors.js'
 import { newPair } from '../groups/new-pair.js'
 import { forgetAdditionsOf, othersBefore, putChange } from '../groups/pending-changes.js'
-import { recordRemoval } from '../groups/removed-senders.js'
+import { recordRemoval, removedAtMs } from '../groups/removed-senders.js'
 import { hearMember } from '../groups/resync/doubts.js'
 import { confirmUpdates } from '../groups/resync/missed-updates.js'
 import { isOfItsName } from '../groups/unknown-members.js'
@@ -116,6 +117,7 @@ export async function takeApplication(
   }
   const { epoch } = received
   hearMember(parts, transaction, group, { sender, content, epoch, isAsked, arrivedAtMs })
+  if (content.kind === 'receipt') takeSuccessorAnswer(transaction, group, sender.name, content.ids)
   if (sender.name !== parts.name) {
     releaseLeafUpdate(parts, transaction, group.key)
     confirmUpdates(transaction, group.key, epoch)
@@ -364,7 +366,10 @@ async function takeGroupNote(
   content: GroupNoteContent,
 ): Promise<void> {
   const { group, conversation, sender } = scene
-  putNoteOf(parts, transaction, scene, content)
+  if (content.note !== 'left') putNoteOf(parts, transaction, scene, content)
+  // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
+  else if (removedAtMs(transaction, group, sender) === undefined)
+    putNoteOf(parts, transaction, scene, { ...content, text: '' })
   const changed = afterNote(parts, conversation, sender.name, content)
   transaction.put('conversations', changed)
   transaction.tell({

@@ -39,7 +39,7 @@ import { resendToNewDevices } from '../new-devices.js'
 import { type Addable, byName, packagesOfName } from '../new-group.js'
 import { giveUpChange, isOnlyUpdating } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
-import { fallBehind, mayChange } from '../resync/doubts.js'
+import { askAboutAbsence, fallBehind, forgetAbsence, mayChange } from '../resync/doubts.js'
 import { isBehind } from '../resync/missed-commits.js'
 import { keepUpdate, pruneUpdates } from '../resync/missed-updates.js'
 import { noteReturns } from '../resync/rejoin-requests.js'
@@ -49,7 +49,7 @@ import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-o
 import { askForSlot, type Slot } from './commit-slots.js'
 import { noteMembers, takeConflict } from './commits-of-others.js'
 import { nextLeafUpdate } from './leaf-updates.js'
-import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
+import { goOnElsewhere, isGone, needsMembers, silentSinceMs } from './left-sequencer.js'
 
 export function dueChanges(parts: MessengerParts): WorkQueue[] {
   const { transactions, timings } = parts
@@ -278,11 +278,16 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
     if (parts.signal.aborted) return
     const sinceMs = silentSinceMs(parts, error, pending.silentSinceMs)
     if ((await goOnElsewhere(parts, row, error, sinceMs)) || parts.signal.aborted) return
-    if (isForgotten(error)) return parts.transactions.step(loseTrack)
+    if (isForgotten(error) || needsMembers(parts, row, error, sinceMs))
+      return parts.transactions.step(loseTrack)
     const silent = { ...pending, silentSinceMs: sinceMs }
     return putOffPending(parts, silent, canRepeat(error), sentenceOf(error))
   }
-  if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
+  if (ordered.isDisputed) {
+    await parts.transactions.step(async (transaction) =>
+      askAboutAbsence(parts, transaction, row.key),
+    )
+  } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The others may have gone on from this place so long ago that the node has forgotten it. Then nobody follows our commit.
     const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
     await parts.transactions.step(async (transaction) => {
@@ -322,6 +327,7 @@ async function takeOwnCommit(
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(parts) }
   const after = keepGroup(transaction, next, { ...before, encrypted: 0, ...schedule })
   pruneUpdates(transaction, before.key, before.epoch)
+  forgetAbsence(transaction, before.key)
   if (!isRemoving && added.length === 0)
     keepUpdate(parts, transaction, before, pending.commit, parts.engine)
   forget(current)
@@ -336,7 +342,7 @@ async function takeOwnCommit(
   }
   await distribute(parts, transaction, before, pending)
   const admissions = admissionsOf(transaction, after)
-  noteMembers(parts, transaction, parts.name, before, after, explained, admissions)
+  noteMembers(parts, transaction, parts.name, before, after, explained, { admissions })
   await tellAdmissions(parts, transaction, after.key, admissions)
   await resendToNewDevices(parts, transaction, before, after, pending.added)
   await tellNewOwnDevices(parts, transaction, after.key, pending.added)

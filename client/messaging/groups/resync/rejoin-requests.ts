@@ -15,6 +15,8 @@ import type { GroupRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
 import { hasKey, leavesOf, openGroup } from '../group-states.js'
 import { tellLink } from '../join-links/group-link.js'
+import { currentGroupOf } from '../membership.js'
+import { answerInSuccessor } from '../missed-successors.js'
 import { livingGroups, putChange } from '../pending-changes.js'
 import { queueRemovalNotice } from '../removals.js'
 import { returnKey } from './doubts.js'
@@ -46,7 +48,9 @@ async function answer(
 ): Promise<void> {
   const { name, deviceKey, sentAtMs } = request
   const key = bytesToHex(request.groupId)
-  const row = livingGroups(transaction).find((one) => one.key === key)
+  const isReplaced = currentGroupOf(transaction, key) !== key
+  const groups = isReplaced ? transaction.list('groups') : livingGroups(transaction)
+  const row = groups.find((one) => one.key === key)
   if (row === undefined || equalBytes(deviceKey, parts.engine.deviceKey)) return
   const isOut = leavesOf(row, name).length === 0
   // A device that its name has listed since is added without being asked for.
@@ -54,6 +58,11 @@ async function answer(
   const known = transaction.find('returns', returnKey(key, deviceKey))
   const isOver = known !== undefined && sentAtMs <= known.atMs
   if (isOver || Math.abs(parts.timeMs() - sentAtMs) > ageMsMax) return
+  if (isReplaced) {
+    if (isOut) return
+    transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    return answerInSuccessor(parts, transaction, row, request)
+  }
   if (isOut) {
     if (transaction.find('doubts', key) !== undefined) return
     transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
