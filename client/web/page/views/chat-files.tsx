@@ -1,26 +1,16 @@
 /** Takes up files that are dropped or pasted, and shows those that are looked at: before they leave, and after they have come. */
-import { signal, useSignal } from '@preact/signals'
+import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { later } from './later.js'
+import { viewedPicture } from './viewed-picture.js'
 import type { Writing } from './writing.js'
 
 const FileSender = later(async () => (await import('./file-sender.js')).FileSender)
 const PictureViewer = later(async () => (await import('./picture-viewer.js')).PictureViewer)
 const VoiceRecorder = later(async () => (await import('./voice-recorder.js')).VoiceRecorder)
-
-export interface ViewedPicture {
-  readonly content: Blob
-  /** To save it as. */
-  readonly name: string
-  /** The key of its message. */
-  readonly key: string
-}
-
-/** What somebody looks at in large. */
-export const viewedPicture = signal<ViewedPicture | undefined>(undefined)
 
 interface ChatFilesProps {
   readonly session: Session

@@ -2,10 +2,10 @@
 import { useRef } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 import { saveBlob } from '../save-blob.js'
-import type { ViewedPicture } from './chat-files.js'
 import { Icon } from './icon.js'
 import { useObjectUrl } from './use-object-url.js'
 import { useShownDialog } from './use-shown-dialog.js'
+import type { ViewedPicture } from './viewed-picture.js'
 
 interface PictureViewerProps {
   readonly picture: ViewedPicture

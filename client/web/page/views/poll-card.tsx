@@ -1,11 +1,9 @@
 /** A message that asks for votes, as a card. Until the page has fetched how to show it, its text stands there. */
-import type { RefObject } from 'preact'
 import type { OpenPoll } from '../../../messaging/conversations/open-poll.js'
-import type { Message } from '../../../messaging/events.js'
 import { pollLinkIn } from '../links.js'
 import { later } from './later.js'
 import { MessageText } from './message-text.js'
-import type { MessageActions } from './use-message-actions.js'
+import type { PollCardProps } from './poll-card-props.js'
 
 const OpenPollCard = later(
   async () => (await import('./open-poll-card.js')).OpenPollCard,
@@ -15,15 +13,6 @@ const SecretPollCard = later(
   async () => (await import('./secret-poll-card.js')).SecretPollCard,
   MessageText,
 )
-
-export interface PollCardProps {
-  readonly message: Message
-  readonly text: string
-  readonly ownName: string
-  /** Whether the reader has accepted who else is here, and can react. */
-  readonly isChangeable: boolean
-  readonly actions: RefObject<MessageActions>
-}
 
 export function PollCard(props: PollCardProps & { readonly poll: OpenPoll | undefined }) {
   const { poll, ...others } = props

@@ -9,13 +9,13 @@ import { words } from '../i18n/words.js'
 import { pictureName, pictureOf } from '../picture-types.js'
 import { saveBlob } from '../save-blob.js'
 import { soundOf } from '../sound-types.js'
-import { viewedPicture } from './chat-files.js'
 import { shareText, sizeText } from './file-sizes.js'
 import { Icon } from './icon.js'
 import { Problem } from './problem.js'
 import { SoundPlayer } from './sound-player.js'
 import { useFileLoading, useShownContent } from './use-file-content.js'
 import { useObjectUrl } from './use-object-url.js'
+import { viewedPicture } from './viewed-picture.js'
 
 /** Pictures of up to so much come by themselves. */
 const smallBytes = 300_000
