@@ -20,14 +20,39 @@ import {
 } from './page/ways.js'
 import type { CommonOptions, Rookery } from './rookery.js'
 
+export type { ManifestChain, Member } from '../../proto/members/manifest.js'
+export type { FriendInvites } from '../core/names/invite-friends.js'
+export type { CarrierState } from '../mixnet/carrier.js'
+export { isTrafficMode, TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
+export type { Vault } from '../store/vault.js'
 export * from './common.js'
+export {
+  type BrowserHome,
+  type BrowserHomeOptions,
+  type ConnectionOptions,
+  homeLockName,
+  listHomes,
+  openBrowserHome,
+  type ResumeOptions,
+  type SessionOptions,
+} from './page/browser-home.js'
+export {
+  type PassphraseSealed,
+  sealWithKey,
+  sealWithPassphrase,
+  unsealWithKey,
+  unsealWithPassphrase,
+} from './page/client-secrets.js'
+export { type CopiedHome, type CopyHomeOptions, copyHome } from './page/copy-home.js'
 export { type RestorePageOptions, restoreHome } from './page/restore-home.js'
 
 export { smallPicture } from './page/small-picture.js'
 
-export type { PageMixnet } from './page/ways.js'
+export { type PageMixnet, pageTrafficMode } from './page/ways.js'
 
 export { countPollFile } from './polls/count-poll-file.js'
+export { noteProblem } from './report/problems.js'
+export * from './user-interface.js'
 
 /** Where `openRookery` keeps names and messages in a browser, and how it reaches others. */
 export interface PageOptions extends CommonOptions {

@@ -48,6 +48,9 @@ const calls: CallsOf<Rookery> = {
   react: { key: text, emoji: text },
   edit: { key: text, text },
   deleteForAll: { key: text },
+  retry: { key: text },
+  checkDeliveries: { conversation: text },
+  acceptRequest: { conversation: text },
   messages: { options: optionsOf('hearing') },
   conversations: {},
   archive: { conversation: text, options: optionsOf('archiving') },
@@ -62,6 +65,9 @@ const calls: CallsOf<Rookery> = {
   newMessages: { conversation: text, options: optionsOf('readingNew') },
   markRead: { messages: listOf(object) },
   login: timed,
+  start: {},
+  requestCopies: {},
+  flush: {},
   fetch: { options: optionsOf('waiting') },
   unsent: {},
   backup: { passphrase: text },
@@ -165,7 +171,7 @@ const userActions = {
   rookery: [
     ...(['register', 'lookup', 'login', 'fetch', 'recover', 'replaceDevices', 'report'] as const),
     ...(['send', 'sendFile', 'fileOf', 'retryFile', 'react', 'edit', 'deleteForAll'] as const),
-    ...(['setLifetime', 'deleteConversation'] as const),
+    ...(['retry', 'acceptRequest', 'setLifetime', 'deleteConversation'] as const),
   ] satisfies NamesOf<Rookery>,
   groups: [
     ...(['create', 'send', 'sendFile', 'invite', 'remove', 'changeRoles', 'rename'] as const),

@@ -74,6 +74,11 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     async login(call) {
       return homesSettled(await messenger(), activeName.untilOf(call))
     },
+    async start() {
+      await messenger()
+    },
+    requestCopies: async () => (await messenger()).attend(),
+    flush: async () => (await messenger()).hurry(0),
     async fetch({ signal = activeName.signal } = {}) {
       return fetchWaiting(await messenger(), { signal, onProgress: () => {} })
     },
@@ -96,6 +101,9 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     react: async (key, emoji) => (await messenger()).react(key, emoji),
     edit: async (key, text) => (await messenger()).edit(key, text),
     deleteForAll: async (key) => (await messenger()).deleteForAll(key),
+    retry: async (key) => (await messenger()).retry(key),
+    checkDeliveries: async (typed) => (await messenger()).checkDeliveries(conversationKey(typed)),
+    acceptRequest: async (typed) => (await messenger()).acceptRequest(conversationKey(typed)),
     async *messages({ notes = false, signal } = {}) {
       activeName.expectOpen()
       const { messenger: one, incoming } = await activeName.messaging()

@@ -44,7 +44,7 @@ const rights = listOf(oneOf(memberRights))
 /** By what they are for. */
 const ofCalls = {
   timed,
-  sending,
+  sending: { ...sending, id: text },
   sendingFile,
   changing,
   leaving,

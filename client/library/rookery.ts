@@ -79,13 +79,18 @@ export interface SendOptions extends CallOptions {
   readonly wait?: WaitFor
   /** `id` of the message that this one answers. */
   readonly replyTo?: string
+  /**
+   * The `id` of the new message, from `newMessageId`. A second call with the same id in the same conversation sends nothing more, so
+   * a program can repeat a call whose outcome it does not know. The id is random when absent.
+   */
+  readonly id?: string
 }
 
 /** A `File` and a file of `createReadStream` have their names with them. Up to 10 MB. */
 export type FileContent = Blob | Uint8Array | AsyncIterable<Uint8Array>
 
 /** What is said with a file. Its type is found from its content. */
-export interface SendFileOptions extends SendOptions {
+export interface SendFileOptions extends Omit<SendOptions, 'id'> {
   /** Instead of the one that it has; empty: none, as of a recording. */
   readonly name?: string
   /** Words beside it: none when absent. */
@@ -543,6 +548,18 @@ export interface Rookery {
    * read or saved cannot be taken back, and older clients keep the message. @throws ClientError as `edit`
    */
   deleteForAll(key: string): Promise<Message>
+  /** Sends one of our texts again to the recipients for whom it has failed or expired. @param key of the message */
+  retry(key: string): Promise<void>
+  /**
+   * Asks the nodes what has become of our texts that have no receipt yet. `state-change` events report the answers.
+   * @param conversation its `key`
+   */
+  checkDeliveries(conversation: string): Promise<void>
+  /**
+   * Accepts a conversation that a stranger has started. Unlike `contacts.accept`, it does not trust a key that has changed.
+   * @param conversation its `key`
+   */
+  acceptRequest(conversation: string): Promise<void>
   /**
    * What comes in, and what came while nobody was here, until the loop or the Rookery ends. Each message is given out
    * once, also over restarts with the same home. The one in hand is noted as dealt with when the loop asks for the
@@ -614,6 +631,18 @@ export interface Rookery {
    * Every call about messages does it too, in the background.
    */
   login(options?: CallOptions): Promise<readonly HomeState[]>
+  /**
+   * Starts to send and receive like `login`, but does not wait for the home nodes.
+   * @throws ClientError `not-owner` if the name does not list this device
+   */
+  start(): Promise<void>
+  /**
+   * Asks our other devices for copies of the messages written there, which they otherwise send after some minutes. Call it when the
+   * user turns to this device. Do not call it on a timer: prompt copies show the nodes who has written a message.
+   */
+  requestCopies(): Promise<void>
+  /** Sends delayed reactions and the copies for our other devices now. Call it when the program may soon be suspended. */
+  flush(): Promise<void>
   /**
    * Takes all that waits at the home nodes, for a program that ends soon: `messages()` gives it out, and `history` has it.
    * @returns how many letters have come there since it began

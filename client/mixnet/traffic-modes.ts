@@ -1,6 +1,7 @@
 /** How much cover traffic a client sends. docs/who-can-see-what.md says what each mode hides and costs. */
 import type { CarrierTraffic } from './carrier.js'
 
+/** All values of `TrafficMode`. */
 export const trafficModes = ['balanced', 'save-data', 'maximum'] as const
 
 /**
@@ -28,6 +29,7 @@ const balanced: Pace = {
 /** Nym's client sends a packet every 20 ms, and a loop of cover traffic every 200 ms beside them. */
 const maximum: Pace = { slotMs: 1 / (1 / 20 + 1 / 200) }
 
+/** Returns whether a value, such as a stored setting, is a `TrafficMode`. */
 export function isTrafficMode(value: unknown): value is TrafficMode {
   return trafficModes.some((mode) => mode === value)
 }

@@ -2,6 +2,7 @@
 import { createHmac } from 'node:crypto'
 import { seal, unseal } from './sealing.js'
 
+/** Encrypts data and hides its names under a home's key. */
 export interface Vault {
   /** @param label authenticated with it: sealed content cannot pass for another */
   seal(content: Uint8Array, label: string): Uint8Array

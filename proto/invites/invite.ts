@@ -12,6 +12,7 @@ import { invitationCodeLength, parseInvitationCode, plainCode } from './invitati
 import { mixnetKeysOf } from './mixnet-address.js'
 import { parseShortInvite } from './short-invite.js'
 
+/** Identifies a federation, and gives the mixnet addresses of some of its nodes. */
 export interface Invite {
   readonly federationId: Uint8Array
   /** At least one. */
@@ -25,6 +26,7 @@ const scheme = 'rookery:'
 /** Where a community's web site has its invite, so that the site's name is enough (RFC 8615). */
 export const inviteFilePath = '/.well-known/rookery-invite'
 
+/** Returns the text form of an invite, `rookery:…`, without its invitation code. */
 export function formatInvite({ federationId, addresses }: Invite): string {
   return `${scheme}${bytesToHex(federationId)}@${addresses.join(',')}`
 }

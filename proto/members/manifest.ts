@@ -22,6 +22,7 @@ import { type Policy, policyFault, policyToWire, readPolicy } from './policy.js'
 
 export { type Policy, policyFault }
 
+/** A node that a manifest lists as a member of the federation. */
 export interface Member {
   readonly nodeKey: Uint8Array
   /** Of this epoch; undefined: announced none in time and cannot vote in it. */

@@ -2,6 +2,7 @@
 import { RefusedError } from '../errors.js'
 import { nameLengthLimit } from '../limits.js'
 
+/** A federation's rules for the length and the characters of names. */
 export interface NameGrammar {
   readonly lengthMin: number
   readonly lengthMax: number
@@ -9,6 +10,7 @@ export interface NameGrammar {
   readonly separators: string
 }
 
+/** The rules for names in a federation that has not chosen its own. */
 export const defaultNameGrammar: NameGrammar = { lengthMin: 2, lengthMax: 32, separators: '-._' }
 
 /** What a policy may allow at most: no name outside of it was ever registered anywhere. */

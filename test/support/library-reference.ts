@@ -29,6 +29,9 @@ export function makeLibraryReference(types: PackageTypes = packageTypes()): stri
     ['`rookery` and `rookery/browser`', inBoth],
     ['`rookery`', inNode.filter((one) => !isIn(inBoth)(one))],
     ['`rookery/browser`', inPages.filter((one) => !isIn(inBoth)(one))],
+    ...['pictures', 'push', 'storage', 'words'].map(
+      (part) => [`\`rookery/browser/${part}\``, exportsOf(`./browser/${part}`)] as const,
+    ),
     ['`rookery/testing`', exportsOf('./testing')],
     ['`rookery/node`', exportsOf('./node')],
   ] as const

@@ -12,6 +12,7 @@ import { loginAsOwnDevice } from '../requests/sessions.js'
 import type { Deadline } from '../waiting.js'
 import { lookup } from './lookup.js'
 
+/** The answer to a request for invitations that a user can give to friends. */
 export interface FriendInvites {
   /** Each lets one friend in; where names are open, any number. */
   readonly links: readonly string[]

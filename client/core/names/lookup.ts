@@ -60,7 +60,7 @@ export interface PendingName extends Answered {
 /** What a lookup has found out, by `status`: `held` and `retired` come with the registration, `absent` and `pending` without. */
 export type LookupResult = FoundName | AbsentName | PendingName
 
-/** What is typed as `@Bob` is bob. @throws ClientError `invalid-name` */
+/** Returns the normal form of a typed name: `bob` for `@Bob`. @throws ClientError `invalid-name` */
 export function normalName(text: string): string {
   try {
     return typedName(text)

@@ -1,21 +1,23 @@
 /** How small pictures are made before they leave, in a page and in Node.js alike. */
 import { filePreviewBytesMax } from '../../../proto/limits.js'
 
+/** The dimensions and the file size to which a picture is reduced. */
 export interface PictureLimits {
   /** The longest side, in pixels. What is still too large at one length is drawn at the next. */
   readonly sides: readonly number[]
   readonly bytesMax: number
 }
 
-/** Those come by themselves. */
+/** The limits for a picture that recipients download without being asked. */
 export const pictureLimits: PictureLimits = { sides: [1_600, 1_280, 960, 640], bytesMax: 300_000 }
+/** The limits for the `preview` that travels inside a message. */
 export const previewLimits: PictureLimits = {
   sides: [48, 32, 20, 12],
   bytesMax: Math.min(1_200, filePreviewBytesMax),
 }
 const qualities = [0.85, 0.7, 0.5]
 
-/** @returns the largest and best one that has no more bytes; undefined: there is none */
+/** Calls `draw` with falling sizes and qualities. @returns the first result within the limits, or undefined if there is none */
 export async function drawWithin<Drawn extends { readonly bytes: number }>(
   { sides, bytesMax }: PictureLimits,
   draw: (side: number, quality: number) => Promise<Drawn>,

@@ -2,10 +2,12 @@
 import type { GroupRoles } from '../../messaging/events.js'
 import type { Action } from '../../messaging/groups/roles/permissions.js'
 
-interface WithRoles {
+/** A conversation, of which only the roles are needed. */
+export interface WithRoles {
   readonly roles?: GroupRoles | undefined
 }
 
+/** Returns whether a name is an admin of a group. */
 export function isAdminOf(group: WithRoles | undefined, name: string): boolean {
   return group?.roles?.admins.includes(name) ?? false
 }

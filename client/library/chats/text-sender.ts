@@ -48,7 +48,7 @@ export class TextSender {
       if (isNew && this.#client !== undefined && call.wait !== 'written') {
         await this.#expectRegistered(messenger, name, call)
       }
-      return () => messenger.send(name, text, { ...replyTo(call), ...attached })
+      return () => messenger.send(name, text, { ...writeOptions(call), ...attached })
     })
   }
 
@@ -64,7 +64,7 @@ export class TextSender {
       await messenger.acceptRequest(group)
       // A file is already stored under the key of its group.
       const current = () => (attached?.file ? group : messenger.currentGroup(group))
-      return () => messenger.sendGroup(current(), text, { ...replyTo(call), ...attached })
+      return () => messenger.sendGroup(current(), text, { ...writeOptions(call), ...attached })
     })
   }
 
@@ -175,6 +175,6 @@ export class TextSender {
   }
 }
 
-function replyTo({ replyTo }: SendOptions) {
-  return replyTo === undefined ? {} : { replyTo }
+function writeOptions({ replyTo, id }: SendOptions): WriteOptions {
+  return { ...(replyTo !== undefined && { replyTo }), ...(id !== undefined && { id }) }
 }

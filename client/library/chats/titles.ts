@@ -1,6 +1,7 @@
 /** What a conversation is called, and when a message is shown to be from. */
 import type { Conversation, Message } from '../../messaging/events.js'
 
+/** Returns the title under which a conversation is shown. */
 export function titleOf({
   kind,
   title,

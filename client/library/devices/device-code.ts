@@ -13,6 +13,7 @@ import { ClientError } from '../../core/errors.js'
 const scheme = 'rookery-device:'
 const checkDigits = 8
 
+/** The content of the code with which a new device asks to join a name. */
 export interface DeviceCode {
   readonly federationId: Uint8Array
   /** In normal form. */

@@ -8,6 +8,7 @@ import { distance } from 'fastest-levenshtein'
 import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { ClientError } from '../../core/errors.js'
 
+/** The number of recovery words. */
 export const ownerWordsCount = 24
 
 /** No two words of the list begin with the same four letters. */
@@ -41,6 +42,7 @@ export function typedWords(text: string): readonly string[] {
   })
 }
 
+/** Returns what is wrong with typed recovery words, or undefined if they are valid. */
 export function findWordsFault(text: string): WordsFault | undefined {
   const words = typedWords(text)
   const at = words.findIndex((word) => !known.has(word))

@@ -28,7 +28,7 @@ const usual: readonly unknown[] = ['aborted', 'closed', 'no-name']
 /** Several layers see the same one. */
 const seen = new WeakSet<object>()
 
-/** @param error or an event that tells of one. Once more changes nothing */
+/** Records an error, or an event that reports one, for `report`. Recording it again has no effect. @param during names the activity that failed */
 export function noteProblem(during: string, error: unknown, nowMs = Date.now()): void {
   const chain = chainOf(error)
   const isKnown = chain.length === 0 || seen.has(chain[0] ?? {})

@@ -23,7 +23,7 @@ export function typedDisplayName(text: string): string {
   return text.normalize('NFKC').replace(/\s+/gu, ' ').trim()
 }
 
-/** @param owner the registered name of whoever is called so */
+/** Returns why a display name is not allowed, or undefined if it is. @param owner is the registered name of its user */
 export function displayNameFault(text: string, owner: string): DisplayNameFault | undefined {
   const isMixed = (word: string) => alphabets.filter((letter) => letter.test(word)).length > 1
   const isName =
@@ -76,7 +76,7 @@ function inLatin(text: string): string {
   return [...plain].map((letter) => latinOf.get(letter) ?? letter.toLowerCase()).join('')
 }
 
-/** @returns the first name that one could take a display name for */
+/** Returns the first of the names that a reader could confuse with a display name. */
 export function alikeAmong(names: readonly string[], displayName: string): string | undefined {
   const looks = looksOf(displayName)
   return names.find((name) => looksOf(name).some((look) => looks.includes(look)))

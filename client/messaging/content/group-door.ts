@@ -37,6 +37,7 @@ export interface KnockContent {
   readonly request?: Uint8Array
 }
 
+/** All values of `GroupEntry`. */
 export const groupEntries = ['by-hand', 'known', 'anybody'] as const
 const numbered = [undefined, ...groupEntries] as const
 

@@ -8,6 +8,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { wordAt } from './picture-details/plain-picture.js'
 
+/** The format and dimensions that a picture's header states. */
 export interface PictureSize {
   /** The media type that browsers infer from the first bytes, whatever type was declared. */
   readonly type: string

@@ -1,5 +1,6 @@
 /** Why a text has not arrived, as its sender reads it. Rows keep the sentence; programs in other languages find its code again. */
 
+/** The English sentence for each `UndeliveredReason`. */
 export const undeliveredReasons = {
   'not-registered': (name: string) => `'${name}' is not registered.`,
   away: (name: string) => `'${name}' was offline too long to receive it.`,
@@ -16,6 +17,7 @@ export const undeliveredReasons = {
     `'${name}' may have it, but cannot confirm it: you are no longer in the group.`,
 } as const
 
+/** Identifies a known reason why a message has not been delivered. */
 export type UndeliveredReason = keyof typeof undeliveredReasons
 
 /** Undefined: none of these, as what a node had to say. */

@@ -10,6 +10,7 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
 
+/** All values of `MemberRight`. */
 export const memberRights = ['invite', 'rename', 'timer'] as const
 
 /** Something that admins can allow the other members: to add people, to change the title, or to set how long messages stay. */

@@ -1,0 +1,89 @@
+/**
+ * The entry `rookery/browser/push`: Web Push for a closed page. One node stores the push address without learning whose it is, and the
+ * home nodes get only a number with which they ask that node to notify the browser.
+ */
+import { type CallOptions, contextOf } from '../core/connect.js'
+import type { Context } from '../core/context.js'
+import { timeoutMsDefault } from '../core/default-timeouts.js'
+import { ClientError } from '../core/errors.js'
+import { systemClock } from '../core/ports.js'
+import { type Deadline, deadlineIn } from '../core/waiting.js'
+import {
+  leavePushAddress,
+  renewPushAddress,
+  ringPlaceOf,
+  takePushAddressBack,
+} from '../messaging/mail/push-address.js'
+import type { Rookery } from './rookery.js'
+
+/** A push address that a node has stored. The client keeps this record to use, renew and remove the address. */
+export interface PushRegistration {
+  /** The key of the node that sends the notifications. */
+  readonly node: Uint8Array
+  /** That node's `applicationServerKey`. */
+  readonly ringKey: Uint8Array
+  /** Authorises changes to the registration. */
+  readonly secret: Uint8Array
+  /** The endpoint of the push subscription. */
+  readonly address: string
+}
+
+/**
+ * Stores a push address with a node that is not one of our home nodes. Pass the result to `setPushRegistration`.
+ * @param subscribe returns the endpoint of a push subscription for the given `applicationServerKey`
+ * @returns undefined if no such node offers Web Push
+ * @throws ClientError `unreachable`, `timeout`; the errors of `subscribe`
+ */
+export async function registerPush(
+  rookery: Rookery,
+  subscribe: (applicationServerKey: Uint8Array) => Promise<string>,
+  options: CallOptions = {},
+): Promise<PushRegistration | undefined> {
+  const context = connectedContext(rookery)
+  const homes = (await rookery.login()).map(({ node }) => node)
+  return leavePushAddress(context, homes, subscribe, deadlineOf(options))
+}
+
+/**
+ * Tells our home nodes to use a registration, or none. Call it for each new Rookery. `isRung` in `homes` shows which nodes have
+ * accepted it.
+ */
+export async function setPushRegistration(
+  rookery: Rookery,
+  registration: PushRegistration | undefined,
+): Promise<void> {
+  const messenger = await rookery.messenger()
+  messenger.ringAt(registration && ringPlaceOf(registration))
+}
+
+/**
+ * Renews a registration, which its node otherwise forgets after 90 days. Wait a random time after connecting, or that node can tell
+ * when the name comes online.
+ * @returns false if the node no longer offers Web Push or has changed its key, so that a new registration is needed
+ * @throws ClientError `unreachable`, `timeout`
+ */
+export async function renewPush(
+  rookery: Rookery,
+  registration: PushRegistration,
+  options: CallOptions = {},
+): Promise<boolean> {
+  return renewPushAddress(connectedContext(rookery), registration, deadlineOf(options))
+}
+
+/** Removes a push address from its node. @throws ClientError `unreachable`, `timeout` */
+export async function unregisterPush(
+  rookery: Rookery,
+  registration: PushRegistration,
+  options: CallOptions = {},
+): Promise<void> {
+  await takePushAddressBack(connectedContext(rookery), registration, deadlineOf(options))
+}
+
+function connectedContext({ client }: Rookery): Context {
+  if (client === undefined) throw new ClientError('unreachable', 'There is no connection now.')
+  return contextOf(client)
+}
+
+function deadlineOf({ timeoutMs = timeoutMsDefault, signal }: CallOptions): Deadline {
+  return deadlineIn(systemClock, timeoutMs, signal)
+}

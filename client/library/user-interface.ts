@@ -1,0 +1,50 @@
+/** The part of `rookery/browser` with which a user interface checks input and presents conversations. None of it asks a node. */
+
+export { formatInvite, type Invite } from '../../proto/invites/invite.js'
+export {
+  defaultNameGrammar,
+  findNameFault,
+  meantName,
+  type NameFault,
+  type NameGrammar,
+  widestNameGrammar,
+} from '../../proto/names/names.js'
+export { normalName } from '../core/names/lookup.js'
+export {
+  alikeAmong,
+  type DisplayNameFault,
+  displayNameFault,
+  typedDisplayName,
+} from '../messaging/contacts/display-names.js'
+export { type Acquaintances, lookAlikesOf } from '../messaging/contacts/look-alikes.js'
+export { groupEntries } from '../messaging/content/group-door.js'
+export {
+  isWithinPixelLimit,
+  type PictureSize,
+  pictureSizeOf,
+} from '../messaging/files/picture-size.js'
+export type { Action } from '../messaging/groups/roles/permissions.js'
+export {
+  type UndeliveredReason,
+  undeliveredReasonOf,
+  undeliveredReasons,
+} from '../messaging/mail/undelivered-reasons.js'
+export { memberRights } from '../messaging/mls/roles.js'
+export { type PictureLimits, pictureLimits } from './chats/picture-limits.js'
+export {
+  isAdminOf,
+  isAllowedTo,
+  isInvitingRestricted,
+  needsSuccessor,
+  type WithRoles,
+} from './chats/roles.js'
+export { durationOf, shownAtMs, titleOf } from './chats/titles.js'
+export { type DeviceCode, parseDeviceCode } from './devices/device-code.js'
+export { inputLimits } from './input-limits.js'
+export {
+  type GroupLinkPreview,
+  nameGrammarOf,
+  parseInvite,
+  parseNewInvite,
+  previewGroupLink,
+} from './typed-input.js'
