@@ -231,6 +231,49 @@ t.test('objects have their properties written out', async (t) => {
   }
 })
 
+/** The entry points of package.json that a web client can import, as paths in the repository. */
+const browserEntries = Object.entries<{ default: string }>(
+  JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).exports,
+)
+  .filter(([entry]) => /^\.\/browser(\/|$)/.test(entry))
+  .map(([, { default: file }]) => file.replace('./dist/', ''))
+
+/**
+ * Returns how a file of the chat page reaches around the library's public interface. Static, dynamic and type imports all count.
+ * The page may import its own files, packages, and the generic helpers in proto/basics, which know nothing of Rookery.
+ */
+function privateUsesByPage(file: string, source: string): string[] {
+  const isAllowed = (target: string) =>
+    /^(client\/web\/page|proto\/basics)\//.test(target) || browserEntries.includes(target)
+  const imports = ts
+    .preProcessFile(source, true, true)
+    .importedFiles.filter(({ fileName }) => fileName.startsWith('.'))
+    .map(({ fileName }) => join(dirname(file), fileName))
+  return [...imports.filter((one) => !isAllowed(one)), ...(source.match(/\bmessenger\(/g) ?? [])]
+}
+
+t.test('the chat page uses only the public interface of the library', async (t) => {
+  const sample = `
+    import { openBrowserHome } from '../../library/browser.js'
+    import type { Message } from '../../messaging/events.js'
+    export { dayMs } from '../../../proto/basics/days.js'
+    export { textLengthMax } from '../../../proto/limits.js'
+    await import('../../library/browser-words.js')
+    await import('../../library/devices/owner-words.js')
+    await rookery.messenger()`
+  t.strictSame(privateUsesByPage('client/web/page/sample.ts', sample), [
+    'client/messaging/events.js',
+    'proto/limits.js',
+    'client/library/devices/owner-words.js',
+    'messenger(',
+  ])
+  const files = tracked.filter((file) => /^client\/web\/page\/.*\.tsx?$/.test(file))
+  t.ok(files.includes('client/web/page/service-worker.ts'))
+  for (const file of files) {
+    t.strictSame(privateUsesByPage(file, readFileSync(join(root, file), 'utf8')), [], file)
+  }
+})
+
 /** What opens a store, a connection or a messenger. */
 const openers =
   /\b(openHome|openSqlite|waysInto|openCarrier|openMessenger|openMailbox|createNymchatClient|openNym\w+Carrier)\(|\bconnect\(\{/

@@ -21,13 +21,14 @@ t.test('a page asks when it comes into sight', async (t) => {
   mock.timers.enable({ apis: ['setTimeout', 'setInterval'] })
   t.teardown(() => mock.timers.reset())
   const done: string[] = []
-  const messenger = async () => ({
-    attend: async () => void done.push('asks'),
-    hurry: async () => void done.push('sends'),
-  })
+  const calls = {
+    start: async () => {},
+    requestCopies: async () => void done.push('asks'),
+    flush: async () => void done.push('sends'),
+  }
   let client: object | undefined
   const turn = signal(0)
-  const rookery = async () => ({ client, name: 'alice', messenger }) as unknown as Rookery
+  const rookery = async () => ({ client, name: 'alice', ...calls }) as unknown as Rookery
   const stop = followAttention({ turn, rookery })
   await settled()
   t.strictSame(done, [], 'nobody can be reached')

@@ -1,4 +1,4 @@
-/** Texts that wait in a chat while it is deleted: in Node.js, with a messenger that only listens. */
+/** Texts that wait in a chat while it is deleted: in Node.js, with a Rookery that only listens. */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery } from '../../client/library/index.js'
@@ -24,7 +24,7 @@ t.test('what waits in a deleted chat is never sent, and later texts are', async 
     if (to === 'bob' && !isTrusted) throw new ClientError('key-changed', 'The key has changed.')
     sent.push(`${to}: ${text}`)
   }
-  const rookery = { messenger: async () => ({ send }) } as unknown as Rookery
+  const rookery = { send } as unknown as Rookery
   let come = (_rookery: Rookery) => {}
   const coming = new Promise<Rookery>((resolve) => {
     come = resolve

@@ -43,7 +43,7 @@ t.test('whoever changes a message that goes meanwhile keeps his words', async (t
 
 /** @param edit may refuse it */
 function accountThat(edit: (key: string, text: string) => Promise<unknown>) {
-  const rookery = Promise.resolve({ messenger: async () => ({ edit }) } as unknown as Rookery)
+  const rookery = Promise.resolve({ edit } as unknown as Rookery)
   return { speaking: () => rookery }
 }
 

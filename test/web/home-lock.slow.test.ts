@@ -5,6 +5,7 @@ import { IDBFactory as BrowserDatabases } from 'fake-indexeddb'
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import '../library/page-locks.js'
+import { listHomes } from '../../client/library/browser.js'
 import type { Place } from '../../client/library/homes/storage-location.js'
 import {
   makePageHomeWhole,
@@ -26,7 +27,7 @@ import {
 } from '../../client/web/page/account/home-secret.js'
 import { factsNamed, loadFact, saveFact } from '../../client/web/page/account/page-facts.js'
 import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
-import { removeSuperfluous, storedHomes } from '../../client/web/page/account/superfluous-homes.js'
+import { removeSuperfluous } from '../../client/web/page/account/superfluous-homes.js'
 import { liveIn } from '../client/lived-in.js'
 import { readPageStorage, writeDatabases } from '../support/page-storage.js'
 import { repositoryFile } from '../support/vectors.js'
@@ -181,10 +182,10 @@ t.test('a page that is closed at any step of a restore, and a lock afterwards', 
     t.equal(place.setting('from'), isNew ? 'backup' : undefined, `after ${steps} steps`)
     await place.close()
     await removeSuperfluous()
-    t.strictSame(await storedHomes(), [now.home], 'one home is left')
+    t.strictSame(await listHomes(), [now.home], 'one home is left')
     t.strictSame(await storedSecrets(), [now.home], 'and what opens it')
     const locked = await lockHome(federation, now, seal)
-    t.strictSame(await storedHomes(), [locked.home])
+    t.strictSame(await listHomes(), [locked.home])
     t.strictSame(await storedSecrets(), [locked.home])
     if (!interruption.hasCome) {
       t.ok(isNew && steps > 8, `${steps} steps`)
@@ -207,7 +208,7 @@ t.test('a lock removes what earlier versions have left of a restore', async (t) 
   await makeOther(other)
   const locked = await lockHome(federation, former, seal)
   const left = [other.home, locked.home].sort()
-  t.strictSame([...(await storedHomes())].sort(), left, 'that of another federation stays')
+  t.strictSame([...(await listHomes())].sort(), left, 'that of another federation stays')
   t.strictSame((await storedSecrets()).sort(), left)
 })
 

@@ -19,7 +19,7 @@ t.test('110 messages in a burst are sent once each, in order', async (t) => {
       if (sent.length === limit) await new Promise(() => {})
       sent.push(text)
     }
-    const rookery = Promise.resolve({ messenger: async () => ({ send }) } as unknown as Rookery)
+    const rookery = Promise.resolve({ send } as unknown as Rookery)
     return new UnsentTexts({ speaking: () => rookery, onEvent: () => () => {} }, notes)
   }
   const texts = Array.from({ length: 110 }, (_, i) => `${i}`)

@@ -1,8 +1,6 @@
 /** Where names are by invitation: a link to a page that knows its federation brings the code. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { refusedBy } from '../../../proto/errors.js'
-import type { Invite } from '../../../proto/invites/invite.js'
-import { givenInvite } from '../../library/homes/given-invite.js'
+import { ClientError, type Invite, parseNewInvite } from '../../library/browser.js'
 
 /** Why a link brings no code. */
 export type InvitationFault = 'cut' | 'foreign'
@@ -13,11 +11,13 @@ export function codeOfLink(
   { federationId }: Invite,
 ): { readonly code?: string | undefined; readonly fault?: InvitationFault } {
   if (link === undefined) return {}
-  let read: Invite | undefined
-  refusedBy(() => {
-    read = givenInvite(link)
-  })
-  if (read === undefined) return { fault: 'cut' }
+  let read: Invite
+  try {
+    read = parseNewInvite(link)
+  } catch (error) {
+    if (error instanceof ClientError) return { fault: 'cut' }
+    throw error
+  }
   return equalBytes(read.federationId, federationId) ? { code: read.code } : { fault: 'foreign' }
 }
 

@@ -1,5 +1,5 @@
 /** Links to a chat, with what stands behind their `#`, and to a vote. */
-import { typedName } from '../../../proto/names/names.js'
+import { normalName } from '../../library/browser.js'
 
 export interface Route {
   /** Key of a conversation: `@alice` for `#/alice`, a number in hex for `#/group/…`. */
@@ -38,7 +38,7 @@ function conversationIn(path: string): string | undefined {
   const name = /^\/([^/?&]+)/.exec(path)?.[1]
   if (name === undefined) return undefined
   try {
-    return `@${typedName(name)}`
+    return `@${normalName(name)}`
   } catch {
     return undefined
   }

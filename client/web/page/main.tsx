@@ -1,6 +1,6 @@
 /** Begins the page. */
 import { render } from 'preact'
-import { noteProblem } from '../../library/report/problems.js'
+import { noteProblem } from '../../library/browser.js'
 import { loadSettings } from './account/settings.js'
 import { showLanguage } from './i18n/words.js'
 import { Page } from './page.js'

@@ -1,5 +1,5 @@
 /** What the browser shows of texts that came while nobody looked at the page: until they are read. */
-import type { Message } from '../../messaging/events.js'
+import type { Message } from '../../library/browser.js'
 import type { Chats } from './account/chats.js'
 import type { GoneMessages } from './account/gone-messages.js'
 import { unnamedTag } from './account/rung-pages.js'

@@ -1,12 +1,19 @@
 /** What the page shows as a whole: from the first visit to a chat, and back when another tab takes over. */
 import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { formatInvite, type Invite, parseInvite } from '../../../proto/invites/invite.js'
-import { type RestorePageOptions, removeHome, restoreHome } from '../../library/browser.js'
-import { givenInvite } from '../../library/homes/given-invite.js'
-import { openPageHome, pageHomeDatabase } from '../../library/page/home.js'
-import type { PageMixnet } from '../../library/page/ways.js'
-import { HomeError } from '../../store/errors.js'
+import {
+  type BrowserHomeOptions,
+  formatInvite,
+  HomeError,
+  homeLockName,
+  type Invite,
+  openBrowserHome,
+  type PageMixnet,
+  parseInvite,
+  parseNewInvite,
+  removeHome,
+  restoreHome,
+} from '../../library/browser.js'
 import { Account } from './account/account.js'
 import { followAttention } from './account/attention.js'
 import { Chats } from './account/chats.js'
@@ -130,7 +137,7 @@ export class Page {
   /** @param typed an invite, with whatever it was pasted with */
   async join(typed: string): Promise<void> {
     try {
-      this.#invite = withCodeOf(route.value.invite, givenInvite(typed))
+      this.#invite = withCodeOf(route.value.invite, parseNewInvite(typed))
     } catch {
       this.screen.value = { kind: 'uninvited', problem: words.value.uninvited.wrong }
       return
@@ -157,7 +164,7 @@ export class Page {
     }
     this.#tabs.addEventListener('message', onMessage)
     this.#tabs.postMessage('leave')
-    const lock = pageHomeDatabase(await currentHome(this.#federation().id))
+    const lock = homeLockName(await currentHome(this.#federation().id))
     // The lock is granted as soon as the other tab has closed the home, and is released at once.
     await navigator.locks.request(lock, { signal: unanswered.signal }, () => {}).catch(() => {})
     clearTimeout(timer)
@@ -213,10 +220,10 @@ export class Page {
   }
 
   /** @throws Error when the home is of another federation: its names mean nothing here */
-  async #expectOurs({ home: name, ...options }: RestorePageOptions): Promise<void> {
-    const place = await openPageHome({ name, ...options })
-    const text = place.setting('invite')
-    await place.close()
+  async #expectOurs(options: BrowserHomeOptions): Promise<void> {
+    const home = await openBrowserHome(options)
+    const text = home.invite
+    await home.close()
     const { id } = this.#federation()
     if (text === undefined || bytesToHex(parseInvite(text).federationId).startsWith(id)) return
     throw new Error(words.value.restoring.elsewhere)

@@ -1,8 +1,11 @@
 /** Which files the page shows, by what they hold. A drawing or a page could run scripts: it is only saved. */
 import { concatBytes } from '../../../proto/basics/bytes.js'
-import { pictureLimits } from '../../library/chats/picture-limits.js'
-import { mediaTypeOf } from '../../messaging/files/media-type.js'
-import { isWithinPixelLimit, pictureSizeOf } from '../../messaging/files/picture-size.js'
+import {
+  isWithinPixelLimit,
+  mediaTypeOf,
+  pictureLimits,
+  pictureSizeOf,
+} from '../../library/browser.js'
 
 /** Previews are shown unasked, also those of strangers. Rookery draws them with at most 48 pixels a side. */
 const previewPixelsMax = 256 * 256

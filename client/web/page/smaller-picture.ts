@@ -1,12 +1,12 @@
 /** Makes pictures small enough to arrive soon. Drawn anew, they say nothing of where and with what they were taken. */
+
+import { type PictureLimits, pictureLimits } from '../../library/browser.js'
 import {
+  decodePicture,
   drawWithin,
-  type PictureLimits,
-  pictureLimits,
   previewLimits,
   sizeWithin,
-} from '../../library/chats/picture-limits.js'
-import { decodePicture } from '../../library/page/decode-picture.js'
+} from '../../library/browser-pictures.js'
 
 export interface DrawnPicture {
   readonly content: Blob

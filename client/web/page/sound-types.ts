@@ -1,5 +1,5 @@
 /** Which recordings the page plays, by what they hold. */
-import { mediaTypeOf } from '../../messaging/files/media-type.js'
+import { mediaTypeOf } from '../../library/browser.js'
 
 const played = ['audio/webm', 'audio/ogg', 'audio/mp4', 'audio/mpeg', 'audio/wav']
 

@@ -1,13 +1,13 @@
 /** What somebody means who types a name, and what is wrong with it, in the language of the page. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { parseInvite } from '../../../proto/invites/invite.js'
 import {
   defaultNameGrammar,
   findNameFault,
   meantName,
   type NameGrammar,
+  parseInvite,
   widestNameGrammar,
-} from '../../../proto/names/names.js'
+} from '../../library/browser.js'
 import { words } from './i18n/words.js'
 import { linkIn } from './links.js'
 

@@ -4,21 +4,18 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
-import { formatInvite, type Invite } from '../../../../proto/invites/invite.js'
-import { ClientError } from '../../../core/errors.js'
-import { deviceKeysOf } from '../../../core/names/own-keys.js'
-import { waitingRequests } from '../../../library/devices/device-requests.js'
-import { finishReplacing, ownerKeyHere } from '../../../library/devices/recovery.js'
-import { openInPlace } from '../../../library/homes/open-in-place.js'
-import type { Place } from '../../../library/homes/storage-location.js'
-import { createListeners } from '../../../library/listeners.js'
-import { ownNames } from '../../../library/messenger/own-names.js'
-import { openPageHome } from '../../../library/page/home.js'
-import { mixnetSetting, type PageMixnet, pageWays } from '../../../library/page/ways.js'
-import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
-import type { CarrierState } from '../../../mixnet/carrier.js'
-import { formerDevicesOf } from '../../../store/former-devices.js'
-import type { Vault } from '../../../store/vault.js'
+import {
+  type BrowserHome,
+  type CarrierState,
+  ClientError,
+  type ConnectionOptions,
+  type Invite,
+  openBrowserHome,
+  type PageMixnet,
+  type Rookery,
+  type RookeryEvent,
+  type Vault,
+} from '../../../library/browser.js'
 import { secretScryptCost } from './home-secret.js'
 import { type Reach, ReachWatch } from './reach.js'
 import type { PageTraffic } from './traffic.js'
@@ -73,8 +70,7 @@ export class Account {
   /** Has dropped this browser. */
   readonly #former: string | undefined
   readonly #watch: ReachWatch
-  readonly #place: Place
-  readonly #listeners = createListeners(undefined)
+  readonly #home: BrowserHome
   readonly #closing = new AbortController()
   #current: Promise<Rookery>
   #online = coming()
@@ -87,15 +83,11 @@ export class Account {
   /** @throws HomeError `locked` (another page has it open), `passphrase`, `damaged` */
   static async open(options: AccountOptions): Promise<Account> {
     const { home, secret } = options
-    const place = await openPageHome({
-      name: home,
-      passphrase: secret,
-      scryptCost: secretScryptCost,
-    })
-    const former = await formerName(place, options.invite.federationId)
+    const stored = await openBrowserHome({ home, passphrase: secret, scryptCost: secretScryptCost })
+    const former = await stored.droppedName(options.invite.federationId)
     // The first packets of a returning user must be paced, too.
-    if ((await ownNames(place)).length > 0) options.traffic.startCover()
-    const account = new Account(options, place, await place.keys.vault(), former)
+    if ((await stored.names()).length > 0) options.traffic.startCover()
+    const account = new Account(options, stored, await stored.vault(), former)
     const { name, devices } = await account.#current
     const requests = await devices.requests()
     // A name that this browser only asked to speak for is shown once it may.
@@ -106,15 +98,15 @@ export class Account {
 
   private constructor(
     options: AccountOptions,
-    place: Place,
+    home: BrowserHome,
     vault: Vault,
     former: string | undefined,
   ) {
     this.#options = options
     this.#former = former
-    this.#place = place
+    this.#home = home
     this.vault = vault
-    this.onEvent = this.#listeners.add
+    this.onEvent = home.onEvent
     this.#watch = new ReachWatch({
       isDeviceOffline: () => !navigator.onLine,
       ping: async () => (await this.#current).client?.ping(),
@@ -178,7 +170,7 @@ export class Account {
   /** The public key that has the name now. @returns undefined: its private part is on another device, or there is no name */
   async ownerKeyHere(): Promise<Uint8Array | undefined> {
     const { name } = await this.#current
-    return name === undefined ? undefined : (await ownerKeyHere(this.#place, name))?.publicKey
+    return name === undefined ? undefined : this.#home.ownerKey(name)
   }
 
   /** Gives the home back, so that another page may open it. */
@@ -192,28 +184,22 @@ export class Account {
     const last = await this.#current.catch(() => undefined)
     await last?.close()
     await this.#connecting
-    await this.#place.close()
+    await this.#home.close()
   }
 
   readonly #heedDevice = (): void => void this.#watch.heedDevice()
 
-  #open(ways: ReturnType<typeof pageWays> | undefined): Promise<Rookery> {
+  #open(connection: ConnectionOptions | undefined): Promise<Rookery> {
     const { invite, mixnet, isDirect } = this.#options
-    return openInPlace({
-      // It outlives each Rookery.
-      place: { ...this.#place, close: () => {} },
+    return this.#home.openRookery({
       invite,
-      ways,
-      goesOn: true,
-      settings: { invite: formatInvite(invite), mixnet: mixnetSetting(mixnet) },
-      options: {
-        isDirect,
-        fetchesPictures: true,
-        name: this.#former,
-        timeoutMs: connectMs,
-        signal: this.#closing.signal,
-        onEvent: this.#listeners.tell,
-      },
+      mixnet,
+      connection,
+      isDirect,
+      fetchesPictures: true,
+      name: this.#former,
+      timeoutMs: connectMs,
+      signal: this.#closing.signal,
     })
   }
 
@@ -235,7 +221,6 @@ export class Account {
 
   /** Until the connection is given up, or the account is closed. @throws ClientError */
   async #beOnline(onOnline: () => void): Promise<void> {
-    const { home, mixnet, traffic } = this.#options
     let onFailed = (_reason: string | undefined) => {}
     const failed = new Promise<string | undefined>((resolve) => {
       onFailed = resolve
@@ -244,14 +229,7 @@ export class Account {
       if (state === 'failed' || state === 'closed') onFailed(reason)
       else this.#watch.heedCarrier(state, reason)
     }
-    // Only the carrier gets the control. A Rookery would count its calls as activity, and the page makes some in the background.
-    const ways = pageWays(mixnet, home, {
-      trafficControl: traffic.control,
-      timeoutMs: connectMs,
-      goesOn: true,
-      onState,
-    })
-    const online = await this.#open(ways)
+    const online = await this.#open({ trafficControl: this.#options.traffic.control, onState })
     const isListed = await this.#change(online)
     onOnline()
     this.isDropped.value = !isListed
@@ -279,7 +257,7 @@ export class Account {
       await (await former).close()
       if (next === undefined) return { rookery: await this.#open(undefined) }
       try {
-        if (next.name !== undefined) await this.#speak(next, next.name)
+        await this.#speak(next)
         return { rookery: next }
       } catch (error) {
         if (isNotOwner(error)) return { rookery: next, isListed: false }
@@ -295,31 +273,14 @@ export class Account {
   }
 
   /** @throws ClientError `not-owner`: the name does not list this browser */
-  async #speak(next: Rookery, name: string): Promise<void> {
-    const isFinished = await this.#finishReplacing(next, name)
-    // A home from a backup is a new device: it takes the place of the one that the backup was made on.
-    if (this.#isRestored(name)) {
-      await next.replaceDevices().catch((error: unknown) => {
-        // Whoever has the owner key may have added this one, and kept the other.
-        if (!isNotOwner(error)) throw error
-      })
-    }
-    const messenger = await next.messenger()
-    // Conversations that cannot follow now do so within hours.
-    if (isFinished) void messenger.syncDevices().catch(() => {})
-  }
-
-  /** A page that ended while it dropped lost devices, or brought a name back, goes on: until then a thief has the name. */
-  async #finishReplacing({ client }: Rookery, name: string): Promise<boolean> {
-    if (client === undefined) return false
-    const call = { timeoutMs: connectMs, signal: this.#closing.signal }
-    const isFinished = await finishReplacing(this.#place, client, name, call).catch((error) => {
-      // Whatever nodes have against it: everything else goes on, and the next connection is another chance.
-      if (error instanceof ClientError && error.code === 'refused') return false
-      throw error
+  #speak(next: Rookery): Promise<void> {
+    return this.#home.resume(next, {
+      timeoutMs: connectMs,
+      signal: this.#closing.signal,
+      onKeyReplaced: () => {
+        this.keysFinished.value += 1
+      },
     })
-    if (isFinished) this.keysFinished.value += 1
-    return isFinished
   }
 
   /** Somebody may add this browser on another device, or here. */
@@ -339,7 +300,7 @@ export class Account {
   async #isListedNow(online: Rookery): Promise<boolean> {
     const devices = await online.devices.list()
     if (!devices.some(({ isHere }) => isHere)) return false
-    await online.messenger()
+    await online.start()
     return true
   }
 
@@ -349,7 +310,7 @@ export class Account {
   }
 
   #isRestored(name: string | undefined): boolean {
-    return name !== undefined && formerDevicesOf(this.#place, name).length > 0
+    return name !== undefined && this.#home.isRestored(name)
   }
 
   #pause(ms: number): Promise<void> {
@@ -369,18 +330,4 @@ export class Account {
 
 function isNotOwner(error: unknown): boolean {
   return error instanceof ClientError && error.code === 'not-owner'
-}
-
-/** One that has dropped this browser, where none is left: what was said is still here. */
-async function formerName(place: Place, federationId: Uint8Array): Promise<string | undefined> {
-  if ((await ownNames(place)).length > 0) return undefined
-  const { keys, memory } = place
-  const entries = await keys.list()
-  for (const { name } of await waitingRequests({ keys, memory, federationId })) {
-    for (const { publicKey } of deviceKeysOf(entries, name)) {
-      const rows = await place.messages(name, publicKey)
-      if ((await rows.all('conversations')).length > 0) return name
-    }
-  }
-  return undefined
 }

@@ -17,10 +17,10 @@ export function followAttention(account: AttendingAccount): () => void {
   const tell = async () => {
     const rookery = await account.rookery()
     if (rookery.client === undefined || rookery.name === undefined) return
-    const messenger = await rookery.messenger()
-    if (document.visibilityState !== 'visible') return messenger.hurry(0)
+    await rookery.start()
+    if (document.visibilityState !== 'visible') return rookery.flush()
     if (!isToAsk) return
-    await messenger.attend()
+    await rookery.requestCopies()
     isToAsk = false
   }
   const heed = () => {

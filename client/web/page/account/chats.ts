@@ -1,12 +1,13 @@
 /** All conversations with their last message and how much is new in them, kept up to date. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals'
-import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
 import type {
   Contact,
   Conversation,
   ConversationMarks,
   Message,
-} from '../../../messaging/events.js'
+  Rookery,
+  RookeryEvent,
+} from '../../../library/browser.js'
 import type { Account } from './account.js'
 import { takeFormerMarks } from './former-marks.js'
 import type { SealedNotes } from './sealed-notes.js'

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import { onRoom } from '../../../library/page/disk-room.js'
+import { onRoom } from '../../../library/browser-storage.js'
 
 /** Whether the last thing that was to be saved found no room. */
 export const isDiskFull = signal(false)

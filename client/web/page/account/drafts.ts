@@ -2,8 +2,7 @@
 
 import type { Signal } from '@preact/signals'
 import { base64 } from '@scure/base'
-import type { RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/events.js'
+import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { type NotedKind, notedSignal } from './noted-signal.js'
 import { factsNamed, forgetFact } from './page-facts.js'
 import { type SealedNotes, sealedKey } from './sealed-notes.js'

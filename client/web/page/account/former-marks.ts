@@ -1,5 +1,5 @@
 /** Earlier pages kept pinned and muted chats in notes of their own. The home has them now. */
-import type { Rookery } from '../../../library/rookery.js'
+import type { Rookery } from '../../../library/browser.js'
 import type { SealedNotes } from './sealed-notes.js'
 
 const marksByNote = [

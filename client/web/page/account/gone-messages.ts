@@ -1,4 +1,4 @@
-import type { RookeryEvent } from '../../../library/rookery.js'
+import type { RookeryEvent } from '../../../library/browser.js'
 
 /** Identifies messages that must no longer be shown. */
 export interface GoneMessages {

@@ -4,20 +4,13 @@
  * opens. A page that ends meanwhile leaves one home that counts, and a note of what the next page has to remove.
  */
 
-import type { Place } from '../../../library/homes/storage-location.js'
-import { copyPageHome } from '../../../library/page/home-copy.js'
+import { type CopiedHome, copyHome, listHomes } from '../../../library/browser.js'
 import { homeFact, newHomeName } from './current-home.js'
 import { draftNames, takeFormerDrafts } from './drafts.js'
 import { newSecret, type SealedSecret, secretFact, secretScryptCost } from './home-secret.js'
 import { moveFacts, saveFact } from './page-facts.js'
 import { namesNote, SealedNotes } from './sealed-notes.js'
-import {
-  changingHomes,
-  noteStrayHomes,
-  removeHomes,
-  storedHomes,
-  superfluousFact,
-} from './superfluous-homes.js'
+import { changingHomes, noteStrayHomes, removeHomes, superfluousFact } from './superfluous-homes.js'
 import { unsentNote } from './unsent-texts.js'
 
 export interface OpenedHome {
@@ -29,7 +22,7 @@ export interface OpenedHome {
  * @param former is closed
  * @param seal seals the new secret under the passphrase
  * @returns what takes its place
- * @throws what `copyPageHome` does; then nothing has changed
+ * @throws what `copyHome` does; then nothing has changed
  */
 export async function lockHome(
   federation: string,
@@ -51,13 +44,13 @@ async function replaceHome(
   const sealed = await seal(locked.secret)
   await saveFact(superfluousFact(locked.home), [])
   try {
-    await copyPageHome({
-      from: { name: home, passphrase: secret },
-      to: { name: locked.home, passphrase: locked.secret, scryptCost: secretScryptCost },
+    await copyHome({
+      from: { home, passphrase: secret },
+      to: { home: locked.home, passphrase: locked.secret, scryptCost: secretScryptCost },
       onProgress,
-      async adopt(formerPlace, copy, names) {
-        const notes = await copyNotes(locked.home, formerPlace, copy, names)
-        const stored = await storedHomes()
+      async onCopied(copied) {
+        const notes = await copyNotes(locked.home, copied)
+        const stored = await listHomes()
         await moveFacts((facts) => {
           for (const [name, content] of [...facts]) {
             // Such as when its last backup was made.
@@ -83,13 +76,10 @@ async function replaceHome(
 /** Seals drafts and texts that were not sent for the copy. @returns where those of the former home lie */
 async function copyNotes(
   home: string,
-  former: Place,
-  copy: Place,
-  names: readonly string[],
+  { fromVault, toVault, conversations }: CopiedHome,
 ): Promise<readonly string[]> {
-  const from = new SealedNotes(await former.keys.vault())
-  const to = new SealedNotes(await copy.keys.vault())
-  const conversations = [...names.map((name) => `@${name}`), ...(await groupsIn(former))]
+  const from = new SealedNotes(fromVault)
+  const to = new SealedNotes(toVault)
   const all = from.all([unsentNote, ...conversations.flatMap(draftNames)])
   await saveFact(
     superfluousFact(home),
@@ -103,13 +93,4 @@ async function copyNotes(
     }
   }
   return all.map(({ key }) => key)
-}
-
-async function groupsIn(place: Place): Promise<readonly string[]> {
-  const keys: string[] = []
-  for (const { name, publicKey } of await place.keys.list()) {
-    const rows = await (await place.messages(name, publicKey)).all('conversations')
-    keys.push(...rows.map(({ key }) => key))
-  }
-  return keys
 }

@@ -3,17 +3,17 @@
  * wants that nevertheless has them sealed under a passphrase of his own.
  */
 import { bytesToHex, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { systemRandom } from '../../../core/ports.js'
-import { type ScryptCost, saltBytes, scryptCostDefault } from '../../../store/cipher.js'
-import { HomeError } from '../../../store/errors.js'
-import { portableCipher } from '../../../store/portable-sealing.js'
+import {
+  HomeError,
+  type PassphraseSealed,
+  type ScryptCost,
+  sealWithPassphrase,
+  unsealWithPassphrase,
+} from '../../../library/browser.js'
 import { loadFact, saveFact } from './page-facts.js'
 
 /** Of a home that is locked. */
-export interface SealedSecret {
-  readonly sealed: Uint8Array
-  readonly salt: Uint8Array
-  readonly cost: ScryptCost
+export interface SealedSecret extends PassphraseSealed {
   /** Missing for what earlier versions have locked: the disk may still hold the secret as it was before. */
   readonly wasNeverPlain?: true
 }
@@ -38,7 +38,7 @@ export async function plainSecret(home: string): Promise<string> {
   const fact = await loadFact<SecretFact>(secretFact(home))
   if (fact !== undefined && 'plain' in fact) return bytesToHex(fact.plain)
   if (fact !== undefined) throw new HomeError('passphrase', 'The home is locked.')
-  const plain = systemRandom(secretBytes)
+  const plain = crypto.getRandomValues(new Uint8Array(secretBytes))
   await saveFact(secretFact(home), { plain } satisfies SecretFact)
   return bytesToHex(plain)
 }
@@ -47,8 +47,7 @@ export async function plainSecret(home: string): Promise<string> {
 export async function unlockedSecret(home: string, passphrase: string): Promise<string> {
   const fact = await loadFact<SecretFact>(secretFact(home))
   if (fact === undefined || 'plain' in fact) return plainSecret(home)
-  const key = await portableCipher.deriveKey(passphrase, fact.salt, fact.cost)
-  const secret = portableCipher.unseal(key, fact.sealed, label)
+  const secret = await unsealWithPassphrase(passphrase, fact, label)
   if (secret === undefined) throw new HomeError('passphrase', 'Wrong passphrase.')
   return bytesToHex(secret)
 }
@@ -65,17 +64,15 @@ export async function savePlainSecret(home: string, secret: string): Promise<voi
 }
 
 export function newSecret(): string {
-  return bytesToHex(systemRandom(secretBytes))
+  return bytesToHex(crypto.getRandomValues(new Uint8Array(secretBytes)))
 }
 
 /** @param secret that was never saved in another way */
 export async function sealedSecret(
   secret: string,
   passphrase: string,
-  cost: ScryptCost = scryptCostDefault,
+  cost?: ScryptCost,
 ): Promise<SealedSecret> {
-  const salt = systemRandom(saltBytes)
-  const key = await portableCipher.deriveKey(passphrase, salt, cost)
-  const sealed = portableCipher.seal(key, hexToBytes(secret), label)
-  return { sealed, salt, cost, wasNeverPlain: true }
+  const sealed = await sealWithPassphrase(passphrase, hexToBytes(secret), label, cost)
+  return { ...sealed, wasNeverPlain: true }
 }

@@ -1,7 +1,6 @@
 /** The files of messages: what they hold, and how far those are that come or leave just now. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
-import type { RookeryEvent } from '../../../library/rookery.js'
-import type { FileProgress } from '../../../messaging/files/progress.js'
+import type { FileProgress, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
 export type FileParts = Uint8Array<ArrayBuffer>[]

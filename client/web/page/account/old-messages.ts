@@ -1,7 +1,7 @@
 /** What was said before, on its way from one device of the name to another. */
 import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import type { HistoryProgress } from '../../../messaging/events.js'
+import type { HistoryProgress } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
 export class OldMessages {

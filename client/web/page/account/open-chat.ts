@@ -1,9 +1,7 @@
 /** The messages of the conversation that is on the screen: the newest, and older ones as they are asked for. */
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
-import type { RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/events.js'
-import type { DeliveryState } from '../../../messaging/store/message-store.js'
+import type { DeliveryState, Message, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
 const pageLength = 100
@@ -105,8 +103,7 @@ export class OpenChat {
   }
 
   async #ask(): Promise<void> {
-    const messenger = await (await this.#account.rookery()).messenger()
-    await messenger.checkDeliveries(this.key)
+    await (await this.#account.rookery()).checkDeliveries(this.key)
   }
 
   async #readNewest(): Promise<void> {

@@ -1,13 +1,6 @@
 /** What the page remembers beside its homes: the secrets that open them, and settings. All are durable when saved. */
 
-import {
-  type FactRow,
-  openPageDatabase,
-  type PageDatabase,
-  read,
-  write,
-} from '../../../library/page/database.js'
-import { factIn } from '../../../library/page/home-database.js'
+import { type KeyValueStore, openKeyValueStore } from '../../../library/browser-storage.js'
 
 /** Of the first database. Later ones have a number behind it: the highest is the one that counts. */
 const firstName = 'rookery-page'
@@ -46,58 +39,41 @@ async function isFirstShut(): Promise<boolean> {
 }
 
 /** It is closed again at once: whoever removes it waits for nobody. */
-async function use<Result>(work: (database: PageDatabase) => Promise<Result>): Promise<Result> {
-  const database = await openPageDatabase(indexedDB, nameOf(await lastNumber()))
+async function use<Result>(work: (store: KeyValueStore) => Promise<Result>): Promise<Result> {
+  const store = await openKeyValueStore(nameOf(await lastNumber()))
   try {
-    return await work(database)
+    return await work(store)
   } finally {
-    database.close()
+    store.close()
   }
 }
 
-const allFacts = (database: PageDatabase) =>
-  read<FactRow[]>(database, 'facts', (store) => store.getAll())
-
 export async function loadFact<Content>(name: string): Promise<Content | undefined> {
-  const row = await together('shared', () =>
-    use((database) => read<FactRow | undefined>(database, 'facts', (store) => store.get(name))),
-  )
-  return row?.content as Content | undefined
+  return (await together('shared', () => use((store) => store.get(name)))) as Content | undefined
 }
 
 /** All whose name begins so. */
-export async function factsNamed(begin: string): Promise<readonly FactRow[]> {
-  const range = IDBKeyRange.bound(begin, `${begin}\uffff`)
-  return together('shared', () =>
-    use((database) => read<FactRow[]>(database, 'facts', (store) => store.getAll(range))),
-  )
+export async function factsNamed(
+  begin: string,
+): Promise<readonly { readonly name: string; readonly content: unknown }[]> {
+  const facts = await together('shared', () => use((store) => store.entries(begin)))
+  return [...facts].map(([name, content]) => ({ name, content }))
 }
 
-export async function saveFact(name: string, content: unknown): Promise<void> {
-  await together('shared', () =>
-    use((database) => write(database, 'facts', (store) => store.put({ name, content }))),
-  )
+export function saveFact(name: string, content: unknown): Promise<void> {
+  return changeFacts({ [name]: content }, [])
 }
 
-export async function forgetFact(name: string): Promise<void> {
-  await together('shared', () =>
-    use((database) => write(database, 'facts', (store) => store.delete(name))),
-  )
+export function forgetFact(name: string): Promise<void> {
+  return changeFacts({}, [name])
 }
 
 /** All or none. @param saved by name */
-export async function changeFacts(
+export function changeFacts(
   saved: Readonly<Record<string, unknown>>,
   forgotten: readonly string[],
 ): Promise<void> {
-  await together('shared', () =>
-    use((database) =>
-      write(database, 'facts', (store) => {
-        for (const [name, content] of Object.entries(saved)) store.put({ name, content })
-        for (const name of forgotten) store.delete(name)
-      }),
-    ),
-  )
+  return together('shared', () => use((store) => store.update(saved, forgotten)))
 }
 
 /**
@@ -106,10 +82,9 @@ export async function changeFacts(
  */
 export async function moveFacts(change: (facts: Map<string, unknown>) => void): Promise<void> {
   await together('exclusive', async () => {
-    const facts = new Map((await use(allFacts)).map(({ name, content }) => [name, content]))
+    const facts = await use((store) => store.entries())
     change(facts)
-    const rows = [...facts].map(([name, content]) => ({ name, content }))
-    const moved = await openPageDatabase(indexedDB, nameOf((await lastNumber()) + 1), rows)
+    const moved = await openKeyValueStore(nameOf((await lastNumber()) + 1), facts)
     moved.close()
   })
 }
@@ -122,13 +97,10 @@ export async function removeFormerFacts(): Promise<void> {
   await together('exclusive', async () => {
     const former = (await databaseNumbers()).slice(0, -1)
     const isAgain = former.length === 0
-    if (isAgain && (await use((database) => factIn(database, areMoved))) === undefined) return
+    if (isAgain && (await use((store) => store.get(areMoved))) === undefined) return
     // When this is on the disk, so is everything that was written before it.
-    await use((database) =>
-      write(database, 'facts', (store) => {
-        if (isAgain) store.delete(areMoved)
-        else store.put({ name: areMoved, content: true })
-      }),
+    await use((store) =>
+      isAgain ? store.update({}, [areMoved]) : store.update({ [areMoved]: true }),
     )
     for (const number of former) {
       // It goes when its tab does.
@@ -145,7 +117,7 @@ export async function removeFormerFacts(): Promise<void> {
  */
 async function rinse(): Promise<void> {
   for (let times = 0; times < rinsesCount; times++) {
-    const database = await openPageDatabase(indexedDB, rinsedName, [{ name: 'x', content: true }])
+    const database = await openKeyValueStore(rinsedName, new Map([['x', true]]))
     database.close()
     await isRemoved(rinsedName)
   }

@@ -1,7 +1,6 @@
 /** What contacts call themselves, and their pictures as addresses that the page can show. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
-import type { RookeryEvent } from '../../../library/rookery.js'
-import type { Profile } from '../../../messaging/events.js'
+import type { Profile, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
 /** Much may happen at once, as when the page opens. */

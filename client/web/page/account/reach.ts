@@ -1,7 +1,6 @@
 /** Whether the account reaches its nodes, by what is known of each part of the way. */
 import { type Signal, signal } from '@preact/signals'
-import type { HomeState } from '../../../messaging/mail/mail.js'
-import type { CarrierState } from '../../../mixnet/carrier.js'
+import type { CarrierState, HomeState } from '../../../library/browser.js'
 
 export interface Reach {
   /** offline: it tries again by itself. */

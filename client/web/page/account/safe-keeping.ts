@@ -1,7 +1,6 @@
 /** What brings the name back without this browser, and what its user is reminded of: words on paper, and backups. */
 import { type Signal, signal } from '@preact/signals'
-import { ClientError } from '../../../core/errors.js'
-import { fingerprintOf } from '../../../core/fingerprint.js'
+import { ClientError, fingerprintOf } from '../../../library/browser.js'
 import { today } from '../today.js'
 import type { Account } from './account.js'
 import { forgetFact, loadFact, saveFact } from './page-facts.js'

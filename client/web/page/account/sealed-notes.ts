@@ -4,7 +4,7 @@
  */
 import { base64 } from '@scure/base'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import type { Vault } from '../../../store/vault.js'
+import type { Vault } from '../../../library/browser.js'
 
 const prefix = 'rookery sealed '
 /** The note that lists the names of all others, which nobody could find without. It is kept by itself. */

@@ -1,6 +1,5 @@
 /** How people compare words, what is enough to look for, and which results remain valid. */
-import type { RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/events.js'
+import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { goneBy } from './gone-messages.js'
 
 /** Whether it is enough to search for: one letter is in every text, and one sign may be a word. */

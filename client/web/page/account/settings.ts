@@ -1,7 +1,7 @@
 /** What the user has chosen in this browser. */
 import { type Signal, signal } from '@preact/signals'
-import { isNoRoom } from '../../../library/page/disk-room.js'
-import type { TrafficMode } from '../../../mixnet/traffic-modes.js'
+import type { TrafficMode } from '../../../library/browser.js'
+import { isNoRoom } from '../../../library/browser-storage.js'
 import { loadFact, saveFact } from './page-facts.js'
 
 export interface Settings {

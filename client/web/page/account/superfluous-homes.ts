@@ -2,8 +2,7 @@
  * Homes that nobody needs any more, and those that are not whole yet. Both are noted before anything else happens to them, so
  * that the next page removes what one that ended has left.
  */
-import { removeHome } from '../../../library/browser.js'
-import { pageHomeDatabase } from '../../../library/page/home.js'
+import { homeLockName, removeHome } from '../../../library/browser.js'
 import { firstHomeName, homeFact } from './current-home.js'
 import { secretFact } from './home-secret.js'
 import { changeFacts, factsNamed, removeFormerFacts, saveFact } from './page-facts.js'
@@ -33,7 +32,7 @@ export async function removeHomes(): Promise<void> {
     const home = name.slice(superfluous.length)
     // When this is on the disk, so is what has taken its place.
     await saveFact(name, content)
-    await navigator.locks.request(pageHomeDatabase(home), { ifAvailable: true }, async (lock) => {
+    await navigator.locks.request(homeLockName(home), { ifAvailable: true }, async (lock) => {
       // A tab that has not noticed has it open. It goes when that one does.
       if (lock === null) return
       await removeHome(home)
@@ -44,17 +43,10 @@ export async function removeHomes(): Promise<void> {
   await removeFormerFacts()
 }
 
-/** Names of homes of this page that have a database. */
-export async function storedHomes(): Promise<readonly string[]> {
-  const prefix = pageHomeDatabase('')
-  const names = (await indexedDB.databases()).map(({ name = '' }) => name)
-  return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length))
-}
-
 /**
  * Notes those that no federation refers to, and forgets what opens them. Earlier versions left them when a page ended while it
  * opened a backup.
- * @param stored as `storedHomes` has them
+ * @param stored as `listHomes` has them
  */
 export function noteStrayHomes(facts: Map<string, unknown>, stored: readonly string[]): void {
   const secret = secretFact('')

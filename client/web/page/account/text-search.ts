@@ -2,9 +2,12 @@
  * Finds words in everything that was said. Texts are read once, the newest first, and stay here until the page closes.
  * client/library/page/text-index.ts makes that reading quick.
  */
-import { ClientError } from '../../../core/errors.js'
-import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/events.js'
+import {
+  ClientError,
+  type Message,
+  type Rookery,
+  type RookeryEvent,
+} from '../../../library/browser.js'
 import type { Account } from './account.js'
 import { folded, searchWords } from './search.js'
 

@@ -1,7 +1,12 @@
 /** Steers the page's cover traffic by the setting and by what the user does, and counts the data used today. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
-import { type PageMixnet, pageTrafficMode } from '../../../library/page/ways.js'
-import { isTrafficMode, TrafficControl, type TrafficMode } from '../../../mixnet/traffic-modes.js'
+import {
+  isTrafficMode,
+  type PageMixnet,
+  pageTrafficMode,
+  TrafficControl,
+  type TrafficMode,
+} from '../../../library/browser.js'
 import { isSameDay, lookAtClock, today } from '../today.js'
 import { keepNote } from './disk.js'
 import { settings } from './settings.js'

@@ -3,7 +3,7 @@
  * leaves behind when it ends, the next one saves.
  */
 import { type Signal, signal } from '@preact/signals'
-import type { Rookery } from '../../../library/rookery.js'
+import type { Rookery } from '../../../library/browser.js'
 import { SavingInTurn } from './saving-in-turn.js'
 import type { SealedNotes } from './sealed-notes.js'
 import { codeOf } from './unsent-texts.js'
@@ -80,8 +80,7 @@ export class UnsavedEdits {
     const { number, conversation, key, text } = edit
     const asked = this.#account.speaking()
     try {
-      const messenger = await (await asked).messenger()
-      await messenger.edit(key, text)
+      await (await asked).edit(key, text)
     } catch (problem) {
       // One that has ended meanwhile is followed by another.
       if (this.#saving.isClosed || asked !== this.#account.speaking()) return

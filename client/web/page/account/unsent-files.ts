@@ -6,10 +6,13 @@
 import { type Signal, signal } from '@preact/signals'
 import { base64 } from '@scure/base'
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { systemRandom } from '../../../core/ports.js'
-import type { Rookery, SendFileOptions } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/events.js'
-import { portableCipher } from '../../../store/portable-sealing.js'
+import {
+  type Message,
+  type Rookery,
+  type SendFileOptions,
+  sealWithKey,
+  unsealWithKey,
+} from '../../../library/browser.js'
 import { factsNamed, forgetFact, loadFact, saveFact } from './page-facts.js'
 import { SavingInTurn } from './saving-in-turn.js'
 import type { SealedNotes } from './sealed-notes.js'
@@ -134,7 +137,7 @@ export class UnsentFiles {
   async contentOf({ number }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
     const note = this.#noteOf(number)
     const sealed = await loadFact<Uint8Array>(factName(number, this.#home))
-    return note && sealed && portableCipher.unseal(hexToBytes(note.key), sealed, label)
+    return note && sealed && unsealWithKey(hexToBytes(note.key), sealed, label)
   }
 
   #newNumber(): number {
@@ -147,8 +150,8 @@ export class UnsentFiles {
     const name = factName(number, this.#home)
     const former = this.#noteOf(number)
     // The same as before: whenever the page ends, the key that is noted opens what is there.
-    const key = former?.key ?? bytesToHex(systemRandom(keyBytes))
-    await saveFact(name, portableCipher.seal(hexToBytes(key), content, label))
+    const key = former?.key ?? bytesToHex(crypto.getRandomValues(new Uint8Array(keyBytes)))
+    await saveFact(name, sealWithKey(hexToBytes(key), content, label))
     if (!this.#note(file, key)) {
       if (former === undefined) await forgetFact(name)
       throw new DOMException('There is no room to note a file.', 'QuotaExceededError')

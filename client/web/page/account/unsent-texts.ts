@@ -4,11 +4,13 @@
  * its id from the start, by which the home knows whether it has it.
  */
 import { type Signal, signal } from '@preact/signals'
-import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
-import { messageIdBytes } from '../../../../proto/limits.js'
-import { systemRandom } from '../../../core/ports.js'
-import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
+import {
+  newMessageId,
+  type Rookery,
+  type RookeryEvent,
+  type SendOptions,
+} from '../../../library/browser.js'
 import type { SealedNotes } from './sealed-notes.js'
 
 export interface UnsentText {
@@ -81,7 +83,7 @@ export class UnsentTexts {
       // No number comes twice, whoever still removes what he has saved.
       number: Math.max(Date.now(), last + 1),
       conversation,
-      id: bytesToHex(systemRandom(messageIdBytes)),
+      id: newMessageId(),
       text,
       ...(replyTo !== undefined && { replyTo }),
       writtenAtMs: Date.now(),
@@ -211,15 +213,9 @@ async function write(
   rookery: Rookery,
   { conversation, text, id, replyTo }: UnsentText,
 ): Promise<void> {
-  const messenger = await rookery.messenger()
-  const options = { id, ...(replyTo !== undefined && { replyTo }) }
-  if (conversation.startsWith('@')) {
-    await messenger.send(conversation.slice(1), text, options)
-    return
-  }
-  // Whoever writes in it takes it up.
-  await messenger.acceptRequest(conversation)
-  await messenger.sendGroup(conversation, text, options)
+  const options: SendOptions = { id, wait: 'written', ...(replyTo !== undefined && { replyTo }) }
+  if (conversation.startsWith('@')) await rookery.send(conversation.slice(1), text, options)
+  else await rookery.groups.send(conversation, text, options)
 }
 
 function isForRoom(problem: unknown): boolean {

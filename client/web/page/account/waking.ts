@@ -5,23 +5,19 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { type Client, contextOf } from '../../../core/connect.js'
-import { ClientError } from '../../../core/errors.js'
-import { systemClock } from '../../../core/ports.js'
-import { type Deadline, deadlineIn } from '../../../core/waiting.js'
-import type { Rookery } from '../../../library/rookery.js'
+import { type CallOptions, ClientError, type Rookery } from '../../../library/browser.js'
 import {
-  type LeftPushAddress,
-  leavePushAddress,
-  renewPushAddress,
-  ringPlaceOf,
-  takePushAddressBack,
-} from '../../../messaging/mail/push-address.js'
+  type PushRegistration,
+  registerPush,
+  renewPush,
+  setPushRegistration,
+  unregisterPush,
+} from '../../../library/browser-push.js'
 import type { Account } from './account.js'
 import { forgetFact, loadFact, saveFact } from './page-facts.js'
 import { type RingMessage, rungFact } from './rung-pages.js'
 
-interface Rung extends LeftPushAddress {
+interface Rung extends PushRegistration {
   readonly leftAtMs: number
   /** It was turned off, and the node has still to be told. */
   readonly isOver?: true
@@ -80,9 +76,9 @@ export class Waking {
    */
   turnOn(): Promise<void> {
     return this.#inTurn(async () => {
-      const online = await this.#online()
-      await this.#leave(online)
-      if (await this.#isHeeded(online.rookery)) {
+      const rookery = await this.#online()
+      await this.#leave(rookery)
+      if (await this.#isHeeded(rookery)) {
         this.isOn.value = true
         return
       }
@@ -116,42 +112,38 @@ export class Waking {
     const rung = await loadFact<Rung>(rungFact(this.#home))
     this.isOn.value = rung !== undefined && rung.isOver !== true
     if (rung === undefined) return
-    const online = await this.#online()
+    const rookery = await this.#online()
     // The browser has dropped the address with its permission.
-    if (rung.isOver || Notification.permission !== 'granted') return this.#takeBack(rung, online)
+    if (rung.isOver || Notification.permission !== 'granted') return this.#takeBack(rung, rookery)
     const { endpoint } = (await subscription()) ?? {}
-    const isAtHome = online.rookery.homes.some(({ node }) => equalBytes(node, rung.node))
-    if (endpoint !== rung.address || isAtHome) return this.#leaveAnew(rung, online)
-    const messenger = await online.rookery.messenger()
-    messenger.ringAt(ringPlaceOf(rung))
+    const isAtHome = rookery.homes.some(({ node }) => equalBytes(node, rung.node))
+    if (endpoint !== rung.address || isAtHome) return this.#leaveAnew(rung, rookery)
+    await setPushRegistration(rookery, rung)
     if (Date.now() - rung.leftAtMs > renewMs) this.#renewSoon()
   }
 
-  async #takeBack(rung: Rung, { rookery, client }: Online): Promise<void> {
+  async #takeBack(rung: Rung, rookery: Rookery): Promise<void> {
     this.isOn.value = false
-    const messenger = await rookery.messenger()
-    messenger.ringAt(undefined)
-    await takePushAddressBack(contextOf(client), rung, this.#deadline())
+    await setPushRegistration(rookery, undefined)
+    await unregisterPush(rookery, rung, this.#callOptions())
     await forgetFact(rungFact(this.#home))
   }
 
-  async #leave({ rookery, client }: Online): Promise<void> {
-    const homes = (await rookery.login()).map(({ node }) => node)
-    const left = await leavePushAddress(contextOf(client), homes, subscribe, this.#deadline())
+  async #leave(rookery: Rookery): Promise<void> {
+    const left = await registerPush(rookery, subscribe, this.#callOptions())
     if (left === undefined) throw new WakingError('no-node')
     const rung: Rung = { ...left, leftAtMs: Date.now() }
     await saveFact(rungFact(this.#home), rung)
-    const messenger = await rookery.messenger()
-    messenger.ringAt(ringPlaceOf(rung))
+    await setPushRegistration(rookery, rung)
   }
 
   /** The browser has another address by now, or the node rings no more. While nobody does, it is off; the next visit tries again. */
-  async #leaveAnew(former: Rung, online: Online): Promise<void> {
+  async #leaveAnew(former: Rung, rookery: Rookery): Promise<void> {
     this.isOn.value = false
-    await this.#leave(online)
+    await this.#leave(rookery)
     this.isOn.value = true
     // A node that is not told finds out when it rings there.
-    await takePushAddressBack(contextOf(online.client), former, this.#deadline()).catch(() => {})
+    await unregisterPush(rookery, former, this.#callOptions()).catch(() => {})
   }
 
   /** Not at once: the node that rings would see when the name comes online. */
@@ -164,10 +156,10 @@ export class Waking {
   async #renew(): Promise<void> {
     const rung = await loadFact<Rung>(rungFact(this.#home))
     if (rung === undefined || rung.isOver || this.#closing.signal.aborted) return
-    const online = await this.#online()
-    if (await renewPushAddress(contextOf(online.client), rung, this.#deadline())) {
+    const rookery = await this.#online()
+    if (await renewPush(rookery, rung, this.#callOptions())) {
       await saveFact(rungFact(this.#home), { ...rung, leftAtMs: Date.now() })
-    } else await this.#leaveAnew(rung, online)
+    } else await this.#leaveAnew(rung, rookery)
   }
 
   /** Whether a home node has this browser rung. */
@@ -188,14 +180,14 @@ export class Waking {
   }
 
   /** @throws ClientError `unreachable` */
-  async #online(): Promise<Online> {
+  async #online(): Promise<Rookery> {
     const rookery = await this.#account.rookery()
-    if (rookery.client !== undefined) return { rookery, client: rookery.client }
+    if (rookery.client !== undefined) return rookery
     throw new ClientError('unreachable', 'There is no connection now.')
   }
 
-  #deadline(): Deadline {
-    return deadlineIn(systemClock, askMsMax, this.#closing.signal)
+  #callOptions(): CallOptions {
+    return { timeoutMs: askMsMax, signal: this.#closing.signal }
   }
 
   /** A page in the background may have lost its connection without noticing. It fetches, and tells of what came as always. */
@@ -211,11 +203,6 @@ export class Waking {
     // The browser may have another address.
     void this.#inTurn(() => this.#follow()).catch(() => {})
   }
-}
-
-interface Online {
-  readonly rookery: Rookery
-  readonly client: Client
 }
 
 async function subscription(): Promise<PushSubscription | null | undefined> {

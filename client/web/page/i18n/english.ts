@@ -1,11 +1,12 @@
-import type { NameFault, NameGrammar } from '../../../../proto/names/names.js'
-import type { WordsFault } from '../../../library/devices/owner-words.js'
-import type { HistoryTrouble } from '../../../messaging/events.js'
 import {
+  type HistoryTrouble,
+  type KeyChange,
+  type NameFault,
+  type NameGrammar,
   type UndeliveredReason,
   undeliveredReasons,
-} from '../../../messaging/mail/undelivered-reasons.js'
-import type { KeyChange } from '../../../messaging/store/message-store.js'
+} from '../../../library/browser.js'
+import type { WordsFault } from '../../../library/browser-words.js'
 import type { Reminder } from '../account/safe-keeping.js'
 import type { Sentences } from './library-sentences.js'
 

@@ -1,5 +1,5 @@
 /** Was die Seite sagt, auf Deutsch. */
-import type { ClientErrorCode } from '../../../core/errors.js'
+import type { ClientErrorCode } from '../../../library/browser.js'
 import type { Who, Words } from './english.js'
 import { germanSentences } from './german-sentences.js'
 

@@ -1,6 +1,6 @@
 /** Translations for the admin controls of a group. They are loaded with the dialogs that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import type { MemberRight } from '../../../messaging/mls/roles.js'
+import type { MemberRight } from '../../../library/browser.js'
 import { language } from './words.js'
 
 const english = {

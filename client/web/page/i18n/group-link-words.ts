@@ -1,6 +1,6 @@
 /** Words about links of groups. They come with the windows that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import type { GroupEntry } from '../../../messaging/content/group-door.js'
+import type { GroupEntry } from '../../../library/browser.js'
 import { language } from './words.js'
 
 const english = {

@@ -1,7 +1,6 @@
 /** Words about polls and secret votes. They come with the windows and cards that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import { ClientError } from '../../../core/errors.js'
-import type { BallotWarning, NoBallotCode } from '../../../library/polls/polls.js'
+import { type BallotWarning, ClientError, type NoBallotCode } from '../../../library/browser.js'
 import { language, problemText } from './words.js'
 
 const english = {

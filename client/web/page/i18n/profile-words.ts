@@ -1,6 +1,6 @@
 /** Words about display names and pictures. They come with the windows that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import type { DisplayNameFault } from '../../../messaging/contacts/display-names.js'
+import type { DisplayNameFault } from '../../../library/browser.js'
 import { language } from './words.js'
 
 const english = {

@@ -1,6 +1,6 @@
 /** The words of the language that the user reads. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
-import { isNoRoom } from '../../../library/page/disk-room.js'
+import { isNoRoom } from '../../../library/browser-storage.js'
 import { changeSettings, settings } from '../account/settings.js'
 import { english, type Words } from './english.js'
 import { reworded } from './library-sentences.js'

@@ -1,8 +1,6 @@
 /** The first visit: a name is chosen, and certified. */
 import { useEffect, useState } from 'preact/hooks'
-import type { NameGrammar } from '../../../../proto/names/names.js'
-import { ClientError } from '../../../core/errors.js'
-import type { RookeryEvent } from '../../../library/rookery.js'
+import { ClientError, type NameGrammar, type RookeryEvent } from '../../../library/browser.js'
 import { problemText, words } from '../i18n/words.js'
 import { codeOfLink } from '../invitation-link.js'
 import type { Page, Session } from '../page.js'

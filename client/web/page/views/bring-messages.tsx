@@ -1,7 +1,6 @@
 /** Whether to bring what was said before along to another device, and how far that is. */
 import { useEffect, useState } from 'preact/hooks'
-import type { HistorySize } from '../../../library/rookery.js'
-import type { HistoryProgress } from '../../../messaging/events.js'
+import type { HistoryProgress, HistorySize } from '../../../library/browser.js'
 import { isUnderWay } from '../account/old-messages.js'
 import { locale, reasonText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'

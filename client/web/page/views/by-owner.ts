@@ -1,5 +1,5 @@
 /** What only the device with the owner key can do. */
-import { ClientError } from '../../../core/errors.js'
+import { ClientError } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 
 /** @throws Error when the key is on another device, in the user's language */

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { ManifestChain, Member } from '../../../../proto/members/manifest.js'
-import type { FoundName } from '../../../core/names/lookup.js'
+import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
 import { problemText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { dateText } from './titles.js'

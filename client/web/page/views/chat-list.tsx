@@ -1,10 +1,13 @@
 /** All conversations, the search in them, and the way to settings. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
-import { isAllowedTo } from '../../../library/chats/roles.js'
-import { shownAtMs, titleOf } from '../../../library/chats/titles.js'
-import type { RookeryEvent } from '../../../library/rookery.js'
-import type { Message } from '../../../messaging/events.js'
+import {
+  isAllowedTo,
+  type Message,
+  type RookeryEvent,
+  shownAtMs,
+  titleOf,
+} from '../../../library/browser.js'
 import type { Chat } from '../account/chats.js'
 import { isUnderWay } from '../account/old-messages.js'
 import { folded, isSearchable, resultsAfter } from '../account/search.js'

@@ -1,7 +1,7 @@
 /** Where a text is typed. What is typed stays, also through a reload. */
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { textLengthMax } from '../../../../proto/limits.js'
+import { inputLimits } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { AttachButton } from './attach-button.js'
@@ -54,7 +54,7 @@ export function Composer(props: ComposerProps) {
   const send = () => {
     // What is typed now, whatever was drawn last.
     const now = typed.peek()
-    if (now.trim() === '' || now.length > textLengthMax) return
+    if (now.trim() === '' || now.length > inputLimits.textLengthMax) return
     writing.send(now)
     field.current?.focus()
   }
@@ -91,7 +91,9 @@ export function Composer(props: ComposerProps) {
         }}
       >
         <Subject writing={writing} />
-        {length > textLengthMax && <p role="alert">{talk.tooLong(length, textLengthMax)}</p>}
+        {length > inputLimits.textLengthMax && (
+          <p role="alert">{talk.tooLong(length, inputLimits.textLengthMax)}</p>
+        )}
         <div class="line">
           <EmojiPicker onPick={insert} />
           <AttachButton

@@ -1,7 +1,6 @@
 /** The open conversation: who it is with, what was said, and where to write. */
 import { useEffect, useMemo } from 'preact/hooks'
-import { isAllowedTo } from '../../../library/chats/roles.js'
-import { titleOf } from '../../../library/chats/titles.js'
+import { isAllowedTo, titleOf } from '../../../library/browser.js'
 import { OpenChat } from '../account/open-chat.js'
 import { words } from '../i18n/words.js'
 import { hrefOf } from '../links.js'

@@ -1,6 +1,5 @@
 /** Says what goes with a chat before it is deleted. */
-import { needsSuccessor } from '../../../library/chats/roles.js'
-import { titleOf } from '../../../library/chats/titles.js'
+import { needsSuccessor, titleOf } from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

@@ -1,8 +1,7 @@
 /** Which browsers and computers speak for the name; further ones are added by their code. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { parseDeviceCode } from '../../../library/devices/device-code.js'
-import type { Device, Rookery } from '../../../library/rookery.js'
+import { type Device, parseDeviceCode, type Rookery } from '../../../library/browser.js'
 import { isUnderWay } from '../account/old-messages.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

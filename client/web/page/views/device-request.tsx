@@ -1,6 +1,6 @@
 /** Makes this browser a further device of a name that its user has elsewhere: by a code, which the other device takes. */
 import { useEffect, useState } from 'preact/hooks'
-import type { DeviceRequest as Request } from '../../../library/rookery.js'
+import type { DeviceRequest as Request } from '../../../library/browser.js'
 import { problemText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { expectPerson, nameIn } from '../typed-names.js'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { ClientError } from '../../../core/errors.js'
+import { ClientError } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { words } from '../i18n/words.js'
 import { CopyButton } from './copy-button.js'

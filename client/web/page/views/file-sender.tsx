@@ -1,10 +1,8 @@
 /** What is about to be sent, with room for words. The page fetches this when somebody chooses the first file. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
-import { fileWordsLengthMax } from '../../../../proto/limits.js'
-import { ClientError } from '../../../core/errors.js'
-import { withoutDetails } from '../../../messaging/files/picture-details/without-details.js'
-import { fileSizeMax } from '../../../messaging/files/sealed-pieces.js'
+import { ClientError, fileSizeMax, inputLimits } from '../../../library/browser.js'
+import { withoutDetails } from '../../../library/browser-pictures.js'
 import { isDiskFull } from '../account/disk.js'
 import { words } from '../i18n/words.js'
 import { pictureTypeOf } from '../picture-types.js'
@@ -176,6 +174,7 @@ function problemOf(
   if (isTelling) return said.mayTell
   if (size > fileSizeMax) return said.tooLarge(sizeText(size), sizeText(fileSizeMax))
   if (roomOf(size) > room) return said.noRoom
-  if (length > fileWordsLengthMax) return talk.tooLong(length, fileWordsLengthMax)
+  if (length > inputLimits.fileWordsLengthMax)
+    return talk.tooLong(length, inputLimits.fileWordsLengthMax)
   return undefined
 }

@@ -1,7 +1,7 @@
 /** One link that brings a friend in. Where names are by invitation it has a code, of which a name gets a few each month. */
 import { useSignal } from '@preact/signals'
 import { useCallback, useEffect } from 'preact/hooks'
-import type { FriendInvites } from '../../../core/names/invite-friends.js'
+import type { FriendInvites } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { friendWords } from '../i18n/friend-words.js'
 import { hrefOf } from '../links.js'

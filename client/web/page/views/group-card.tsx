@@ -1,9 +1,12 @@
 /** The details of a group: its members, and everything that the user's role allows her to change. */
-import { ClientError } from '../../../core/errors.js'
-import { isAllowedTo, needsSuccessor } from '../../../library/chats/roles.js'
-import { titleOf } from '../../../library/chats/titles.js'
-import type { Rookery } from '../../../library/rookery.js'
-import type { RoleChange } from '../../../messaging/groups/roles/role-changes.js'
+import {
+  ClientError,
+  isAllowedTo,
+  needsSuccessor,
+  type RoleChange,
+  type Rookery,
+  titleOf,
+} from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

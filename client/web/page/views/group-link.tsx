@@ -1,9 +1,13 @@
 /** The link of a group, in its card: as text and for cameras, and who comes in with it. */
 import { useEffect, useState } from 'preact/hooks'
-import { isAllowedTo, isInvitingRestricted } from '../../../library/chats/roles.js'
-import { type GroupEntry, groupEntries } from '../../../messaging/content/group-door.js'
-import type { Conversation } from '../../../messaging/events.js'
-import type { LinkChange } from '../../../messaging/groups/join-links/group-link.js'
+import {
+  type Conversation,
+  type GroupEntry,
+  groupEntries,
+  isAllowedTo,
+  isInvitingRestricted,
+  type LinkChange,
+} from '../../../library/browser.js'
 import { groupLinkWords } from '../i18n/group-link-words.js'
 import { hrefOfGroupLink } from '../links.js'
 import type { Session } from '../page.js'

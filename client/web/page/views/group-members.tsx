@@ -1,7 +1,10 @@
 /** The members of a group in its details, with the controls that the user's role allows. */
-import { isAdminOf, isAllowedTo } from '../../../library/chats/roles.js'
-import type { Conversation } from '../../../messaging/events.js'
-import type { RoleChange } from '../../../messaging/groups/roles/role-changes.js'
+import {
+  type Conversation,
+  isAdminOf,
+  isAllowedTo,
+  type RoleChange,
+} from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

@@ -1,9 +1,12 @@
 /** The rights of a group's members: admins choose them, and the other members read what they cannot do. */
 import { useState } from 'preact/hooks'
-import { isAdminOf } from '../../../library/chats/roles.js'
-import type { Conversation } from '../../../messaging/events.js'
-import type { RoleChange } from '../../../messaging/groups/roles/role-changes.js'
-import { type MemberRight, memberRights } from '../../../messaging/mls/roles.js'
+import {
+  type Conversation,
+  isAdminOf,
+  type MemberRight,
+  memberRights,
+  type RoleChange,
+} from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { ConfirmButton } from './confirm-button.js'
 import { listText, restrictedActions } from './titles.js'

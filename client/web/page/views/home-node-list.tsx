@@ -1,8 +1,7 @@
 /** Which nodes keep messages for the name, and whether they answer. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { homeNodesMax } from '../../../../proto/limits.js'
-import type { HomeNode, Rookery } from '../../../library/rookery.js'
+import { type HomeNode, inputLimits, type Rookery } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { byOwner } from './by-owner.js'
@@ -57,7 +56,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
       </ul>
       <Problem text={task.problem} />
       {task.isRunning && <p role="status">{said.asking}</p>}
-      {nodes !== undefined && nodes.length < homeNodesMax && (
+      {nodes !== undefined && nodes.length < inputLimits.homeNodesMax && (
         <button type="button" disabled={task.isRunning} onClick={() => change((all) => all.add())}>
           {said.add}
         </button>

@@ -1,10 +1,6 @@
 /** Somebody has opened the link of a group: whom he asks, and what came of it. */
 import { useEffect, useState } from 'preact/hooks'
-import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { type GroupLink, markOf } from '../../../../proto/invites/group-link.js'
-import { ClientError } from '../../../core/errors.js'
-import { shownGroupLink } from '../../../messaging/content/shown-group-link.js'
-import type { Joining } from '../../../messaging/events.js'
+import { ClientError, type Joining, previewGroupLink } from '../../../library/browser.js'
 import { groupLinkWords } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'
 import { Icon } from './icon.js'
@@ -26,9 +22,9 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
   const said = groupLinkWords.value
   const { account, chats } = session
   const task = useTask()
-  const meant = readLink(session.invite.federationId, link)
+  const meant = previewGroupLink(session.invite.federationId, link)
   const [joining, setJoining] = useState<Joining | undefined>(undefined)
-  const isMeant = ({ key }: Joining) => meant !== undefined && key === bytesToHex(meant.mark)
+  const isMeant = ({ key }: Joining) => key === meant?.joiningKey
   useEffect(() => {
     const read = async () => {
       setJoining((await (await account.rookery()).groups.joining()).find(isMeant))
@@ -40,7 +36,7 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
   }, [link])
   const group = chats.ordered.value.find(({ conversation: { key, kind, standing } }) => {
     if (meant === undefined || kind !== 'group' || standing !== 'open') return false
-    return equalBytes(markOf(meant.secret, hexToBytes(key)), meant.mark)
+    return meant.leadsTo(key)
   })
   useEffect(() => {
     if (group !== undefined) onOpen(group.conversation.key)
@@ -81,14 +77,6 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
       )}
     </Modal>
   )
-}
-
-function readLink(federationId: Uint8Array, link: string): GroupLink | undefined {
-  try {
-    return shownGroupLink(federationId, link)
-  } catch {
-    return undefined
-  }
 }
 
 /** Groups that are to let us in, where one begins new chats. */

@@ -1,5 +1,5 @@
 /** People who have the link of a group and ask its members to be let in. */
-import type { Conversation, Knocking } from '../../../messaging/events.js'
+import type { Conversation, Knocking } from '../../../library/browser.js'
 import { groupLinkWords } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'
 import { LikenessWarning } from './likeness-warning.js'

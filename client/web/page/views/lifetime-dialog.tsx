@@ -1,5 +1,5 @@
 /** How long the messages of a chat stay: everybody in it can set that, unless the admins of a group restrict it. */
-import { isAllowedTo } from '../../../library/chats/roles.js'
+import { isAllowedTo } from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

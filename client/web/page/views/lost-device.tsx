@@ -1,6 +1,6 @@
 /** After a loss or a theft: a new key for the name, and no other device. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Device, LossOptions } from '../../../library/rookery.js'
+import type { Device, LossOptions } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'

@@ -1,8 +1,7 @@
 /** The place of a file in its message. It has its size at once; what is in it is fetched later, as is the code for it. */
 import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { AttachedFile } from '../../../messaging/content/attached-file.js'
-import type { Message } from '../../../messaging/events.js'
+import type { AttachedFile, Message } from '../../../library/browser.js'
 import { FileName } from './file-name.js'
 import { later } from './later.js'
 import { PictureFrame } from './picture-frame.js'

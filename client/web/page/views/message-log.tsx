@@ -1,9 +1,12 @@
 /** What was said in a conversation, as it scrolls: days, messages, and the way to earlier and to the newest ones. */
 import type { Signal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
-import { isAdminOf } from '../../../library/chats/roles.js'
-import { shownAtMs } from '../../../library/chats/titles.js'
-import type { Conversation as Facts, Message } from '../../../messaging/events.js'
+import {
+  type Conversation as Facts,
+  isAdminOf,
+  type Message,
+  shownAtMs,
+} from '../../../library/browser.js'
 import type { OpenChat } from '../account/open-chat.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

@@ -1,8 +1,7 @@
 /** Everything that one can do with a message. The page fetches it when somebody asks for the first time. */
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import { readOpenPoll } from '../../../messaging/conversations/open-poll.js'
-import type { Message } from '../../../messaging/events.js'
+import { type Message, readOpenPoll } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { EmojiButtons } from './emoji-picker.js'
 import { Icon } from './icon.js'

@@ -1,9 +1,13 @@
 /** One message in its conversation, with what became of it. */
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
-import { shownAtMs } from '../../../library/chats/titles.js'
-import { openPollVotes, readOpenPoll } from '../../../messaging/conversations/open-poll.js'
-import type { EditedText, Message } from '../../../messaging/events.js'
+import {
+  type EditedText,
+  type Message,
+  openPollVotes,
+  readOpenPoll,
+  shownAtMs,
+} from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { words } from '../i18n/words.js'
 import { pollLinkIn } from '../links.js'

@@ -1,8 +1,6 @@
 /** How far a text of ours has come. */
 
-import type { Message } from '../../../messaging/events.js'
-import { undeliveredReasonOf } from '../../../messaging/mail/undelivered-reasons.js'
-import type { Delivery } from '../../../messaging/store/message-store.js'
+import { type Delivery, type Message, undeliveredReasonOf } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { ownReason, reasonText, words } from '../i18n/words.js'
 

@@ -1,7 +1,6 @@
 /** Small buttons beside a message. On a phone there is only the last one, which has everything. */
 import type { RefObject } from 'preact'
-import { readOpenPoll } from '../../../messaging/conversations/open-poll.js'
-import type { Message } from '../../../messaging/events.js'
+import { type Message, readOpenPoll } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import type { MessageActions } from './use-message-actions.js'

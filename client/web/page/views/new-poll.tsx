@@ -2,15 +2,7 @@
 
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { dayMs } from '../../../../proto/basics/days.js'
-import {
-  choiceLengthMax,
-  choicesMax,
-  choicesMin,
-  pollDaysMax,
-  questionLengthMax,
-} from '../../../../proto/limits.js'
-import type { AgeWarning } from '../../../library/polls/polls.js'
-import { openPollText } from '../../../messaging/conversations/open-poll.js'
+import { type AgeWarning, inputLimits, openPollText } from '../../../library/browser.js'
 import { explained, pollWords } from '../i18n/poll-words.js'
 import { language } from '../i18n/words.js'
 import type { Session } from '../page.js'
@@ -58,7 +50,8 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
   }
   const make = async (lastDay: string, ageDays: number) => {
     const choices = draft.choices.map((choice) => choice.trim()).filter((choice) => choice !== '')
-    if (question.trim() === '' || choices.length < choicesMin) throw new Error(said.tooFew)
+    if (question.trim() === '' || choices.length < inputLimits.choicesMin)
+      throw new Error(said.tooFew)
     const twice = choices.find((choice, i) => choices.indexOf(choice) < i)
     if (twice !== undefined) throw new Error(said.twice(twice))
     if (isSecret) {
@@ -89,7 +82,7 @@ export function NewPoll({ session, conversation, writing, onClose }: NewPollProp
           {said.question}
           <textarea
             rows={2}
-            maxLength={questionLengthMax}
+            maxLength={inputLimits.questionLengthMax}
             value={question}
             dir="auto"
             autocomplete="off"
@@ -126,7 +119,10 @@ interface ChoicesProps {
 /** There is always one more field to fill in, as long as there may be one more choice. */
 function Choices({ choices, onChange }: ChoicesProps) {
   const said = pollWords.value
-  const length = Math.min(Math.max(choices.length + 1, choicesMin), choicesMax)
+  const length = Math.min(
+    Math.max(choices.length + 1, inputLimits.choicesMin),
+    inputLimits.choicesMax,
+  )
   const fields = Array.from({ length }, (_, i) => choices[i] ?? '')
   const change = (at: number, text: string) => {
     const changed = fields.with(at, text)
@@ -139,7 +135,7 @@ function Choices({ choices, onChange }: ChoicesProps) {
         <input
           key={i}
           value={choice}
-          maxLength={choiceLengthMax}
+          maxLength={inputLimits.choiceLengthMax}
           aria-label={said.choice(i + 1)}
           placeholder={said.choice(i + 1)}
           dir="auto"
@@ -180,7 +176,7 @@ function SecretWishes({ warning }: { readonly warning: Signal<AgeWarning | undef
             name="lastDay"
             required
             min={dayIn(0)}
-            max={dayIn(pollDaysMax - 1)}
+            max={dayIn(inputLimits.pollDaysMax - 1)}
             defaultValue={dayIn(usualDays)}
           />
         </label>

@@ -1,7 +1,6 @@
 /** What somebody should know before he writes: a stranger, a key that has changed, a group that one is not in. */
 
-import { lookAlikesOf } from '../../../messaging/contacts/look-alikes.js'
-import type { Conversation } from '../../../messaging/events.js'
+import { type Conversation, lookAlikesOf } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { goTo } from '../route.js'
@@ -35,7 +34,7 @@ export function Notice({ session, conversation, facts, onDialog }: NoticeProps) 
   const accept = async () => {
     const rookery = await account.speaking()
     if (isGroup) await rookery.groups.accept(conversation)
-    else await (await rookery.messenger()).acceptRequest(conversation)
+    else await rookery.acceptRequest(conversation)
   }
   const dismiss = async () => {
     const rookery = await account.speaking()

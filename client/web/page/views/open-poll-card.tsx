@@ -1,6 +1,6 @@
 /** An open poll: what people can choose, and who has chosen what. A vote is a reaction to the text. */
 import { useRef } from 'preact/hooks'
-import { type OpenPoll, openPollVotes } from '../../../messaging/conversations/open-poll.js'
+import { type OpenPoll, openPollVotes } from '../../../library/browser.js'
 import { pollWords } from '../i18n/poll-words.js'
 import { words } from '../i18n/words.js'
 import type { PollCardProps } from './poll-card-props.js'

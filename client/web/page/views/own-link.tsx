@@ -1,4 +1,4 @@
-import { formatInvite } from '../../../../proto/invites/invite.js'
+import { formatInvite } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { hrefOf, readRoute } from '../links.js'
 import type { Session } from '../page.js'

@@ -1,14 +1,15 @@
 /** The user's display name and picture, as contacts see them. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { displayNameLengthMax } from '../../../../proto/limits.js'
-import { smallPicture } from '../../../library/page/small-picture.js'
 import {
   alikeAmong,
+  type Conversation,
   displayNameFault,
+  inputLimits,
+  type OwnProfile as Profile,
+  type ProfileChange,
+  smallPicture,
   typedDisplayName,
-} from '../../../messaging/contacts/display-names.js'
-import type { ProfileChange } from '../../../messaging/contacts/own-profile.js'
-import type { Conversation, OwnProfile as Profile } from '../../../messaging/events.js'
+} from '../../../library/browser.js'
 import { profileWords } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'
 import { Avatar } from './avatar.js'
@@ -86,7 +87,7 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
           <input
             key={displayName}
             name="displayName"
-            maxLength={displayNameLengthMax}
+            maxLength={inputLimits.displayNameLengthMax}
             autocomplete="name"
             defaultValue={displayName}
           />

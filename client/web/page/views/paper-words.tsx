@@ -1,6 +1,6 @@
 /** The words that bring the name back, to write down; and some days later three of them, from the paper. */
 import { useEffect, useState } from 'preact/hooks'
-import { ownerWordsCount, typedWords } from '../../../library/devices/owner-words.js'
+import { ownerWordsCount, typedWords } from '../../../library/browser-words.js'
 import { words as said } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { submitted } from './form.js'

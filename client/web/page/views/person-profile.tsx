@@ -1,5 +1,5 @@
 /** What somebody calls himself, and how he looks: by his own word. */
-import type { HiddenDisplayName } from '../../../messaging/events.js'
+import type { HiddenDisplayName } from '../../../library/browser.js'
 import { profileWords } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'
 import { PersonAvatar } from './avatar.js'

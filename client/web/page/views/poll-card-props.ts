@@ -1,6 +1,6 @@
 /** The properties that the cards of open and secret polls share. */
 import type { RefObject } from 'preact'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import type { MessageActions } from './use-message-actions.js'
 
 export interface PollCardProps {

@@ -1,5 +1,5 @@
 /** A message that asks for votes, as a card. Until the page has fetched how to show it, its text stands there. */
-import type { OpenPoll } from '../../../messaging/conversations/open-poll.js'
+import type { OpenPoll } from '../../../library/browser.js'
 import { pollLinkIn } from '../links.js'
 import { later } from './later.js'
 import { MessageText } from './message-text.js'

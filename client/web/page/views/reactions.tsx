@@ -1,6 +1,6 @@
 /** What people think of a message: one chip for each emoji. */
 import type { RefObject } from 'preact'
-import type { Message, Reaction } from '../../../messaging/events.js'
+import type { Message, Reaction } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { listText } from './titles.js'
 import type { MessageActions } from './use-message-actions.js'

@@ -1,6 +1,5 @@
 /** A message in one line, where its file is not shown. */
-import type { AttachedFile } from '../../../messaging/content/attached-file.js'
-import type { Message } from '../../../messaging/events.js'
+import type { AttachedFile, Message } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { pollLinkIn } from '../links.js'
 

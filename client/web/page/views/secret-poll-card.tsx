@@ -1,7 +1,7 @@
 /** A secret vote whose link somebody has sent: what is asked, our ballot, and at last what came out. */
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/polls/polls.js'
+import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/browser.js'
 import { pollWords } from '../i18n/poll-words.js'
 import { words } from '../i18n/words.js'
 import { saveBlob } from '../save-blob.js'

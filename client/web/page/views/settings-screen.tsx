@@ -1,6 +1,6 @@
 /** What the user chooses, and how the account stands: each part is a file of its own. */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { formatInvite } from '../../../../proto/invites/invite.js'
+import { formatInvite } from '../../../library/browser.js'
 import { changeSettings, settings } from '../account/settings.js'
 import { chooseLanguage, language, languages, words } from '../i18n/words.js'
 import type { Page, Session } from '../page.js'

@@ -1,8 +1,6 @@
 /** Moments and notes in words. */
 import { computed, type ReadonlySignal } from '@preact/signals'
-import { durationOf } from '../../../library/chats/titles.js'
-import type { Message } from '../../../messaging/events.js'
-import type { KeyChange } from '../../../messaging/store/message-store.js'
+import { durationOf, type KeyChange, type Message } from '../../../library/browser.js'
 import { locale, words } from '../i18n/words.js'
 import { isSameDay, today } from '../today.js'
 

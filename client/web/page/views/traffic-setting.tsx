@@ -1,5 +1,5 @@
 /** The choice of the traffic mode, and the data used today. */
-import { trafficModes } from '../../../mixnet/traffic-modes.js'
+import { trafficModes } from '../../../library/browser.js'
 import { changeSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'
 import { trafficWords } from '../i18n/traffic-words.js'

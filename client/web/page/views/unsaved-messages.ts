@@ -1,5 +1,5 @@
 /** Texts that were sent and are not saved yet, as the messages that they become. */
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import type { UnsentText } from '../account/unsent-texts.js'
 import { ownReason } from '../i18n/words.js'
 import type { Session } from '../page.js'

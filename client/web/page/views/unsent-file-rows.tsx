@@ -1,6 +1,6 @@
 /** Files that were sent and are not saved in the home yet, below the messages. */
 import { useEffect, useRef } from 'preact/hooks'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import { isSentAs, type UnsentFile } from '../account/unsent-files.js'
 import { problemText, words } from '../i18n/words.js'
 import type { Session } from '../page.js'

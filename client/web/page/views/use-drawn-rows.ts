@@ -5,7 +5,7 @@
 import { batch, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useMemo } from 'preact/hooks'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import type { OpenChat } from '../account/open-chat.js'
 
 /** With fewer it is not worth it. */

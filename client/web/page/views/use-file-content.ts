@@ -2,7 +2,7 @@
 import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import type { FileParts, MessageFiles } from '../account/message-files.js'
 import { problemText } from '../i18n/words.js'
 

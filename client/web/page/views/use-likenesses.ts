@@ -1,6 +1,6 @@
 /** Names that somebody invites, and could take for those of contacts. */
 import { useState } from 'preact/hooks'
-import { type Acquaintances, lookAlikesOf } from '../../../messaging/contacts/look-alikes.js'
+import { type Acquaintances, lookAlikesOf } from '../../../library/browser.js'
 import type { Chats } from '../account/chats.js'
 import { words } from '../i18n/words.js'
 

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 
 interface LogContent {
   readonly newest: Message | undefined

@@ -2,8 +2,7 @@
 import { type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { Message } from '../../../messaging/events.js'
-import type { Messenger } from '../../../messaging/messenger.js'
+import type { Message, Rookery } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import type { MessageFiles } from '../account/message-files.js'
 import { problemText } from '../i18n/words.js'
@@ -54,10 +53,10 @@ export function useMessageActions(
 ): ActionState {
   const menu = useSignal<ShownMenu | undefined>(undefined)
   const problem = useSignal<string | undefined>(undefined)
-  const attempt = async (work: (messenger: Messenger) => Promise<unknown>) => {
+  const attempt = async (work: (rookery: Rookery) => Promise<unknown>) => {
     problem.value = undefined
     try {
-      await work(await (await account.speaking()).messenger())
+      await work(await account.speaking())
     } catch (error) {
       problem.value = problemText(error)
     }
@@ -73,19 +72,19 @@ export function useMessageActions(
       writing.leaveEdit()
       writing.draft.answered.value = { ...message, text: saidText(message) }
     },
-    react: ({ key }, emoji) => void attempt((messenger) => messenger.react(key, emoji)),
+    react: ({ key }, emoji) => void attempt((rookery) => rookery.react(key, emoji)),
     edit: (message) => writing.edit(message),
     deleteForAll: ({ key }) => {
       // The buttons of the message go with it, and the keyboard was there.
       log.current?.focus({ preventScroll: true })
-      void attempt((messenger) => messenger.deleteForAll(key))
+      void attempt((rookery) => rookery.deleteForAll(key))
     },
     retry: (message) => {
       const text = unsavedOf(message)
       if (text !== undefined) unsent.retry(text.conversation)
       else if (edits.of(message.key) !== undefined) edits.retry()
       else if (isFileStuck(message)) void attempt(() => files.retry(message.key))
-      else void attempt((messenger) => messenger.retry(message.key))
+      else void attempt((rookery) => rookery.retry(message.key))
     },
     takeBack: async (message) => {
       const text = unsavedOf(message)

@@ -1,7 +1,6 @@
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
-import { newestOf } from '../../../../proto/members/manifest.js'
-import { defaultNameGrammar, type NameGrammar } from '../../../../proto/names/names.js'
+import { defaultNameGrammar, type NameGrammar, nameGrammarOf } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 
 /** Which names the federation allows: until it can be asked, those that most do. */
@@ -9,7 +8,7 @@ export function useNameGrammar(account: Account): NameGrammar {
   const grammar = useSignal(defaultNameGrammar)
   useEffect(() => {
     void account.online().then(({ client }) => {
-      if (client !== undefined) grammar.value = newestOf(client.manifests).manifest.policy.names
+      if (client !== undefined) grammar.value = nameGrammarOf(client)
     })
   }, [account, grammar])
   return grammar.value

@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import type { Chat } from '../account/chats.js'
 import { goneBy } from '../account/gone-messages.js'
 import { closeNotificationOf, notify, takeBackRead } from '../notifications.js'

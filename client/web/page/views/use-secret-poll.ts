@@ -1,7 +1,7 @@
 /** A secret vote as the home knows it, and what one does with it. */
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
-import type { CountedPoll, Poll } from '../../../library/polls/polls.js'
+import type { CountedPoll, Poll } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { explained, pollWords } from '../i18n/poll-words.js'
 import { type Task, useTask } from './use-task.js'

@@ -1,6 +1,6 @@
 /** Brings a name back from the words on a paper, and makes this browser its only device. */
 import { useSignal } from '@preact/signals'
-import { ClientError } from '../../../core/errors.js'
+import { ClientError } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { expectPerson, nameIn } from '../typed-names.js'
@@ -21,7 +21,7 @@ export function WordsOpener({ session: { account, keeping }, name: known }: Word
   const text = useSignal('')
   const open = async (typed: string) => {
     const name = expectPerson(nameIn(typed))
-    const { findWordsFault } = await import('../../../library/devices/owner-words.js')
+    const { findWordsFault } = await import('../../../library/browser-words.js')
     const fault = findWordsFault(text.value)
     if (fault !== undefined) throw new Error(recovering.fault(fault))
     const rookery = await account.online()

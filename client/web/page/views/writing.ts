@@ -1,6 +1,6 @@
 /** What somebody writes in the open conversation: a new text, or other words for one of his own. */
 import { type Signal, signal } from '@preact/signals'
-import type { Message } from '../../../messaging/events.js'
+import type { Message } from '../../../library/browser.js'
 import type { Answered, Draft } from '../account/drafts.js'
 import type { OpenChat } from '../account/open-chat.js'
 import type { FileFacts, UnsentFile } from '../account/unsent-files.js'
