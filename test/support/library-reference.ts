@@ -32,6 +32,9 @@ export function makeLibraryReference(types: PackageTypes = packageTypes()): stri
     ['`rookery/helpers`', exportsOf('./helpers')],
     ['`rookery/home`', exportsOf('./home')],
     ['`rookery/polls`', exportsOf('./polls')],
+    ...['pictures', 'push', 'storage', 'words'].map(
+      (part) => [`\`rookery/browser/${part}\``, exportsOf(`./browser/${part}`)] as const,
+    ),
     ['`rookery/testing`', exportsOf('./testing')],
     ['`rookery/node`', exportsOf('./node')],
   ] as const

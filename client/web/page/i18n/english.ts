@@ -1,8 +1,13 @@
-import type { NameFault, NameGrammar } from '../../../../proto/names/names.js'
-import { describeReason, type Reason, type ReasonTranslations } from '../../../library/browser.js'
-import type { WordsFault } from '../../../library/devices/owner-words.js'
-import type { HistoryTrouble } from '../../../messaging/events.js'
-import type { KeyChange } from '../../../messaging/store/message-store.js'
+import {
+  describeReason,
+  type HistoryTrouble,
+  type KeyChange,
+  type NameFault,
+  type NameGrammar,
+  type Reason,
+  type ReasonTranslations,
+} from '../../../library/browser.js'
+import type { WordsFault } from '../../../library/browser-words.js'
 import type { Reminder } from '../account/safe-keeping.js'
 
 /** A name, or undefined for the reader. */

@@ -1,8 +1,6 @@
 /** How far a text of ours has come. */
 
-import { reasonOf } from '../../../library/browser.js'
-import type { Message } from '../../../messaging/events.js'
-import type { Delivery } from '../../../messaging/store/message-store.js'
+import { type Delivery, type Message, reasonOf } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
 import { ownReason, reasonText, words } from '../i18n/words.js'
 

@@ -2,20 +2,19 @@
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useMemo } from 'preact/hooks'
-import type { AttachedFile } from '../../../messaging/content/attached-file.js'
-import type { Message } from '../../../messaging/events.js'
+import type { AttachedFile, Message } from '../../../library/browser.js'
 import type { FileParts, MessageFiles } from '../account/message-files.js'
 import { words } from '../i18n/words.js'
 import { pictureName, pictureOf } from '../picture-types.js'
 import { saveBlob } from '../save-blob.js'
 import { soundOf } from '../sound-types.js'
-import { viewedPicture } from './chat-files.js'
 import { shareText, sizeText } from './file-sizes.js'
 import { Icon } from './icon.js'
 import { Problem } from './problem.js'
 import { SoundPlayer } from './sound-player.js'
 import { useFileLoading, useShownContent } from './use-file-content.js'
 import { useObjectUrl } from './use-object-url.js'
+import { viewedPicture } from './viewed-picture.js'
 
 /** Pictures of up to so much come by themselves. */
 const smallBytes = 300_000
