@@ -1,4 +1,4 @@
-// Bundles the dashboard of a node, node/http/page, as dist/node/http/site, with the page that shows its API.
+// Bundles a node's dashboard (node/http/page) and the page that documents its API into dist/node/http/site.
 import { cpSync, mkdirSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative } from 'node:path'
@@ -7,7 +7,8 @@ import { build } from 'esbuild'
 const require = createRequire(import.meta.url)
 
 /**
- * @param root of the repository, whose dist/ the compiler has filled
+ * Bundles the dashboard.
+ * @param root the repository's root, whose dist/ the compiler has already filled
  * @returns the files that were bundled
  */
 export async function buildDashboard(root) {

@@ -1,4 +1,5 @@
-// Bundles the chat page, client/web/page, as dist/client/web/site: what `rookery web` serves, but for the Nym SDK's own worker.
+// Bundles the chat page (client/web/page) into dist/client/web/site. `rookery web` serves that folder, plus the Nym
+// SDK's own worker.
 import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -9,11 +10,12 @@ import { oneFirstLoad } from './one-first-load.mjs'
 import { shortMessages } from './short-messages.mjs'
 
 /**
- * The worker as `rookery/worker.js`, for the pages of others: one file, since bundlers rename each that they copy. It has the SDK's own worker
- * inside, as a function that takes the place of `importScripts`.
+ * Builds the worker that is exported as `rookery/worker.js` for third-party pages. It is a single file, because
+ * bundlers rename each file that they copy. The SDK's own worker is embedded as a function that replaces
+ * `importScripts`.
  */
 async function buildWholeWorker(common, worker, sdkWorker, outfile) {
-  // It names a map that nobody has.
+  // Removes the reference to a source map that is not published.
   const sdk = sdkWorker.replace(/\n\/\/# sourceMappingURL=.*\s*$/, '')
   await build({
     ...common,
@@ -27,7 +29,8 @@ async function buildWholeWorker(common, worker, sdkWorker, outfile) {
 }
 
 /**
- * @param root of the repository, whose dist/ the compiler has filled
+ * Bundles the chat page.
+ * @param root the repository's root, whose dist/ the compiler has already filled
  * @returns the files that were bundled
  */
 export async function buildWeb(root) {
@@ -52,7 +55,7 @@ export async function buildWeb(root) {
     return build({ ...common, entryPoints, format, ...more })
   }
   const main = compiled('web/page/main.js')
-  // What only few need, as reading QR codes, is loaded when it is asked for.
+  // Code that few users need, such as the QR code reader, is split off and loaded on demand.
   const inParts = { ...common, entryPoints: { app: main }, format: 'esm', splitting: true }
   const plugins = [...common.plugins, await oneFirstLoad(main, inParts)]
   const built = await Promise.all([

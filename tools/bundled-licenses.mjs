@@ -3,8 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * @param inputs files that were bundled, relative to the repository
- * @returns the packages that some of them are of, sorted, once each
+ * Finds the packages that bundled files belong to.
+ * @param inputs the files that were bundled, relative to the repository
+ * @returns the packages, sorted and without duplicates
  */
 export function bundledPackages(root, inputs) {
   const folders = inputs.map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.[0])

@@ -1,5 +1,6 @@
-// A Node.js that all parts of Rookery run on: this one, or a current one that is fetched from npm once. Plain JavaScript
-// without dependencies, since it runs before anything is installed, and on every Node.js from 20.19 on.
+// Provides a Node.js on which all parts of Rookery run: the running one, or a current one that is fetched from npm
+// once. This file is plain JavaScript without dependencies, because it runs before anything is installed, and on every
+// Node.js from 20.19 on.
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { constants, homedir, userInfo } from 'node:os'
@@ -8,17 +9,19 @@ import process from 'node:process'
 import { isatty } from 'node:tty'
 
 const oldest = [20, 19]
-/** The first that runs here: 26 needs a library (libatomic) that small Linux systems lack. */
+/** The versions to fetch. The first one that runs is used: 26 needs libatomic, which small Linux systems lack. */
 const fetchedVersions = ['26.10.0', '24.18.1']
 const quiet = ['--no-save', '--no-package-lock', '--ignore-scripts', '--no-audit', '--no-fund']
 
 const withParent = new URL('with-parent.mjs?pipe=3', import.meta.url).href
 const lookMs = 500
 
-/** SQLite's module needs Node-API 10: Node.js 22.14, and every later one. */
+/**
+ * Whether the running Node.js is new enough. The SQLite module needs Node-API 10, which means Node.js 22.14 or later.
+ */
 export const isCurrent = Number(process.versions.napi) >= 10
 
-/** Talk goes to stderr: stdout belongs to the program that follows. */
+/** Prints a line to stderr, because stdout belongs to the program that runs afterwards. */
 export function say(text) {
   process.stderr.write(`${text}\n`)
 }
@@ -28,7 +31,10 @@ export function fail(text) {
   process.exit(1)
 }
 
-/** Runs this very program once more on a current Node.js, and ends as it does. @param isLeft see `become` */
+/**
+ * Runs this same program again on a current Node.js, and exits with its exit code.
+ * @param isParentGone see `become`
+ */
 export function runOnCurrentNode(isLeft) {
   const node = currentNode()
   const path = `${dirname(node)}${delimiter}${process.env.PATH ?? ''}`
@@ -37,9 +43,9 @@ export function runOnCurrentNode(isLeft) {
 }
 
 /**
- * Runs Node.js in the place of this program, which only passes signals on, and ends as it does. It ends with this one,
- * however that ends.
- * @param isLeft tells whether whoever started this program has gone, so that it should end
+ * Runs Node.js as a child that takes over from this process, which only forwards signals and exits with the child's
+ * code. The child ends when this process ends, for whatever reason.
+ * @param isParentGone returns whether the process that started this one has ended, in which case this one exits too
  */
 export function become(node, args, options = {}, isLeft = undefined) {
   const child = spawn(node, [`--import=${withParent}`, ...args], {
@@ -50,8 +56,8 @@ export function become(node, args, options = {}, isLeft = undefined) {
   if (isLeft !== undefined) {
     setInterval(() => isLeft() && process.exit(128 + constants.signals.SIGTERM), lookMs)
   }
-  // The child decides when it is done. Ctrl-C reaches it from the terminal itself: from us it would be a second one, by
-  // which people insist.
+  // The child decides when it is done. A terminal sends Ctrl-C to the child directly, so it is not forwarded: the child
+  // would take it for a second Ctrl-C, which forces an immediate exit.
   const hasTerminal = [0, 1, 2].some(isatty)
   process.on('SIGINT', () => hasTerminal || child.kill('SIGINT'))
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal))
@@ -60,9 +66,9 @@ export function become(node, args, options = {}, isLeft = undefined) {
   })
 }
 
-/** Runs the npm that runs us, or else the one on the PATH. What it says goes to stderr. */
+/** Runs the npm that started this program, or else the one on the PATH. Its output goes to stderr. */
 export function runNpm(args, options) {
-  // `npm install --global` tells this to all that it starts.
+  // `npm install --global` sets these variables for everything that it starts, so they are reset here.
   const env = { ...process.env, npm_config_global: 'false', npm_config_location: 'project' }
   const script = process.env.npm_execpath
   const [command, first] = script ? [process.execPath, [script]] : ['npm', []]
@@ -75,7 +81,7 @@ export function runNpm(args, options) {
   })
 }
 
-/** @returns the program, fetched if need be */
+/** Returns the path of a current Node.js executable, fetching it first if necessary. */
 function currentNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   const needs = `Rookery needs Node.js 22.14 or newer; this is ${process.versions.node}.`
@@ -108,7 +114,7 @@ function currentNode() {
   fail('That failed. Install a current Node.js from https://nodejs.org, and try again.')
 }
 
-/** Whoever else fetched it meanwhile did the same. */
+/** Moves a fresh download into place. If another process has fetched the same version meanwhile, its copy is kept. */
 function moveInto(folder, fresh) {
   try {
     renameSync(fresh, folder)
@@ -122,7 +128,7 @@ function runs(node) {
   return spawnSync(node, ['--version']).status === 0
 }
 
-/** npm has the programs of nodejs.org as packages, one for each system. */
+/** Returns the npm package with the nodejs.org executable for this system, and the executable's path in it. */
 function packageOfNode() {
   const system = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`
   return {

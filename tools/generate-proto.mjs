@@ -1,4 +1,4 @@
-// Makes proto/generated from proto/rookery.proto, unless it is there already and nothing that it is made from has changed.
+// Generates proto/generated from proto/rookery.proto, unless it exists and none of its inputs has changed.
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -11,7 +11,9 @@ const schema = fileURLToPath(new URL('../proto/rookery.proto', import.meta.url))
 const generated = fileURLToPath(new URL('../proto/generated', import.meta.url))
 const codeFile = join(generated, 'rookery.js')
 const typesFile = join(generated, 'rookery.d.ts')
-/** The fingerprint of what the two files were made from. Times would not do: git sets them anew. */
+/**
+ * Stores a hash of the inputs of the two generated files. Modification times would not work, because git resets them.
+ */
 const fingerprintFile = join(generated, 'fingerprint')
 
 const fingerprint = fingerprintOf([
@@ -37,7 +39,8 @@ function isFresh() {
 }
 
 async function generate() {
-  // Loaded only here: that takes longer than all the rest when there is nothing to do.
+  // These modules are imported only here, because loading them takes longer than the whole script when there is nothing
+  // to do.
   const { default: pbjs } = await import('protobufjs-cli/pbjs.js')
   const { messageTypes } = await import('./message-types.mjs')
   const code = await promisify(pbjs.main)([
@@ -46,9 +49,10 @@ async function generate() {
     ...['--no-typeurl', '-r', 'rookery', schema],
   ])
   mkdirSync(generated, { recursive: true })
-  // The fingerprint goes first and comes last, so that what is half written is made again.
+  // The fingerprint is removed first and written last, so that half-written output is generated again.
   rmSync(fingerprintFile, { force: true })
-  // By itself: where a page is bundled in parts, no other file could make sure that the settings come first.
+  // The generated code imports the protobufjs settings itself. In a split bundle, no other file could ensure that they
+  // load first.
   writeFileSync(codeFile, `import '../basics/numbers.js'\n${code}`)
   writeFileSync(typesFile, messageTypes(schema))
   writeFileSync(fingerprintFile, fingerprint)

@@ -1,4 +1,5 @@
-// The types of the code that protobufjs makes of the schema. Its own program for them, pbts, takes half a minute.
+// Generates the type declarations for the code that protobufjs creates from the schema. Its own tool, pbts, takes half
+// a minute.
 import protobuf from 'protobufjs'
 
 const plainTypes = {
@@ -9,7 +10,9 @@ const plainTypes = {
   uint64: 'number',
 }
 
-/** @returns the text of a declaration file with every message and enum of a schema, none of which is inside another */
+/**
+ * Returns the text of a declaration file with every message and enum of a schema. Nested definitions are not supported.
+ */
 export function messageTypes(schema) {
   const { nestedArray } = protobuf.loadSync(schema).resolveAll()
   const parts = nestedArray.map((one) => (one instanceof protobuf.Enum ? enumOf : messageOf)(one))
@@ -21,7 +24,10 @@ function enumOf({ name, values }) {
   return [`export enum ${name} {`, ...members, '}'].join('\n')
 }
 
-/** `$Properties` can be encoded. What was decoded is of the `$Shape`, too: one member of each `oneof` is there, or none. */
+/**
+ * Declares one message. `$Properties` is what can be encoded. A decoded message also has the type `$Shape`, in which at
+ * most one member of each `oneof` is set.
+ */
 function messageOf({ name, fieldsArray, oneofsArray }) {
   const choices = oneofsArray.filter((one) => !one.isProto3Optional)
   const kinds = choices.map((one) => `${one.name}?: ${one.oneof.map(quoted).join(' | ')}`)
@@ -45,7 +51,7 @@ ${lines(shape, '    ')}
 }`
 }
 
-/** A message always has what has a default. */
+/** Declares a field of the message's class. A field that has a default value is always present. */
 function memberOf(field) {
   const isAbsent = !field.repeated && (field.partOf || field.resolvedType instanceof protobuf.Type)
   return isAbsent ? `${field.name}?: ${typeOf(field)} | null` : `${field.name}: ${typeOf(field)}`

@@ -1,9 +1,12 @@
-// Whether npm is still there, which runs package.json's commands through a shell. A signal that ends npm may end that
-// shell alone, or nobody else: its commands have to see for themselves.
+// Detects that npm has ended. npm runs the commands of package.json through a shell, and a signal that ends npm may
+// reach only that shell, or no other process at all. So the commands have to check for themselves.
 import { readFileSync } from 'node:fs'
 import process from 'node:process'
 
-/** @returns tells whether npm has gone since now; never, where it did not start this program */
+/**
+ * Returns a function that says whether npm has ended since this call. It always says no if npm did not start this
+ * program.
+ */
 export function watchNpm() {
   if (process.env.npm_lifecycle_event === undefined) return () => false
   const parent = process.ppid
@@ -11,18 +14,21 @@ export function watchNpm() {
   return () => process.ppid !== parent || (npm !== undefined && parentOf(parent) !== npm)
 }
 
-/** Most shells give way to the last command that they run; Debian's stays, and waits for it. */
+/**
+ * Returns whether a process is a shell run with `-c`. Most shells replace themselves with their last command, but
+ * Debian's stays and waits for it.
+ */
 function isShell(pid) {
   return readProcess(pid, 'cmdline')?.split('\0')[1] === '-c'
 }
 
 function parentOf(pid) {
-  // After the program's name, which may hold anything: its state, and its parent.
+  // The program's name may contain any character. The state and the parent's pid follow it.
   const [, parent] = readProcess(pid, 'stat')?.split(') ').at(-1)?.split(' ') ?? []
   return parent
 }
 
-/** Only Linux has these files. */
+/** Reads a file of /proc, which only Linux has. Returns undefined if that fails. */
 function readProcess(pid, file) {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8')

@@ -1,5 +1,6 @@
-// The SDK's worker script wraps one client in one WASM instance. The stream needs many, each with globals of its own. This
-// takes the script's JavaScript bindings as they are, and puts them into a function (client/mixnet/stream/sdk-bindings.d.ts).
+// The Nym SDK's worker script wraps one client in one WASM instance. The packet stream (client/mixnet/stream) needs
+// many instances, each with its own globals. This module copies the script's JavaScript bindings unchanged into a
+// function, which is declared in client/mixnet/stream/sdk-bindings.d.ts.
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -14,7 +15,10 @@ const globals = [
   'clearInterval',
 ]
 
-/** @param root of the repository, whose dist/ the compiler has filled */
+/**
+ * Writes the bindings to dist/.
+ * @param root the repository's root, whose dist/ the compiler has already filled
+ */
 export function writeNymBindings(root) {
   const sdk = dirname(createRequire(import.meta.url).resolve('@nymproject/sdk/package.json'))
   const script = readFileSync(join(sdk, 'web-worker-0.js'), 'utf8')
@@ -22,7 +26,8 @@ export function writeNymBindings(root) {
   const to = script.indexOf('\n  async function __wbg_init(')
   if (from < 0 || to < from)
     throw new Error('The worker of @nymproject/sdk has changed. Adapt tools/nym-bindings.mjs.')
-  // The package for Node.js has the same WASM code, and only another name for its imports.
+  // The SDK's package for Node.js has the same WASM code, but uses another name for its imports, so both names are
+  // provided.
   const code = `// Generated from @nymproject/sdk (Apache-2.0) by tools/nym-bindings.mjs.
 export async function instantiate(compiled, scope) {
   const { ${globals.join(', ')} } = scope

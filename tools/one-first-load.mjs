@@ -1,5 +1,6 @@
-// esbuild puts what several later parts of a page share into files of their own. For the chat page that makes sixty small ones, which all
-// have to be there before it opens, and are larger together than one. This keeps all that the page needs at first in one file.
+// Keeps everything that the page needs at startup in one file. esbuild moves code that several lazy chunks share into
+// separate files. For the chat page that gives sixty small files, which must all load before it opens, and which are
+// larger in total than a single one.
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { build } from 'esbuild'
@@ -7,16 +8,18 @@ import { build } from 'esbuild'
 const firstLoad = 'first load'
 
 /**
- * @param main the file that the page begins with
- * @param options with which it is bundled
- * @returns a plugin by which each later part needs the first load: then the same parts need all of it, and it is not split
+ * Creates the esbuild plugin. It makes every lazy chunk import all startup modules. These then have the same importers,
+ * so esbuild does not split them.
+ * @param main the page's entry file
+ * @param options the options with which the page is bundled
  */
 export async function oneFirstLoad(main, options) {
   const { metafile } = await build({ ...options, write: false, metafile: true })
   const parts = Object.values(metafile.outputs).flatMap(({ entryPoint }) => entryPoint ?? [])
   const isModule = (file) => metafile.inputs[file]?.format === 'esm'
   const later = new Set(parts.filter(isModule).map((file) => resolve(file)))
-  // It may wait for a later part itself, as for the words of a language: so that one needs only what it begins with.
+  // The entry file may itself await a lazy chunk, such as a translation. So chunks import only the entry's static
+  // imports, and not the entry itself.
   later.delete(main)
   const [, { imports }] = Object.entries(metafile.inputs).find(([file]) => resolve(file) === main)
   const atOnce = imports.filter(({ kind, external }) => kind === 'import-statement' && !external)

@@ -1,7 +1,7 @@
-// Builds the package after npm has installed it from its sources: in a checkout, from a git address, or linked by
-// `npm install --global .` and `npx`, which install none of the packages that the build needs.
-//   node tools/prepare.mjs         so that its programs run
-//   node tools/prepare.mjs --pack  so that it can be packed
+// Builds the package after npm has installed it from source: in a checkout, from a git URL, or linked by
+// `npm install --global .` or `npx`, which do not install the packages that the build needs.
+// - `node tools/prepare.mjs` builds enough for the programs to run.
+// - `node tools/prepare.mjs --pack` builds for packing.
 import process from 'node:process'
 import { ensureBuilt, ensureInstalled } from './setup.mjs'
 

@@ -1,5 +1,6 @@
-// Runs one of package.json's commands after making sure that all it needs is there:
-//   node tools/run.mjs COMMAND [arguments]
+// Runs one of the commands of package.json, after installing and building what it needs.
+//
+// Usage: node tools/run.mjs COMMAND [arguments]
 import process from 'node:process'
 import { become, isCurrent, runOnCurrentNode } from './current-node.mjs'
 import { watchNpm } from './npm-parent.mjs'

@@ -1,5 +1,5 @@
-// What every command of package.json needs before it can run: the packages of package-lock.json, and a fresh build. Plain
-// JavaScript without dependencies, since nothing is there yet.
+// Provides what every command of package.json needs: the packages of package-lock.json, and an up-to-date build. This
+// file is plain JavaScript without dependencies, because nothing is installed yet when it runs.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,13 +10,13 @@ import { fail, runNpm, say } from './current-node.mjs'
 export const root = fileURLToPath(new URL('..', import.meta.url))
 
 /**
- * Installs the locked packages when node_modules does not hold them already.
- * @param options further ones of `npm ci`
+ * Installs the locked packages, unless node_modules already has them.
+ * @param options further options for `npm ci`
  */
 export function ensureInstalled(options = []) {
   if (isInstalled()) return
   say('Installing packages (about a minute the first time) …')
-  // npm runs `prepare` after it, and would build what the caller may not want.
+  // After `npm ci`, npm runs `prepare`. This variable keeps that from starting a build that the caller may not want.
   process.env.ROOKERY_SETUP = 'running'
   const { status } = runNpm(['ci', '--no-fund', '--no-audit', ...options], { cwd: root })
   delete process.env.ROOKERY_SETUP
@@ -43,14 +43,17 @@ function read(file) {
 const sourceFolders = ['proto', 'cluster', 'client', 'node', 'tools', 'test']
 const generated = join(root, 'proto/generated')
 
-/** Written last, by either kind of build (tools/build.mjs). */
+/**
+ * The stamp files that mark a complete build. tools/build.mjs writes one of them last, depending on the kind of build.
+ */
 export const wholeStamp = 'dist/.built'
 export const packageStamp = 'dist/.built-package'
 
 /**
- * Builds dist/ unless it is newer than every source file and folder: those change when a file goes.
- * @param what `whole` includes the tests and a type check. `programs` is quicker, but keeps an earlier whole build up to date.
- *   Only `package` can be packed.
+ * Builds dist/, unless it is newer than every source file and folder. Folders count because deleting a file changes
+ * their time.
+ * @param what `whole` includes the tests and a type check. `programs` is quicker, but keeps an earlier whole build up
+ *   to date. Only `package` can be packed.
  */
 export function ensureBuilt(what = 'whole') {
   const isWhole = what === 'whole' || (what === 'programs' && existsSync(join(root, wholeStamp)))
@@ -75,7 +78,7 @@ function newestSourceMs() {
     newest = Math.max(newest, statSync(join(root, folder)).mtimeMs)
     for (const entry of readdirSync(join(root, folder), { recursive: true, withFileTypes: true })) {
       if (!entry.isDirectory() && !/\.(tsx?|mjs|js|proto|css|html|svg)$/.test(entry.name)) continue
-      // The build itself writes there.
+      // Generated files are skipped, because the build itself writes them.
       if (join(entry.parentPath, entry.name).startsWith(generated)) continue
       newest = Math.max(newest, statSync(join(entry.parentPath, entry.name)).mtimeMs)
     }

@@ -1,10 +1,14 @@
-// For bundles that people wait for: the messages of the schema as tables, instead of the long code that protobufjs makes of them.
+// Makes browser bundles smaller by describing the protobuf messages as tables, instead of the long code that protobufjs
+// generates.
 import { join } from 'node:path'
 import protobuf from 'protobufjs'
 
 const numbers = new Set(['uint32', 'uint64', 'bool'])
 
-/** An esbuild plugin. @param root of the repository */
+/**
+ * Returns an esbuild plugin that replaces proto/wire.js with the tables.
+ * @param root the repository's root
+ */
 export function shortMessages(root) {
   const schema = join(root, 'proto/rookery.proto')
   return {
@@ -17,7 +21,7 @@ export function shortMessages(root) {
   }
 }
 
-/** A module like proto/wire.ts. */
+/** Returns the source of a module with the same exports as proto/wire.ts. */
 function tablesOf(schema) {
   const { nestedArray } = protobuf.loadSync(schema).resolveAll()
   const parts = nestedArray.map((one) => {

@@ -1,12 +1,12 @@
-// The compiler never removes what it once wrote: a deleted test would go on being run.
+// Removes stale files from dist/. The compiler never deletes its output, so a deleted test would keep running.
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 const outputEnding = /(\.d\.ts|\.js)(\.map)?$/
 
 /**
- * Removes compiled files whose source is gone: a .ts file, or one that is copied as it is.
- * @returns what was removed, relative to `dist`
+ * Removes compiled files whose source is gone. The source is a TypeScript file, or a file that is copied unchanged.
+ * @returns the removed paths, relative to `dist`
  */
 export function removeStaleOutputs(root) {
   const dist = join(root, 'dist')

@@ -1,11 +1,14 @@
-// Starts one of the three programs as its user typed it.
+// The launcher behind the three executables in tools/bin.
 import module from 'node:module'
 import { isCurrent, runOnCurrentNode } from './current-node.mjs'
 
-/** @param program its file below dist/ */
+/**
+ * Runs a program with this process's arguments, on a current Node.js if this one is too old.
+ * @param program its entry file below dist/
+ */
 export async function startProgram(program) {
   if (!isCurrent) return runOnCurrentNode()
-  // Compiled code is kept in the system's temporary folder: the next start takes half the time.
+  // Caches compiled code in the system's temporary folder, which halves the time of the next start.
   module.enableCompileCache?.()
   await import(new URL(`../dist/${program}`, import.meta.url).href)
 }

@@ -1,16 +1,18 @@
-// Preloaded into programs that we start (`node --import=…/with-parent.mjs`): ends them, as SIGTERM would, when whoever
-// started them is gone. A pipe that only the parent holds tells it, so its end cannot be missed, whatever ended the parent;
-// a program that runs by itself never loads this. Plain JavaScript, since it runs before anything is built.
-//   with-parent.mjs?pipe=3    the pipe's file descriptor; without it stdin
+// Preloaded into child programs (`node --import=…/with-parent.mjs`), to stop them with SIGTERM when their parent is
+// gone. The child watches a pipe that only the parent holds, so it notices the parent's end whatever caused it. A
+// program that is started directly never loads this file. It is plain JavaScript, because it runs before anything is
+// built.
+//
+// `with-parent.mjs?pipe=3` names the pipe's file descriptor. The default is stdin.
 import { Socket } from 'node:net'
 import process from 'node:process'
 import { isMainThread } from 'node:worker_threads'
 
-/** How long an orderly end may take, ms. */
+/** The time allowed for a clean stop, after which the process is killed. */
 const stopMsMax = 15_000
 
 if (isMainThread) {
-  // Our own children have other pipes.
+  // This process's own children have other pipes, so they must not inherit the preload.
   process.execArgv = process.execArgv.filter((argument) => !argument.includes('/with-parent.mjs'))
   const fd = Number(new URL(import.meta.url).searchParams.get('pipe') ?? 0)
   const lifeline = new Socket({ fd, readable: true, writable: false })

@@ -1,4 +1,7 @@
-/** Votes that nobody can link to a name: what each step costs in processor time, and counting 10,000 ballots again by their file. */
+/**
+ * Benchmarks anonymous voting: the processor time of each step, and the time to recount 10,000 ballots from a result
+ * file.
+ */
 
 import process from 'node:process'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
@@ -19,7 +22,7 @@ import { pollMembers, pollQuorum, samplePoll, seedBytes } from './sample-poll.js
 
 const ballots = 10_000
 const countedSecondsMax = 60
-/** Each takes some milliseconds. */
+/** The number of measured calls of each step. Each call takes a few milliseconds. */
 const calls = 30
 const warmUpCalls = 10
 
@@ -57,7 +60,10 @@ export async function benchBallots(): Promise<Row[]> {
   ]
 }
 
-/** Of this process, which other programs do not change much. @returns how many ms of it have passed */
+/**
+ * Starts measuring the processor time of this process, which other programs hardly affect.
+ * @returns a function that gives the milliseconds used since the start
+ */
 function processorTime(): () => number {
   const before = process.cpuUsage()
   return () => {

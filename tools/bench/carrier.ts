@@ -1,4 +1,4 @@
-/** The Nym WASM carrier over the local mixnet without mix delay: connecting, asking, sending. */
+/** Benchmarks the Nym WASM transport over the local mixnet without mix delay: connecting, round trips and sending. */
 import type { Answerer, CarrierEvents, Frame } from '../../client/mixnet/carrier.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
 import { quantile, type Row, row, throughput, timed } from './measure.js'
@@ -26,8 +26,8 @@ export async function benchCarrier(): Promise<Row[]> {
 }
 
 /**
- * Questions of a lookup's size and answers of a certificate's, with no node behind them: what the SDK and the
- * mixnet leave of these cores.
+ * Returns the round trips per second with no node involved, which is the most that the SDK and the mixnet allow on
+ * these cores. Requests have the size of a lookup, and responses that of a certificate.
  */
 export async function bareExchanges(apiUrl: string, count: number, width: number) {
   const open: Open = (events) =>
@@ -74,7 +74,7 @@ async function connectTimes(open: Open): Promise<number[]> {
   return times
 }
 
-/** Round trips, one after the other, after ten that warm everything up. */
+/** Returns the times of `count` sequential round trips in ms, after ten round trips of warm-up. */
 async function askTimes(open: Open, count: number): Promise<number[]> {
   let arrived: (frame: Frame) => void = () => {}
   const answerer: Answerer = await open({

@@ -1,4 +1,7 @@
-/** A member that was away: how soon it has what it missed, and for how many bytes. Four processes. */
+/**
+ * Benchmarks how fast a member that was offline catches up, and how many bytes it receives for that. Each of the four
+ * members is a separate process.
+ */
 import { copyFileSync } from 'node:fs'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { foundProcesses, type MemberProcess, until } from './cluster-processes.js'

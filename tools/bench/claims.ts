@@ -1,4 +1,4 @@
-/** Signed claims of many owners, made before the clock runs. */
+/** Creates signed name claims, each with a different owner, before a measurement starts. */
 import { randomBytes } from 'node:crypto'
 import { nodeP256Signer } from '../../node/keys/signatures.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -11,7 +11,10 @@ export interface Claim {
   readonly registration: Registration
 }
 
-/** @param admissionBits is 0 in benchmarks: what is measured is the node, not the price of a name */
+/**
+ * Returns `count` signed claims for the names `prefix` + index. They carry no proof of work, because the benchmarks
+ * measure the node and not the price of a name.
+ */
 export function makeClaims(
   count: number,
   prefix: string,

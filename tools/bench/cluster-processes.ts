@@ -1,4 +1,4 @@
-/** A federation of four members as four processes, for measurements. */
+/** Runs a federation for benchmarks, with each member in a separate process. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
@@ -25,11 +25,11 @@ export interface MemberProcess {
 export interface ClusterProcesses {
   readonly genesis: CertifiedManifest
   readonly directories: readonly string[]
-  /** Starts a member, which dials the others. */
+  /** Starts one member, which then dials the others. */
   start(index: number): Promise<MemberProcess>
-  /** Starts all, and waits until each reaches all others. */
+  /** Starts all members, and waits until each is connected to all the others. */
   startAll(): Promise<MemberProcess[]>
-  /** Starts a mirror that knows nothing but the genesis. */
+  /** Starts a mirror that initially has only the genesis. */
   follow(): Promise<MemberProcess>
   close(): Promise<void>
 }
@@ -75,7 +75,10 @@ export async function foundProcesses(members: number): Promise<ClusterProcesses>
   }
 }
 
-/** Asks again and again, at short intervals. @throws Error after the bound */
+/**
+ * Polls `condition` until it returns true.
+ * @throws Error if that takes longer than `msMax`
+ */
 export async function until(
   isSo: () => Promise<boolean>,
   { everyMs = 50, msMax = 300_000 } = {},

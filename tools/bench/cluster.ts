@@ -1,4 +1,4 @@
-/** Four members as four processes on this machine's cores: what a federation costs, mixnet apart. */
+/** Benchmarks a federation without a mixnet: four members as four processes that share this machine's cores. */
 import { foundProcesses, type MemberProcess, until } from './cluster-processes.js'
 import { quantile, type Row, row } from './measure.js'
 
@@ -6,7 +6,10 @@ const members = 4
 const sustained = 6_000
 const widthEach = 256
 const idleCount = 200
-/** Of these p50 still falls: little of what one registration alone needs is compiled by the load before. */
+/**
+ * The number of warm-up registrations before idle latency is measured. The median still falls during these, because the
+ * preceding load makes V8 compile little of the code that a single registration needs.
+ */
 const idleWarm = 1_500
 const racedNames = 100
 const racersEach = 25
@@ -16,7 +19,8 @@ export async function benchCluster(): Promise<Row[]> {
   try {
     const all = await cluster.startAll()
     const load = await sustainedLoad(all)
-    // After the load: until a few thousand registrations are through, much of the time goes to compiling.
+    // Idle latency is measured after the load, because compilation takes much of the time of the first few thousand
+    // registrations.
     const idle = await idleLatencies(all)
     const race = await raceForNames(all)
     return [
@@ -55,7 +59,7 @@ async function verificationsOnTwoCores(all: readonly MemberProcess[]): Promise<n
   return rates.reduce((sum, one) => sum + one, 0)
 }
 
-/** One after the other at one member. */
+/** Measures the latency of sequential registrations at one member. */
 async function idleLatencies(all: readonly MemberProcess[]) {
   const [first] = all
   if (first === undefined) throw new RangeError('No members')
@@ -91,14 +95,14 @@ async function sustainedLoad(all: readonly MemberProcess[]) {
   }
   return {
     perSecond: sustained / seconds,
-    // Before and after: a shared machine does not keep its speed.
+    // Averages the rates before and after the load, because the speed of a shared machine varies.
     verifications: (verificationsBefore + verificationsAfter) / 2,
     cpuUs,
     latenciesMs: results.flatMap(({ latenciesMs }) => latenciesMs),
   }
 }
 
-/** Every member's 25 clients for each name submit at once. */
+/** Lets 25 clients at every member claim each name, all at the same time. */
 async function raceForNames(all: readonly MemberProcess[]) {
   const prefix = 'race'
   const claims = racedNames * racersEach
@@ -113,7 +117,7 @@ async function raceForNames(all: readonly MemberProcess[]) {
   return { latenciesMs: results.flatMap(({ latenciesMs }) => latenciesMs), winners }
 }
 
-/** All hold the same names under the same owners. */
+/** Waits until all members have the same names root, and so the same names with the same owners. */
 async function untilEqual(all: readonly MemberProcess[]): Promise<void> {
   await until(async () => {
     const roots = await together(all, (one) => one.ask('root', {}))

@@ -1,4 +1,4 @@
-/** A node's dashboard and metrics: how soon they are there, and what they cost the node. */
+/** Benchmarks a node's dashboard and metrics: how fast they load, and how much processor time they cost the node. */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { chromium } from 'playwright-core'
@@ -74,7 +74,7 @@ export async function benchDashboard(): Promise<Row[]> {
   }
 }
 
-/** Of one core, while nothing else is asked of the node. */
+/** Returns the node's processor use over `watchedMs`, in percent of one core, while it gets no other requests. */
 async function cpuPercent(url: string): Promise<number> {
   const before = await cpuSeconds(url)
   await pause(watchedMs)

@@ -1,6 +1,6 @@
 /**
- * `epoch-process.js STORE`: a member with many names enters the next epoch, is stopped in the middle of that, and goes
- * on after a start. Two other members close with the same names. For names.ts.
+ * `epoch-process.js STORE`: measures an epoch change for names.ts. A member with many names begins to enter the next
+ * epoch, is stopped halfway, and resumes after a restart. Two other members close the epoch with the same names.
  */
 import process from 'node:process'
 import { createDriver } from '../../cluster/driver.js'
@@ -23,9 +23,11 @@ import {
 } from './synthetic-names.js'
 
 export interface EpochFigures {
-  /** From the decided manifest until it votes in its epoch, without the time in which it was stopped. */
+  /**
+   * The time from the decided manifest until the member votes in the new epoch, without the time that it was stopped.
+   */
   readonly changeMs: number
-  /** Between two look-ups that follow each other. */
+  /** The longest gap between two consecutive lookups. */
   readonly waitMs: number
   readonly memoryMiB: number
   readonly stopMs: number
@@ -42,7 +44,7 @@ const others = memberIndexes.slice(1)
 const idOf = (member: number) => bytesToHex(nodeSignerOf(member).publicKey)
 const certified = allCertified()
 
-/** What the others have closed with, as it comes from the network. */
+/** Returns all certified names in the packed form in which the other members' epoch closes arrive from the network. */
 function allCertified(): PackedPairs {
   const pairs = new PackedPairs()
   for (let after: Uint8Array | undefined; ; ) {
@@ -53,7 +55,10 @@ function allCertified(): PackedPairs {
   }
 }
 
-/** It is sure of its votes once the others have answered. */
+/**
+ * Starts the driver and simulates the other members' batch-number answers, which it needs before it trusts its stored
+ * votes.
+ */
 function start(): Driver {
   const driver = createDriver({
     store,
@@ -78,7 +83,10 @@ function start(): Driver {
 let longestMs = 0
 let looks = 0
 
-/** Looks names up, one after the other, until something is so. @returns how long that took, ms */
+/**
+ * Looks up names one after another until `condition` is true.
+ * @returns how long that took, in ms
+ */
 async function lookUpUntil(driver: Driver, isSo: () => boolean): Promise<number> {
   const started = performance.now()
   for (let last = started; !isSo(); ) {

@@ -1,4 +1,7 @@
-/** A picture and a large file from writer to reader, through the local mixnet with 15 ms at each mix, and texts meanwhile. */
+/**
+ * Benchmarks sending a picture and a large file through the local mixnet, with a delay of 15 ms at each mix, and the
+ * latency of messages sent during the transfer.
+ */
 import { fork } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -75,7 +78,7 @@ export async function benchFiles(): Promise<Row[]> {
   }
 }
 
-/** Its reader asks for it as soon as its message is there. */
+/** Times a file transfer in which the recipient starts the download as soon as the file's message arrives. */
 async function fromTo(
   from: Rookery,
   to: Rookery,
@@ -99,7 +102,10 @@ async function take(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
   throw new Error('Something else has come.')
 }
 
-/** Writes texts for as long as other work goes on. */
+/**
+ * Sends messages at intervals until `work` is done. Returns the result and duration of the work, and the latency of
+ * each message.
+ */
 async function withTexts<Value>(writer: Rookery, work: Promise<Value>) {
   const textsMs: number[] = []
   let isOver = false

@@ -1,4 +1,4 @@
-/** What the same thing costs where there is ten times as much: names, texts, people in a group, members of a federation. */
+/** Benchmarks how costs grow with ten times as many names, messages, group members or federation members. */
 import { join } from 'node:path'
 import process from 'node:process'
 import { chromium } from 'playwright-core'
@@ -19,14 +19,14 @@ import { temporaryFolder } from './temporary-folder.js'
 import { openRestored } from './web.js'
 
 const nameCounts = [100_000, 1_000_000] as const
-/** A quarter of an hour, and 8 GB of disk. */
+/** The number of names with `--large`. It takes a quarter of an hour and 8 GB of disk. */
 const namesLarge = 5_000_000
-/** Three times as many as a store takes before it writes its digests. */
+/** The number of names whose storing is timed: three times as many as a store accepts before it writes its digests. */
 const namesMore = 3 * freshDefault
-/** As under load. */
+/** Certificates per commit, as in a node under load. */
 const perCommit = 64
 const textCounts = [5_000, 50_000] as const
-/** What a page at rest works in two seconds, at most. */
+/** The most processor time that an idle page uses in two seconds. */
 const restingMs = 40
 const peopleCounts = [9, 99] as const
 const groupTexts = 5
@@ -62,7 +62,7 @@ interface Sized<Value> {
   readonly value: Value
 }
 
-/** One after the other: they share the machine. */
+/** Measures at each size, one after another, because the measurements share the machine. */
 async function each<Value>(
   counts: readonly number[],
   sizeOf: (count: string) => string,
@@ -93,7 +93,10 @@ function cpuMs(): number {
   return (user + system) / 1_000
 }
 
-/** Just after a start, with the digests that nodes compare, which are written now and then. */
+/**
+ * Returns the processor time to store one name just after a start, in a store that has `count` names. It includes the
+ * periodic writing of the digests that nodes compare.
+ */
 async function microsecondsToStore(count: number): Promise<number> {
   const folder = temporaryFolder()
   try {
@@ -120,7 +123,10 @@ async function microsecondsToStore(count: number): Promise<number> {
   }
 }
 
-/** For the oldest texts of a chat, in Chromium: processor time of the page until it is found. */
+/**
+ * Searches for the oldest messages of a conversation in Chromium, and returns the page's processor time until each is
+ * found.
+ */
 async function timesOfSearch(
   count: number,
 ): Promise<Record<'indexMs' | 'firstMs' | 'laterMs', number>> {
@@ -141,7 +147,10 @@ async function timesOfSearch(
       const { metrics } = await devTools.send('Performance.getMetrics')
       return (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN) * 1_000
     }
-    /** A page that has just come online has work of its own. */
+    /**
+     * Waits until the page is idle and returns its processor time so far. A page that has just come online is still
+     * busy.
+     */
     const threadMsAtRest = async () => {
       for (;;) {
         const earlier = await threadMs()
@@ -170,7 +179,10 @@ async function timesOfSearch(
   }
 }
 
-/** The others are away: what is measured are the sender and the node, which are one process here. */
+/**
+ * Returns the processor time of one message to a group. The other members are offline, so it covers only the sender and
+ * the node, which share this process.
+ */
 async function millisecondsOfText(count: number): Promise<number> {
   const names = Array.from({ length: count }, (_, i) => `person${i}`)
   const users = await openUsers(['ann', ...names], 60_000)
@@ -197,7 +209,7 @@ async function sayInGroup(ann: Rookery, group: string, text: string): Promise<vo
   await until(async () => (await ann.message(key))?.state === 'stored')
 }
 
-/** At one member: one after the other, then many at once. */
+/** Measures registrations at one member: first sequential ones, then many at once. */
 async function costOfRegistration(
   count: number,
 ): Promise<Record<'cpuMs' | 'messages' | 'perSecond', number>> {
@@ -212,7 +224,7 @@ async function costOfRegistration(
     const before = await spent(all)
     await first.ask('submit', { prefix, from: registrationsWarm, count: registrations, width: 1 })
     const certificates = registrationsWarm + registrations
-    // The others learn of the last one a little later.
+    // The other members learn of the last registration a little later.
     await until(async () => {
       const states = await Promise.all(all.map((one) => one.ask('status', {})))
       return states.every((one) => one.certificates === certificates)

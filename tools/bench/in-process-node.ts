@@ -1,4 +1,4 @@
-/** A real node on a real store, with its door asked directly: what one node costs without a mixnet. */
+/** A real node with a real store whose request handler is called directly, to measure one node without a mixnet. */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
@@ -15,12 +15,18 @@ import { temporaryFolder } from './temporary-folder.js'
 
 export interface InProcessNode {
   readonly node: RunningNode
-  /** Asks the door as one of many senders. @throws Error on a refusal */
+  /**
+   * Passes a request to the node's handler as if it came from `sender`.
+   * @throws Error if the node refuses it
+   */
   ask(body: RequestBody, sender: SenderTag): Promise<ResponseBody>
   close(): Promise<void>
 }
 
-/** @param openCarrier another one than that of a mixnet in memory, on which there is nobody else */
+/**
+ * Starts a node in this process.
+ * @param openCarrier opens the node's transport. The default is an in-memory mixnet with no other participants.
+ */
 export async function startInProcessNode(
   openCarrier?: NodeOptions['openCarrier'],
 ): Promise<InProcessNode> {
@@ -30,7 +36,7 @@ export async function startInProcessNode(
   const network = createMemoryNetwork()
   const node = await startNode({
     dataDirectory,
-    // What is measured is the work, not the limit on it.
+    // Rate limits are off, because the benchmark measures the work and not the limits.
     settings: unlimitedSettings,
     loggers: createLoggers('silent', process.stderr),
     clock: Date.now,
@@ -54,7 +60,10 @@ export async function startInProcessNode(
 
 let requests = 0
 
-/** Unique ids; that they are random matters to nobody here, and drawing them would cost time. */
+/**
+ * Returns a unique request id from a counter. The ids need not be random here, and generating random ones would cost
+ * time.
+ */
 export function nextRequestId(): Uint8Array {
   const id = Buffer.alloc(16)
   id.writeUInt32BE(++requests)

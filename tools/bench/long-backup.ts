@@ -1,4 +1,4 @@
-/** A backup with a long conversation, for what has to stay quick with it. */
+/** Creates a backup with a long conversation, to check that operations stay fast with it. */
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import type { Rookery } from '../../client/library/index.js'
@@ -8,13 +8,15 @@ import { nativeCipher } from '../../client/store/sealing.js'
 
 interface LongBackup {
   readonly passphrase: string
-  /** How many there are: the newest is `newestText`, and `, number 1` stands behind the one before it. */
+  /** The number of messages. The newest is `newestText`; the one before it has `, number 1` appended, and so on. */
   readonly texts: number
 }
 
 export const newestText = 'the newest of many'
 
-/** Of a user whose one conversation is as long as it takes months to be. */
+/**
+ * Writes a backup of `user` in which the only conversation is padded to the length that months of use would give it.
+ */
 export async function writeLongBackup(
   user: Rookery,
   to: string,

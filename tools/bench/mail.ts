@@ -1,4 +1,4 @@
-/** Messages through the local mixnet without mix delay: two users of one node, who have met. */
+/** Benchmarks messages between two users of the same node, through the local mixnet without mix delay. */
 import { createHash, randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { contextOf } from '../../client/core/connect.js'
@@ -93,7 +93,7 @@ export async function benchMail(): Promise<Row[]> {
   }
 }
 
-/** The request alone: nobody reads what it brings. */
+/** Times the send request alone, in ms. The envelopes are random bytes that no recipient reads. */
 async function sendTimes({ client }: Person, recipient: string): Promise<number[]> {
   const context = contextOf(client)
   const mail = createMail(context)
@@ -128,7 +128,9 @@ async function converse(
   return messenger
 }
 
-/** One text at a time, each written when the one before it is delivered. */
+/**
+ * Times messages until they are stored and until they are delivered. Each is sent after the previous one was delivered.
+ */
 async function talkTimes(one: Person, other: Person, closers: Closers) {
   const states = watchStates()
   const writer = await converse(one, closers, states.take)
@@ -155,7 +157,7 @@ async function talkTimes(one: Person, other: Person, closers: Closers) {
   return { firstMs, stored, delivered }
 }
 
-/** When texts reach a state, by `performance.now`. */
+/** Records when each message reaches each delivery state, by `performance.now`. */
 function watchStates() {
   const seen = new Map<string, Map<DeliveryState, number>>()
   let wake: (() => void)[] = []

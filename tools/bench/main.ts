@@ -1,4 +1,7 @@
-/** `npm run bench`: measures, and holds each figure against a limit or a peer of the same run. */
+/**
+ * `npm run bench`: runs the benchmarks, and compares each figure with a limit or with a reference figure from the same
+ * run.
+ */
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import yargs from 'yargs'
@@ -79,7 +82,7 @@ if (unknown.length > 0) {
   process.stderr.write(`Unknown section: ${unknown.join(', ')}. Use ${names.join(', ')}.\n`)
   process.exit(2)
 }
-// Nothing is worth waiting for: children and temporary folders end with the process.
+// Exits at once on a signal. No cleanup needs waiting for: child processes and temporary folders are removed on exit.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => process.exit(interruptedExitCode))
 }

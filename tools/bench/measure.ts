@@ -1,22 +1,25 @@
-/** Figures: how they are taken, and how they are printed. */
+/** Helpers that take benchmark figures and print them. */
 import { cpus, loadavg, totalmem } from 'node:os'
 import process from 'node:process'
 
-/** One line of the table. */
+/** One row of the result table. */
 export interface Row {
   readonly what: string
   readonly value: number
   readonly unit: string
-  /** Measured in the same run, to hold the value against. */
+  /** A reference figure from the same run, with which the value is compared. */
   readonly beside?: { readonly what: string; readonly value: number }
   readonly target?: Target
-  /** The same at several sizes: the first one is that of `value`. */
+  /** The same figure at several sizes. The first entry is `value`. */
   readonly sizes?: readonly { readonly size: string; readonly value: number }[]
-  /** One-minute load average of the machine when the row was done. */
+  /** The machine's one-minute load average when the row was created. */
   readonly load: number
 }
 
-/** What issue or design asks for: of the value itself, or of its ratio to the figure beside it. */
+/**
+ * The bounds that a figure should meet. They apply to the value itself, or to its ratio to the reference figure
+ * `beside`.
+ */
 export interface Target {
   readonly of: 'value' | 'ratio'
   readonly atMost?: number
@@ -36,7 +39,7 @@ export function ratioOf({ value, beside }: Row): number | undefined {
   return beside === undefined ? undefined : value / beside.value
 }
 
-/** Whether the row meets its target; undefined without one. */
+/** Returns whether the row meets its target, or undefined if it has none. */
 export function meets(one: Row): boolean | undefined {
   const { target } = one
   if (target === undefined) return undefined
@@ -60,7 +63,10 @@ export function quantile(values: readonly number[], q: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * q))] ?? Number.NaN
 }
 
-/** Runs each of the functions in turn, many times, so that noise hits them alike. @returns median us of each */
+/**
+ * Calls the functions in alternation for many rounds, so that noise affects them equally.
+ * @returns the median time of one call of each function, in microseconds
+ */
 export function pairedMicroseconds(
   functions: readonly (() => void)[],
   { rounds = 40, callsPerRound = 50 } = {},
@@ -78,14 +84,17 @@ export function pairedMicroseconds(
   return samples.map((one) => quantile(one, 0.5))
 }
 
-/** @returns how long the promise took, ms */
+/** Awaits a promise, and returns its value and how many milliseconds it took. */
 export async function timed<Value>(work: Promise<Value>): Promise<{ value: Value; ms: number }> {
   const started = performance.now()
   const value = await work
   return { value, ms: performance.now() - started }
 }
 
-/** Runs `count` jobs, `width` at a time. @returns how many per second, and each job's ms */
+/**
+ * Runs `count` jobs, `concurrency` at a time.
+ * @returns the jobs per second, and the duration of each job in ms
+ */
 export async function throughput(
   count: number,
   width: number,
@@ -104,7 +113,7 @@ export async function throughput(
   return { perSecond: count / ((performance.now() - started) / 1000), latenciesMs }
 }
 
-/** A table for people. */
+/** Formats the rows as a human-readable table. */
 export function tableOf(rows: readonly Row[]): string {
   const lines = rows.map((one) => {
     const ratio = ratioOf(one)
@@ -123,7 +132,7 @@ export function tableOf(rows: readonly Row[]): string {
   ])
 }
 
-/** The same for rows that have sizes. */
+/** Formats rows that have `sizes` as a human-readable table. */
 export function growthTableOf(rows: readonly Row[]): string {
   const lines = rows.map(({ what, unit, sizes = [], load }) => {
     const [small = '', ...larger] = sizes.map(

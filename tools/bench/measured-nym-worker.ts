@@ -1,6 +1,6 @@
 /**
- * The Nym client's thread, as a carrier runs it, with its memory looked at: on a channel of its own it answers how
- * many bytes the WASM instance has. For reply-blocks.ts.
+ * The Nym client's worker thread as the transport runs it, instrumented for reply-blocks.ts: it reports the size of its
+ * WASM memory on a separate broadcast channel.
  */
 import { BroadcastChannel } from 'node:worker_threads'
 
@@ -8,7 +8,7 @@ const memoryChannel = 'memory of the Nym client'
 
 const channel = new BroadcastChannel(memoryChannel)
 channel.unref()
-// The SDK's instance is the one that has its start function.
+// The SDK's WASM instance is recognised by its `__wbindgen_start` export.
 const { instantiate } = WebAssembly
 WebAssembly.instantiate = (async (module: WebAssembly.Module, imports: WebAssembly.Imports) => {
   const instance = await instantiate(module, imports)

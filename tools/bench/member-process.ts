@@ -1,6 +1,6 @@
 /**
- * One member in a process of its own, without a mixnet: the real store, driver and overlay, and owners who
- * submit at its driver. Forked by cluster-processes.ts, which asks it one thing after another.
+ * Runs one federation member in a separate process, without a mixnet. It has the real store, driver and overlay, and
+ * simulated owners submit claims directly to the driver. cluster-processes.ts forks it and sends it requests.
  */
 import { generateKeyPairSync, sign } from 'node:crypto'
 import process from 'node:process'
@@ -23,23 +23,26 @@ import type { Registration } from '../../proto/names/registration.js'
 import { type Claim, makeClaims } from './claims.js'
 import { throughput } from './measure.js'
 
-/** What a member can be asked, and what it answers. */
+/** The requests that a member process accepts, each with its parameters (`ask`) and its result (`answer`). */
 export interface MemberAsks {
-  /** Makes and signs claims for names that begin so: each of so many owners claims every one. */
+  /**
+   * Creates and signs claims for `count` names that begin with `prefix`. Each name is claimed by `owners` different
+   * owners.
+   */
   prepare: { ask: { prefix: string; count: number; owners: number }; answer: number }
-  /** Submits prepared claims, so many at a time, and waits for their certificates. */
+  /** Submits prepared claims, `width` at a time, and waits for their certificates. */
   submit: {
     ask: { prefix: string; from: number; count: number; width: number }
     answer: { perSecond: number; latenciesMs: number[]; outcomes: Record<string, number> }
   }
-  /** Cheap: it is asked again and again while something is measured. */
+  /** Returns the numbers of certificates and peers. It must be cheap, because it is polled during measurements. */
   status: { ask: Record<string, never>; answer: { certificates: number; peers: number } }
-  /** Of all names, hex. */
+  /** Returns the root hash of all names, in hex. */
   root: { ask: Record<string, never>; answer: string }
   cpuMs: { ask: Record<string, never>; answer: number }
   receivedBytes: { ask: Record<string, never>; answer: number }
   receivedMessages: { ask: Record<string, never>; answer: number }
-  /** P-256 verifications with key import per second, for so long. */
+  /** Measures P-256 verifications per second, including key import, for `ms` milliseconds. */
   verifications: { ask: { ms: number }; answer: number }
   stop: { ask: Record<string, never>; answer: number }
 }
@@ -79,7 +82,10 @@ const overlay = await openOverlay({
 late.open(overlay)
 for (const peer of overlay.peers()) driver.connected(peer)
 
-/** At about 1 ms for a packet, so many have come when a busy member looks again. */
+/**
+ * The number of requests read in one turn of the event loop. At about 1 ms per packet, this many have arrived by the
+ * time a busy member reads again.
+ */
 const requestsRead = 64
 const coming: (() => void)[] = []
 const prepared = new Map<string, readonly Claim[]>()
@@ -132,7 +138,10 @@ const answers: {
   },
 }
 
-/** As the door does: what is certified is answered at once, and every other claim verified where it comes in. */
+/**
+ * Submits a claim as the node's request handler does: a certified name is answered at once, and any other claim is
+ * verified at the member that receives it.
+ */
 async function submit(registration: Registration): Promise<Answer> {
   await arrival()
   const decided = store.certificateAt(registration.name, registration.sequence)
@@ -142,7 +151,10 @@ async function submit(registration: Registration): Promise<Answer> {
   return new Promise((resolve) => driver.submit(claim, resolve))
 }
 
-/** Requests come in turns of the event loop, not all at once: the mixnet's client opens each one's packet first. */
+/**
+ * Waits for the turn of the event loop in which a request arrives. Real requests arrive spread over turns, because the
+ * mixnet client decrypts each packet first.
+ */
 function arrival(): Promise<void> {
   return new Promise((arrive) => {
     if (coming.push(arrive) === 1) setImmediate(read)
@@ -166,7 +178,7 @@ function verificationsPerSecond(ms: number): number {
   const started = performance.now()
   let done = 0
   while (performance.now() - started < ms) {
-    // More keys than the cache of imported ones holds.
+    // Cycles through more keys than the cache of imported keys holds.
     const one = signed[done % signed.length]
     if (one === undefined || !nodeSignatures.verifyP256(one.key, message, one.signature)) {
       throw new Error('A good signature does not hold')

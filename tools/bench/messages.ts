@@ -1,4 +1,7 @@
-/** Messages at one node in process: accepted, delivered, waiting, and what a user costs who does nothing. */
+/**
+ * Benchmarks the mailboxes of an in-process node: accepting, delivering and fetching messages, and the memory of an
+ * idle user.
+ */
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -20,7 +23,7 @@ import { benchReplyBlocks } from './reply-blocks.js'
 
 const users = 64
 const perUser = 250
-/** The smallest bucket of padded envelopes: a text of some lines. */
+/** An envelope of the smallest padded size, which holds a message of a few lines. */
 const envelope = randomBytes(1_400)
 const tagOf = (user: number) => `user-${user}` as SenderTag
 
@@ -60,7 +63,10 @@ function send(recipient: string): RequestBody {
   return { kind: 'send', recipient, messageId, envelope, receiptHash }
 }
 
-/** Requests are encoded before the measured time: that is the senders' work. */
+/**
+ * Measures how fast the node stores messages. Requests are encoded before the timing starts, because that is the
+ * senders' work.
+ */
 async function acceptedPerSecond({ node }: InProcessNode, count: number) {
   const frames = Array.from({ length: count }, (_, i) =>
     encodeRequest({ id: nextRequestId(), body: send(`user${i % users}`) }),
@@ -77,7 +83,7 @@ async function acceptedPerSecond({ node }: InProcessNode, count: number) {
   return figures
 }
 
-/** Every user fetches page after page, and acknowledges each. */
+/** Measures how fast messages are delivered when every user fetches page after page and acknowledges each. */
 async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
   const started = performance.now()
   const delivered = await Promise.all(
@@ -99,7 +105,10 @@ async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
   return count / ((performance.now() - started) / 1_000)
 }
 
-/** The same fetch by one user, when so many wait in its queue. @returns p50 of each, ms */
+/**
+ * Times one user's fetch of ten messages, at each of the given mailbox sizes.
+ * @returns the median for each size, in ms
+ */
 async function fetchLatencies(bench: InProcessNode, sizes: readonly number[]): Promise<number[]> {
   const figures: number[] = []
   let waiting = 0
@@ -158,7 +167,7 @@ async function logInAll({ node, ask }: InProcessNode, claims: readonly Claim[]):
   }
 }
 
-/** What a login leaves in memory: the route, and the challenge that it took. */
+/** Returns the memory that a login leaves behind: the reply route, and the record of the used challenge. */
 function bytesPerUser(count: number): number {
   const collect = globalThis.gc
   if (collect === undefined) throw new Error('Run node with --expose-gc')

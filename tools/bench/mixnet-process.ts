@@ -1,4 +1,4 @@
-/** The local mixnet as users run it: in a process of its own. */
+/** Runs the local mixnet in a separate process, as users run it. */
 import { join } from 'node:path'
 import { startProgram } from '../cluster/child-program.js'
 import { temporaryFolder } from './temporary-folder.js'
@@ -9,7 +9,10 @@ export interface MixnetProcess {
   stop(): Promise<void>
 }
 
-/** @param args further options of `rookery-cluster mixnet` */
+/**
+ * Starts `rookery-cluster mixnet`.
+ * @param args further options for that command
+ */
 export async function startMixnetProcess(...args: string[]): Promise<MixnetProcess> {
   const folder = temporaryFolder()
   const child = await startProgram({

@@ -1,4 +1,7 @@
-/** `names-process.js STORE COUNT`: a driver on a store of many names, and what it costs. For names.ts. */
+/**
+ * `names-process.js STORE COUNT`: measures the start time, lookups and memory of a driver whose store has many names.
+ * It is started by names.ts.
+ */
 import process from 'node:process'
 import { createDriver } from '../../cluster/driver.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
@@ -36,7 +39,7 @@ if (certificates !== count) throw new Error(`${certificates} names`)
 
 const lookups: number[] = []
 for (let i = 0; i < 50_000; i++) {
-  // In no order, so that most are not in memory.
+  // The order is scattered, so that most names are not cached in memory.
   const name = nameOf(mixed(i, count))
   const before = performance.now()
   const known = driver.look(name)

@@ -1,4 +1,4 @@
-/** A node that holds a million names: how long a lookup takes, how much memory and disk they cost. */
+/** Benchmarks a node with a million names: lookup time, memory and disk space. */
 import { spawn } from 'node:child_process'
 import { randomFillSync } from 'node:crypto'
 import { statSync } from 'node:fs'
@@ -24,7 +24,9 @@ import { mixed, nameOf, openWithGenesis } from './synthetic-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const namesMost = 1_000_000
-/** More than a node does at once, and few enough for its write-ahead log to stay small. */
+/**
+ * Certificates per commit. This is more than a node commits at once, but few enough to keep the write-ahead log small.
+ */
 const perCommit = 2_000
 
 export async function benchNames(): Promise<Row[]> {
@@ -65,7 +67,7 @@ interface Figures {
   readonly memoryMiB: number
 }
 
-/** A process of its own, whose memory is the node's. */
+/** Runs a measurement in a child process, so that its memory is only the node's, and parses the JSON that it prints. */
 async function inProcess<Result>(file: string, ...given: readonly string[]): Promise<Result> {
   const program = fileURLToPath(new URL(file, import.meta.url))
   const child = spawn(process.execPath, [...v8Options, program, ...given], {
@@ -76,7 +78,10 @@ async function inProcess<Result>(file: string, ...given: readonly string[]): Pro
   return JSON.parse(said) as Result
 }
 
-/** Names come in no order, as they do. @returns certificates per second, in large commits */
+/**
+ * Fills a store with synthetic names in scattered order, as real ones arrive.
+ * @returns the certificates stored per second, in large commits
+ */
 export async function fill(
   path: string,
   federationId: Uint8Array,
@@ -96,7 +101,8 @@ export async function fill(
       const started = performance.now()
       store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
       ms += performance.now() - started
-      // As in a node: the store has to hear when a thread has emptied its log.
+      // Yields to the event loop, as a node does, so that the store learns when a worker thread has emptied its
+      // write-ahead log.
       await setImmediate()
     }
   } finally {
@@ -106,8 +112,8 @@ export async function fill(
 }
 
 /**
- * Certificates as a federation of four makes them under load, from batches of 64: one is made, and in its
- * copies name and everything random are overwritten. Nobody has signed them.
+ * Returns a function that creates certificates shaped like those of four members under load, with batches of 64 votes.
+ * It copies one template and overwrites the name and all random fields, so the signatures are not valid.
  */
 export function syntheticCertificates(
   federationId: Uint8Array,

@@ -1,4 +1,4 @@
-/** One node in process: lookups, registrations, and what an idle route costs. */
+/** Benchmarks one in-process node: lookups, registrations, and the memory of an idle reply route. */
 import { createPublicKey, createSign, generateKeyPairSync, verify } from 'node:crypto'
 import process from 'node:process'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -40,7 +40,10 @@ export async function benchNode(): Promise<Row[]> {
   }
 }
 
-/** The limit to hold registrations against: one owner signature, its key imported. */
+/**
+ * Returns the microseconds to import an owner's key and verify one signature. This is the lower bound with which
+ * registrations are compared.
+ */
 function importedVerificationUs(): number {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const jwk = publicKey.export({ format: 'jwk' })
@@ -57,7 +60,10 @@ function importedVerificationUs(): number {
   return us
 }
 
-/** Claims are signed beforehand; the challenge is asked for and signed within the measured time. */
+/**
+ * Measures registrations. Claims are signed beforehand, but requesting and signing the challenge is part of the
+ * measured time.
+ */
 async function registrationsPerSecond({ node, ask }: InProcessNode, count: number) {
   const { federationId, nodeKey } = node
   const register = async (prefix: string, size: number) => {
@@ -82,7 +88,7 @@ async function registrationsPerSecond({ node, ask }: InProcessNode, count: numbe
   return register('name', count)
 }
 
-/** Requests are encoded before, and answers decoded after the measured time: both are the client's work. */
+/** Measures lookups. Encoding requests and decoding responses is not timed, because both are the client's work. */
 async function lookupsPerSecond({ node }: InProcessNode, count: number): Promise<number> {
   const look = async (size: number): Promise<number> => {
     const requests = Array.from({ length: size }, (_, i) =>

@@ -1,4 +1,4 @@
-/** Clients of a nymCHAT server, for measurements: what they do, and how often per second. */
+/** Minimal clients of a nymCHAT server, which measure its rates of lookups and registrations. */
 import { randomBytes } from 'node:crypto'
 import type { Asker, CarrierEvents } from '../../client/mixnet/carrier.js'
 import { nodeP256Signer } from '../../node/keys/signatures.js'
@@ -9,13 +9,15 @@ import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { throughput } from './measure.js'
 
-/** How many of each: done, or done per second. */
+/** A figure for each operation: either a count or a rate per second. */
 export interface NymchatRates {
   readonly lookups: number
   readonly registrations: number
 }
 
-/** Answers name no question, so the oldest that is open is answered. */
+/**
+ * A client connection. nymCHAT responses carry no request id, so each response is matched with the oldest open request.
+ */
 export interface NymchatAsker {
   ask(frame: string): Promise<string>
 }
@@ -57,9 +59,9 @@ async function register(client: NymchatAsker, name: string, owner: Owner): Promi
 }
 
 /**
- * After a warm-up of a tenth, with keys that are there before. A client has one registration at a time under way, as a
- * server has one for each sender.
- * @param lookupsAtOnce of each client
+ * Measures registrations and lookups per second, after a warm-up of a tenth of `counts`. Keys are generated beforehand.
+ * Each client has one registration in flight at a time, because a server keeps only one per sender.
+ * @param lookupsAtOnce the number of lookups in flight per client
  */
 export async function nymchatRates(
   clients: readonly NymchatAsker[],

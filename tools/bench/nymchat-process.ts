@@ -1,6 +1,6 @@
 /**
- * A stand-in for nym-client, and clients of nymCHAT on the mixnet in memory behind it. For nymchat.ts, which runs the node
- * in another process: there the real server had one, too.
+ * Runs a stand-in for nym-client, with nymCHAT clients on an in-memory mixnet behind it. nymchat.ts starts this process
+ * and runs the node in another one, because the real server also had its own process when it was measured.
  */
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'

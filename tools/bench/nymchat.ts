@@ -1,8 +1,10 @@
 /**
- * A node as a nymCHAT server, beside the rates of the real one (docs/performance.md): 25 to 50 lookups and 9 to 23
- * registrations per second, measured through a stand-in for nym-client. Here too: behind the websocket of a nym-client
- * whose mixnet is memory, stand-in and clients in a process of their own, and then through the local mixnet. The federation
- * asks for no proof of work.
+ * Benchmarks a node as a nymCHAT server. The real server, measured through a stand-in for nym-client, handles 25 to 50
+ * lookups and 9 to 23 registrations per second (docs/performance.md).
+ *
+ * The node is first measured the same way: behind the websocket of a stand-in with an in-memory mixnet, with the
+ * stand-in and the clients in a separate process. Then it is measured through the local mixnet. The federation requires
+ * no proof of work.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -22,7 +24,7 @@ import { temporaryFolder } from './temporary-folder.js'
 
 const program = fileURLToPath(new URL('nymchat-process.js', import.meta.url))
 
-/** The better end of what the real server was measured at, per second. */
+/** The best rates measured for the real server, per second. */
 const realServer = { lookups: 50, registrations: 23 }
 const target = { of: 'ratio', atLeast: 20 } as const
 
@@ -78,7 +80,10 @@ async function throughMemory(): Promise<NymchatRates> {
 
 type Told<What extends string> = Extract<StandInTold, Readonly<Record<What, unknown>>>
 
-/** @throws Error when the next word is another one, or the process ends */
+/**
+ * Waits for the stand-in's next message, which must have the field `what`.
+ * @throws Error if a different message arrives, or the process ends
+ */
 async function told<What extends 'url' | 'rates'>(
   standIn: ChildProcess,
   what: What,

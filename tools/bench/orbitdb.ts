@@ -1,6 +1,7 @@
 /**
- * Beside OrbitDB, the nearest thing that replicates records among peers: two nodes, of which one comes when
- * the other has everything already. Its packages are installed into a temporary folder.
+ * Compares replication with OrbitDB, the most similar system that replicates records among peers. Both run two nodes,
+ * and the second joins when the first already has all records. OrbitDB's packages are installed into a temporary
+ * folder.
  */
 import { spawnSync } from 'node:child_process'
 import { cpSync } from 'node:fs'
@@ -12,7 +13,9 @@ import { type Row, row } from './measure.js'
 import { createVotes } from './signed-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 
-/** What a node costs once (its connection, its verifying threads) is paid for over these. */
+/**
+ * The number of records. A node's one-time costs (its connection and its verification threads) are spread over them.
+ */
 const records = 10_000
 const source = fileURLToPath(new URL('../../../tools/bench/orbitdb', import.meta.url))
 
@@ -28,7 +31,7 @@ export async function benchOrbitDb(): Promise<Row[]> {
   ]
 }
 
-/** Undefined where its packages cannot be had. */
+/** Returns the records per second that OrbitDB replicates, or undefined if its packages cannot be installed. */
 function orbitDbPerSecond(): number | undefined {
   const folder = temporaryFolder()
   try {
@@ -55,7 +58,7 @@ function orbitDbPerSecond(): number | undefined {
   }
 }
 
-/** A member that holds all names, and a mirror that fetches, verifies and stores them. */
+/** Returns the names per second that a new mirror fetches from a member, verifies and stores. */
 async function mirrorPerSecond(): Promise<number> {
   const cluster = await foundProcesses(1)
   try {

@@ -1,4 +1,4 @@
-/** What the commands of a user take while one home node is dead: what needs no home node does not wait for one. */
+/** Times a user's commands while one home node is down. A command that needs no home node must not wait for one. */
 import { join } from 'node:path'
 import { Cluster } from '../cluster/cluster.js'
 import { homesOf, type Newcomer, openNewcomer } from '../people/newcomer.js'
@@ -39,7 +39,8 @@ export async function benchOutage(): Promise<Row[]> {
       { words: ['inbox'] },
       { words: ['lookup', 'ann'] },
     ])
-    // The first home node of the stranger, which is one of hers too where all have three of four.
+    // Kills the first home node of eve, who is a stranger to ann. Each user has three of the four nodes as home nodes,
+    // so this is likely to be one of ann's too.
     const dead = cluster.nodes.find(({ ready }) => ready?.nodeKey === eve.homes[0])
     await dead?.kill()
     const times = await timesOf(ann.newcomer, commands)
@@ -55,7 +56,10 @@ export async function benchOutage(): Promise<Row[]> {
   }
 }
 
-/** @returns seconds, start and end of the process included */
+/**
+ * Runs the commands one after another.
+ * @returns the duration of each in seconds, including the start and exit of its process
+ */
 async function timesOf(
   newcomer: Newcomer,
   commands: readonly { readonly words: readonly string[] }[],

@@ -1,6 +1,7 @@
 /**
- * Many people who open one picture at the same moment, each by a Nym client of her own. For files.ts. They would sit at other
- * computers, so they get only the processor time that node, mixnet and writer leave.
+ * Simulates many recipients who download one picture at the same moment, each with a separate Nym client. It is started
+ * by files.ts. Real recipients would use other computers, so this process gets only the processor time that the node,
+ * the mixnet and the sender leave.
  */
 import { constants, setPriority } from 'node:os'
 import process from 'node:process'
@@ -19,7 +20,7 @@ export interface ReadersAsk {
   readonly file: AttachedFile
 }
 
-/** As `FileTransfers` takes them. */
+/** The number of chunks downloaded in parallel, as in `FileTransfers`. */
 const piecesAtOnce = 2
 const patienceMs = 300_000
 
@@ -37,7 +38,7 @@ async function read(client: Client, file: AttachedFile): Promise<void> {
   await throughput(file.pieces, piecesAtOnce, async (number) => void (await taker.take(number)))
 }
 
-// Threads that begin later have it too.
+// Threads that start later inherit this priority.
 setPriority(constants.priority.PRIORITY_LOW)
 process.once('disconnect', () => process.exit())
 process.once('message', async ({ invite, readers, file, ...mixnet }: ReadersAsk) => {

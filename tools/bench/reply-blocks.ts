@@ -1,6 +1,6 @@
 /**
- * What a node's carrier keeps of a user who is logged in and idle: the Nym client holds its reply blocks (SURBs) in
- * WASM memory, where no figure of the node's own heap shows them.
+ * Measures the memory that a node's transport keeps for a logged-in, idle user. The Nym client holds the user's reply
+ * blocks (SURBs) in WASM memory, which the node's own heap figures do not include.
  */
 import { BroadcastChannel, Worker } from 'node:worker_threads'
 import { clientOverride } from '../../client/mixnet/client-override.js'
@@ -11,12 +11,14 @@ import { replyBlocksKept } from '../../proto/limits.js'
 import { type Row, row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
-/** Users before the measured ones, so that whatever a client makes once is there. */
+/** The number of users who log in before the measurement, so that the client's one-time allocations are not counted. */
 const earlier = 16
-/** Memory grows by 64 KiB: of so many users a figure is good to a tenth. */
+/** The most users to measure. WASM memory grows in steps of 64 KiB, so this many give a figure accurate to a tenth. */
 const measuredMax = 96
 const measuringMs = 45_000
-/** Askers at once: each is a Nym client of its own, and the more there are, the more packets are repeated. */
+/**
+ * The number of users who log in at once. Each is a separate Nym client, and more of them cause more retransmissions.
+ */
 const width = 4
 const memoryChannel = 'memory of the Nym client'
 const tuning = { coverTraffic: false, averageHopDelayMs: 0, ackPatienceMs: ackPatienceLocalMs }
@@ -40,7 +42,7 @@ export async function benchReplyBlocks(): Promise<Row[]> {
 type MeasuredClient = Awaited<ReturnType<typeof openMeasuredClient>>
 
 async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
-  /** @returns the memory then */
+  /** Logs in up to `usersMax` more users, and returns the size of the WASM memory afterwards. */
   const comeAndGo = async (usersMax: number, untilMs: number) => {
     const last = answerer.tags.size + usersMax
     let next = answerer.tags.size
@@ -56,7 +58,7 @@ async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
   return { bytes: (after - before) / users, users }
 }
 
-/** Sends what a login would bring, and is gone; the answerer keeps what it can reply with. */
+/** Sends as many reply blocks as a login would, and disconnects. The node's Nym client keeps the reply blocks. */
 async function logIn(apiUrl: string, answerer: MeasuredClient, user: number): Promise<void> {
   const asker = await openNymWasmCarrier({ apiUrl, ...tuning }, { onFrame() {} })
   const heard = answerer.hears(user)
@@ -65,7 +67,7 @@ async function logIn(apiUrl: string, answerer: MeasuredClient, user: number): Pr
   await asker.close()
 }
 
-/** A node's Nym client without a node: it takes what comes and answers nothing. */
+/** Opens a node's Nym client without a node behind it. It receives frames and never replies. */
 async function openMeasuredClient(apiUrl: string) {
   const start: WorkerStart = {
     clientId: 'rookery',
@@ -105,7 +107,7 @@ async function openMeasuredClient(apiUrl: string) {
   return {
     address,
     tags,
-    /** Resolves when a frame has come that begins with this byte. */
+    /** Resolves when a frame that begins with this byte has arrived. */
     hears: (byte: number) => new Promise<void>((resolve) => waiting.set(byte, resolve)),
     memoryBytes: () =>
       new Promise<number>((resolve) => {

@@ -1,4 +1,4 @@
-/** The rules alone: how many slots one member decides in memory, signatures apart. */
+/** Benchmarks the consensus rules alone: how many slots one member decides in memory, without signature checks. */
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
@@ -15,7 +15,7 @@ const members = 4
 const slots = 2_000
 const rounds = 15
 
-/** One slot as its member hears of it: the claim, and then each vote by itself. */
+/** The inputs that a member receives for one slot: the claim, and then each vote separately. */
 interface Heard {
   readonly claim: Parameters<typeof openSlot>[0]
   readonly inputs: readonly SlotInput[]
@@ -72,7 +72,10 @@ function votesFor(claim: Heard['claim'], phase: KnownVote['phase']): SlotInput[]
   })
 }
 
-/** @throws when the slot is not decided: then there is nothing to measure */
+/**
+ * Feeds the inputs to a new slot until it is decided.
+ * @throws Error if the slot is not decided, because the measurement would then be meaningless
+ */
 function decide({ claim, inputs }: Heard): void {
   let slot: Slot = step(openSlot(claim, 0), { kind: 'wake' }, context).slot
   for (const input of inputs) {

@@ -1,4 +1,4 @@
-/** A poll of four members with many ballots, made before the clock runs. */
+/** Creates a poll of four members with many ballots, before a measurement starts. */
 import { randomBytes } from 'node:crypto'
 import { SecretKey } from '@chainsafe/blst'
 import { nodeEd25519Signer, nodeP256Signer } from '../../node/keys/signatures.js'
@@ -40,7 +40,7 @@ const day = 20_800
 export interface SamplePoll {
   readonly file: PollFile
   readonly signers: readonly BlindSigner[]
-  /** What everybody gets who counts it, with so many ballots that all members held. */
+  /** Returns the result that a counter of the poll would receive, with this many ballots, all held by every member. */
   result(ballots: number): PollResult
 }
 
@@ -102,7 +102,10 @@ function genesisOf(nodes: readonly Signer[]): CertifiedManifest {
   return { manifest, approvals, round: 0, precommits: [] }
 }
 
-/** A ticket is an ordinary signature by the sum of the members' secrets, so nothing has to be blinded for so many. */
+/**
+ * Creates `count` valid ballots, sorted by id. A ticket is an ordinary signature under the sum of the members' secrets,
+ * so it is signed directly here, without the cost of blinding.
+ */
 function ballotsFor(file: PollFile, signers: readonly BlindSigner[], count: number): Ballot[] {
   const few = signers.slice(0, pollQuorum)
   const sum = few.reduce((before, { secret }) => (before + secret) % groupOrder, 0n)

@@ -1,4 +1,7 @@
-/** The whole way: clients, mixnet and node in processes and threads of their own, on this machine's cores. */
+/**
+ * Benchmarks the whole path of a request: clients, mixnet and node run in separate processes and threads on this
+ * machine's cores.
+ */
 import { join } from 'node:path'
 import { type Client, connect } from '../../client/core/connect.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
@@ -10,7 +13,9 @@ import { startMixnetProcess } from './mixnet-process.js'
 import { benchShaping } from './shaping.js'
 import { temporaryFolder } from './temporary-folder.js'
 
-/** More names than are looked up at once, so that no lookup can ride with another of the same name. */
+/**
+ * The names to look up. There are more of them than concurrent lookups, so that no two lookups of one name are merged.
+ */
 const held = Array.from({ length: 16 }, (_, i) => `held-${i}`)
 
 export async function benchService(): Promise<Row[]> {
@@ -49,7 +54,9 @@ export async function benchService(): Promise<Row[]> {
 
 type Open = () => Promise<Client>
 
-/** A mixnet, a node that asks for no work, and a way to open clients of it. */
+/**
+ * Starts a mixnet and a node that requires no proof of work, and calls `measure` with a function that opens clients.
+ */
 async function withService<Figures>(
   hopDelayMs: number,
   measure: (open: Open, apiUrl: string) => Promise<Figures>,
@@ -85,7 +92,7 @@ async function withService<Figures>(
   }
 }
 
-/** Lookups that each client verifies, after a warm-up of a tenth. */
+/** Times lookups, each verified by its client, after a warm-up of a tenth of `count`. */
 async function lookupTimes(clients: readonly Client[], count: number, width: number) {
   const look = (size: number) =>
     throughput(size, width, async (i) => {

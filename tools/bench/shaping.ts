@@ -1,6 +1,6 @@
 /**
- * What the even flow of packets costs a node. Its clients keep it, as people's programs do on the public network; the
- * node is asked once as it runs, and once with the defaults of the Nym SDK.
+ * Measures how much traffic shaping would cost a node. The clients send cover traffic, as they do on the public
+ * network. The node is measured once with its own settings, and once with the default shaping of the Nym SDK.
  */
 import { type Client, connect } from '../../client/core/connect.js'
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
@@ -11,14 +11,15 @@ import { startMixnetProcess } from './mixnet-process.js'
 
 const clientsCount = 6
 /**
- * The packets of one client's even flow take this machine half a core, on their way through a whole mixnet. Ten times
- * as slow at both ends, it is the node that limits, as where everybody has a machine.
+ * The factor by which clients and node send more slowly. One client's cover traffic costs this machine half a core on
+ * its way through the mixnet. At a tenth of the rate, the node is the bottleneck, as it is when each party has its own
+ * machine.
  */
 const slowMotion = 10
-/** What is measured is the waiting at both ends, not that on the way. */
+/** There is no mix delay, because the benchmark measures the queueing at both ends and not the delay in between. */
 const averageHopDelayMs = 0
 const measuringMs = 20_000
-/** A client that is just connected has a burst behind it. */
+/** The warm-up time. A client that has just connected has sent a burst of packets. */
 const warmingMs = 10_000
 
 export async function benchShaping(): Promise<Row> {
@@ -57,7 +58,10 @@ async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {
   }
 }
 
-/** How many are answered within this time; one that is under way at its end counts for its part of it. */
+/**
+ * Counts the lookups answered within `ms`. A lookup still in flight at the end counts by the fraction that fell within
+ * that time.
+ */
 async function lookups(clients: readonly Client[], ms: number): Promise<number> {
   const untilMs = performance.now() + ms
   const counts = clients.map(async (client, i) => {

@@ -1,4 +1,4 @@
-/** Certified names as members decide them under load: in batches of 48 votes, really signed. */
+/** Creates certified names as members decide them under load: in batches of 48 votes, with real signatures. */
 
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { openData } from '../../node/open-stores.js'
@@ -22,18 +22,18 @@ const noWrites = {
 }
 
 export interface SignedNames {
-  /** Adds so many more names to a store. */
+  /** Adds `count` more names to the store at this path. */
   fill(store: string, count: number): void
-  /** Tells a member's store of the votes that it is said to have cast. */
+  /** Records the last batch number in a member's store, as if the member had cast the generated votes itself. */
   own(member: number, store: string): void
-  /** Of one of them. */
+  /** The encoded size of one certificate. */
   readonly certificateBytes: number
 }
 
 /**
- * The stores of these directories are closed again when it is done: whoever closes one last has all of it in its one
- * file, so that it can be copied.
- * @param directories of a quorum, the first members of the genesis
+ * Loads the members' voting keys, and returns a generator of signed names. The members' stores are closed again before
+ * it returns: closing the last connection moves all data into the main file, which can then be copied.
+ * @param directories the data directories of a quorum, which must be the first members of the genesis
  */
 export async function createVotes(directories: readonly string[]): Promise<SignedNames> {
   const signers: Signer[] = []

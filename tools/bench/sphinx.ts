@@ -1,4 +1,4 @@
-/** One Sphinx hop, held against the least that any implementation on node:crypto must do. */
+/** Benchmarks one Sphinx hop against the minimum work that any implementation on node:crypto must do. */
 import { diffieHellman, randomBytes } from 'node:crypto'
 import { buildPacket, finalPaddingBytes } from '../localnet/sphinx/build.js'
 import { headerBytes, packetBytes } from '../localnet/sphinx/constants.js'
@@ -35,7 +35,8 @@ export async function benchSphinx(): Promise<Row[]> {
   const ack = packetFor(packetBytes.ack)
   const point = pairs[1]?.rawPublicKey ?? Buffer.alloc(32)
   const scalar = randomBytes(32)
-  // A forward hop multiplies twice (shared secret, next alpha) and meets one new key of each kind.
+  // A forward hop does two scalar multiplications (shared secret, next alpha), and imports one new public and one new
+  // private key.
   const floor = (): void => {
     const publicKey = importPublicKey(point)
     diffieHellman({ privateKey: first.privateKey, publicKey })

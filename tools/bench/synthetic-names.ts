@@ -1,4 +1,4 @@
-/** A store of a federation of four, and the names in it. */
+/** Synthetic names, keys and manifests for the store of a federation with four members. */
 import { createHash } from 'node:crypto'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { openStore } from '../../node/store/store.js'
@@ -13,19 +13,22 @@ import {
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
-/** All of one length, so that one can be written over another. */
+/**
+ * Returns the name for an index. All names have the same length, so that one can overwrite another in an encoded
+ * certificate.
+ */
 export function nameOf(index: number): string {
   return `name-${index.toString().padStart(7, '0')}`
 }
 
-/** Each index below a round count once, in no order. */
+/** Maps an index to a scattered one. If `count` is a round number, each index below it occurs exactly once. */
 export function mixed(index: number, count: number): number {
   return (index * 618_033) % count
 }
 
 export const memberIndexes = [0, 1, 2, 3] as const
 
-/** Keys that every process makes alike: they are worth nothing. */
+/** Derives a key from a label, so that every process gets the same one. These keys are not secret. */
 function signerOf(what: string): Signer {
   return nodeEd25519Signer(createHash('sha256').update(what).digest())
 }
@@ -44,7 +47,7 @@ function membersIn(epoch: number) {
 
 const policy = { names: defaultNameGrammar, admissionBits: 0, quarantineMs: 0, retentionMs: 0 }
 
-/** Makes a store that holds a genesis of four members, of which the node is the first. */
+/** Creates a store with a genesis of four members. Returns the federation id and the node key of the first member. */
 export function openWithGenesis(path: string): {
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
@@ -60,7 +63,7 @@ export function openWithGenesis(path: string): {
   return { federationId, nodeKey: nodeSignerOf(0).publicKey }
 }
 
-/** The next epoch with the same members, as they have decided it. */
+/** Returns the certified manifest of the next epoch, with the same members. */
 export function nextManifest({ manifest: before }: CertifiedManifest): CertifiedManifest {
   const { federationId, epoch, id: previous } = before
   const content = { federationId, epoch: epoch + 1, previous, policy }

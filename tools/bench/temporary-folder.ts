@@ -1,4 +1,4 @@
-/** A folder for one measurement, which also goes when the process is interrupted. */
+/** A temporary folder for one measurement. It is also removed when the process is interrupted. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,7 +13,7 @@ export function temporaryFolder(): TemporaryFolder {
   const path = mkdtempSync(join(tmpdir(), 'rookery-bench-'))
   const remove = (): void => {
     process.off('exit', remove)
-    // A child that was just killed may be writing still.
+    // Retries, because a child process that was just killed may still be writing.
     rmSync(path, { recursive: true, force: true, maxRetries: 5 })
   }
   process.once('exit', remove)

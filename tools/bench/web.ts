@@ -1,4 +1,4 @@
-/** The chat page in Chromium: how soon it is there, how soon a text arrives, and a conversation that is long. */
+/** Benchmarks the chat page in Chromium: load time, message latency, and a long conversation. */
 import { join } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import { type Browser, chromium, type Page, type Response } from 'playwright-core'
@@ -81,14 +81,14 @@ async function register(browser: Browser, url: string, name: string): Promise<Pa
   return page
 }
 
-/** What both pages note, by the clock of the machine. */
+/** A global of each page: the time at which each message was sent or shown, by the machine's clock. */
 declare const noted: Map<string, number>
-/** When a page drew, ms. */
+/** A global of the page: the time of each rendered frame, in ms. */
 declare const frames: number[]
-/** Ids of the messages that scrolled by. */
+/** A global of the page: the ids of the messages that have scrolled by. */
 declare const seen: Set<string>
 
-/** Each in a browser that has never seen the page, until one can type. */
+/** Times first visits, each in a fresh browser context, until the user can type a name. */
 async function timesToBegin(browser: Browser, url: string): Promise<number[]> {
   const times: number[] = []
   for (let i = 0; i < visits; i++) {
@@ -101,7 +101,7 @@ async function timesToBegin(browser: Browser, url: string): Promise<number[]> {
   return times
 }
 
-/** From the key to the frame that shows the text, ms. */
+/** Times the delay from pressing Enter to the frame that shows the sent message, in ms. */
 async function timesToOwnText(page: Page): Promise<number[]> {
   const times: number[] = []
   const field = page.getByRole('textbox', { name: /^Message to/ })
@@ -130,7 +130,7 @@ async function timesToOwnText(page: Page): Promise<number[]> {
   return times
 }
 
-/** Of texts, from the moment when one sends them to that when they stand on the other page, ms. */
+/** Times messages from being sent on one page until they appear on the other, in ms. */
 async function timesFromTo(from: Page, to: Page): Promise<number[]> {
   const send = async (text: string) => {
     await from.getByRole('textbox', { name: /^Message to/ }).fill(text)
@@ -168,11 +168,11 @@ async function timesFromTo(from: Page, to: Page): Promise<number[]> {
 interface Reopened {
   readonly paintMs: number
   readonly onlineMs: number
-  /** Of all scripts that it needed for that, without the Nym SDK's own worker. */
+  /** The Brotli size of all scripts that the page needed to connect, without the Nym SDK's own worker. */
   readonly compressedBytes: number
 }
 
-/** As somebody comes back whose browser has kept nothing of the page. */
+/** Measures reloads of the page, as for a returning user whose browser has cached none of its files. */
 async function reopened(page: Page): Promise<Reopened> {
   const scripts = new Map<string, Promise<Buffer>>()
   const note = (response: Response) => {
@@ -189,13 +189,13 @@ async function reopened(page: Page): Promise<Reopened> {
   const paintMs = await page.evaluate(
     () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
   )
-  // It takes seconds, which would be measured too.
+  // The scripts are compressed only after the timing, because that takes seconds.
   const bodies = await Promise.all(scripts.values())
   const compressedBytes = bodies.reduce((sum, body) => sum + brotliCompressSync(body).length, 0)
   return { paintMs, onlineMs: quantile(times, 0.5), compressedBytes }
 }
 
-/** A page that has opened a backup, whose one conversation is with jon. */
+/** Opens a page and restores a backup in it. The backup's only conversation must be with jon. */
 export async function openRestored(
   browser: Browser,
   url: string,
@@ -213,7 +213,10 @@ export async function openRestored(
   return page
 }
 
-/** @returns how long its one conversation took to open, and the page */
+/**
+ * Restores the backup and opens its only conversation.
+ * @returns the page, and how long the conversation took to open
+ */
 async function openLongChat(
   browser: Browser,
   url: string,
@@ -225,7 +228,10 @@ async function openLongChat(
   return { page, ms }
 }
 
-/** Turns the wheel until so many texts were in view. @returns the times between two frames, ms */
+/**
+ * Scrolls up with the mouse wheel until `scrolledMessages` messages have been in view.
+ * @returns the intervals between frames, in ms
+ */
 async function scrolled(page: Page): Promise<readonly number[]> {
   await page.locator('.reach.online').waitFor()
   await page.locator('.log').hover()
@@ -238,7 +244,8 @@ async function scrolled(page: Page): Promise<readonly number[]> {
     }
     requestAnimationFrame(note)
   })
-  // Playwright's own search would stop the page for longer than its scrolling. Rows far below go again.
+  // Counts inside the page, because a Playwright locator would block the page for longer than the scrolling does. The
+  // ids are collected in a set, because the page removes rows that are far below the view.
   const count = () =>
     page.evaluate(() => {
       for (const { id } of document.getElementsByClassName('message')) seen.add(id)

@@ -1,4 +1,6 @@
-/** A cluster under load in which one thing after the other breaks and heals. In the end nothing may be missing. */
+/**
+ * Runs a cluster under load while faults are injected and healed one after another. At the end, nothing may be missing.
+ */
 import { mkdirSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { openRookery, type Rookery } from '../../client/library/index.js'
@@ -13,7 +15,7 @@ import { type Decided, Ledger } from './ledger.js'
 export interface ChaosOptions {
   readonly directory: string
   readonly minutes: number
-  /** From 0 to below 1. */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number
   readonly signal: AbortSignal
   readonly tell: (what: string) => void
@@ -25,25 +27,25 @@ export interface ChaosResult {
   readonly names: number
   readonly texts: number
   readonly disturbances: Readonly<Record<string, number>>
-  /** From the last healing until every node was well, with the same names. */
+  /** The time from healing the last fault until all nodes were healthy and had the same names. */
   readonly healedMs: number
 }
 
 const members = 4
 const people = ['ann', 'bob', 'cleo', 'dan']
-/** A node with a disk that can be filled. */
+/** The node whose disk can be filled. */
 const smallDiskNode = 'node-4'
 const smallDiskMegabytes = 64
 const registrationsPerSecond = 2
 const loadSeconds = 5
 const textEachMs = 700
 const lookEachMs = 15_000
-/** Between what breaks, and how long it lasts. */
+/** The ranges of the pause between two faults and of a fault's duration: `least` plus a random part of `more`. */
 const restMs = { least: 1_000, more: 5_000 }
 const lastsMs = { least: 3_000, more: 15_000 }
 const atOnceMax = 2
 const healMsMax = 300_000
-/** Clients ask a home node that was away for long every six minutes. */
+/** How long to wait for the last messages. Clients retry a home node that was down for long only every six minutes. */
 const hearMsMax = 600_000
 
 export async function chaos(options: ChaosOptions): Promise<ChaosResult> {
@@ -98,10 +100,10 @@ class Run {
       ...cluster.names.map((name) => this.#load(name)),
       this.#keepLooking(),
     ])
-    // Told below.
+    // Avoids an unhandled rejection. The error is thrown below, where `workload` is awaited.
     working.catch(() => undefined)
     try {
-      // Whoever fails at his work ends the run.
+      // If any task of the workload fails, the race rejects and ends the run.
       while (performance.now() < untilMs) {
         await this.#disturb()
         await Promise.race([pause(this.#between(restMs), undefined, { signal }), working])
@@ -150,7 +152,10 @@ class Run {
     }
   }
 
-  /** What a node that breaks has not certified is nobody's loss. */
+  /**
+   * Keeps registering names at one node. Errors are ignored: a name that a failing node has not certified does not
+   * count as lost.
+   */
   async #load(name: string): Promise<void> {
     const directory = this.cluster.paths.node(name)
     const wish = { count: registrationsPerSecond * loadSeconds, seconds: loadSeconds }
@@ -170,7 +175,7 @@ class Run {
     return new Promise((resolve) => signal.addEventListener('abort', () => resolve()))
   }
 
-  /** Now and then, what a node says that is decided. */
+  /** Periodically reads the decided registrations of a random running node into the ledger. */
   async #keepLooking(): Promise<void> {
     while (this.#isOn) {
       const [node] = [...this.cluster.running].sort(() => this.options.random() - 0.5)
@@ -201,7 +206,10 @@ class Run {
     void pause(this.#between(lastsMs)).then(() => this.#heal(begun))
   }
 
-  /** What does not heal now, as a node that is away for another reason, is looked after in the end. */
+  /**
+   * Heals a fault. If that fails, for example because the node is down for another reason, `#waitUntilHealthy` repairs
+   * it at the end.
+   */
   async #heal(one: Disturbance): Promise<void> {
     if (!this.#underway.delete(one)) return
     await one.heal().catch(() => undefined)
@@ -227,7 +235,7 @@ class Run {
     while (this.#ledger.underway > 0 && performance.now() - fromMs < hearMsMax) {
       await pause(500, undefined, { signal: this.options.signal })
     }
-    // One that comes twice comes soon after.
+    // Waits for duplicates, which would arrive soon after the original.
     await pause(2_000)
   }
 }

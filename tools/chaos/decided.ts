@@ -1,11 +1,14 @@
-/** Which registrations a node has, as they lie on its disk. */
+/** Reads a node's decided registrations from its store on disk. */
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { openStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeCertificate } from '../../proto/names/certificate.js'
 import type { Decided } from './ledger.js'
 
-/** Others may read it at any time. @param directory of the node's data */
+/**
+ * Returns the registrations in a node's store. The store can be read while the node runs.
+ * @param directory the node's data directory
+ */
 export function decidedAt(directory: string): Decided[] {
   const store = openStore(dataPaths(directory).store, { readonly: true })
   try {

@@ -1,4 +1,6 @@
-/** What breaks in a run. Each kind is begun, and heals when it is told to. */
+/**
+ * The kinds of faults that a chaos run injects. Each is started by a function, and lasts until its `heal` is called.
+ */
 import { spawnSync } from 'node:child_process'
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,16 +11,16 @@ import { setClock } from '../cluster/node-asks.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 
 export interface Disturbance {
-  /** What happens, in a few words. */
+  /** A short description of the fault. */
   readonly what: string
   readonly heal: () => Promise<unknown>
 }
 
 export interface DisturbanceParts {
   readonly cluster: Cluster
-  /** From 0 to below 1. */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number
-  /** Name of the node whose disk is small; undefined: this machine lets nobody make one. */
+  /** The name of the node with the small disk. Undefined if such a disk cannot be mounted on this machine. */
   readonly smallDisk: string | undefined
 }
 
@@ -95,7 +97,7 @@ export const disturbances: Readonly<Record<string, Begin>> = {
     const minutes = Math.round(Math.abs(aheadMs) / 60_000)
     return {
       what: `the clock of ${node.name} jumps ${minutes} min ${aheadMs < 0 ? 'back' : 'ahead'}`,
-      // One that was restarted meanwhile has the right time again.
+      // Errors are ignored, because a node that was restarted in the meantime has the right time again.
       heal: () => setClock(directory, 0).catch(() => undefined),
     }
   },
@@ -109,7 +111,7 @@ export const disturbances: Readonly<Record<string, Begin>> = {
       what: `the disk of ${node.name} is full`,
       async heal() {
         rmSync(filler, { force: true })
-        // A node stops when it cannot write.
+        // A node stops when it cannot write, so it may need a restart.
         if (node.state !== 'running') await cluster.startNode(node.name)
       },
     }
@@ -130,7 +132,10 @@ function fill(file: string): void {
   }
 }
 
-/** Puts a small disk in the place of a folder. @returns how it is taken away; undefined: it may not be made */
+/**
+ * Mounts a small tmpfs over a folder.
+ * @returns a function that unmounts it, or undefined if mounting is not possible
+ */
 export function mountSmallDisk(folder: string, megabytes: number): (() => void) | undefined {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return undefined
   const options = `size=${megabytes}m,mode=0700`

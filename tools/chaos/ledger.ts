@@ -1,28 +1,31 @@
-/** What a run must not lose: registrations that a node had certified, and texts that somebody has written. */
+/**
+ * Records what a chaos run must not lose: the registrations that any node has certified, and the messages that were
+ * sent.
+ */
 
-/** A registration that was decided. */
+/** A decided registration. */
 export interface Decided {
   readonly name: string
   readonly sequence: number
-  /** Hex. */
+  /** The registration's id, in hex. */
   readonly id: string
 }
 
 export interface Said {
   readonly from: string
   readonly to: string
-  /** No two are the same. */
+  /** The text, which is unique within a run. */
   readonly text: string
 }
 
 export interface Judgement {
   readonly passed: number
-  /** In sentences. */
+  /** One readable sentence for each failed check. */
   readonly faults: readonly string[]
 }
 
 export class Ledger {
-  /** By name and sequence. */
+  /** The ids of decided registrations, by name and sequence number. */
   readonly #decided = new Map<string, string>()
   readonly #contradictions = new Set<string>()
   readonly #said: Said[] = []
@@ -36,7 +39,7 @@ export class Ledger {
     return this.#said.length
   }
 
-  /** Texts that have not arrived yet. */
+  /** The number of sent messages that have not arrived yet. */
   get underway(): number {
     return this.#said.filter((one) => !this.#heard.has(keyOf(one))).length
   }
@@ -56,7 +59,10 @@ export class Ledger {
     this.#heard.set(keyOf(said), (this.#heard.get(keyOf(said)) ?? 0) + 1)
   }
 
-  /** @param stores what each node has in the end, by its name */
+  /**
+   * Checks that no name has two owners, that every node has every name, and that every message arrived exactly once.
+   * @param stores the registrations that each node has at the end, by node name
+   */
   judge(stores: ReadonlyMap<string, readonly Decided[]>): Judgement {
     const faults: string[] = [...this.#contradictions].map((place) => `Two owners: ${place}.`)
     for (const [node, all] of stores) {

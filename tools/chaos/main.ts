@@ -1,4 +1,4 @@
-/** `npm run chaos`: ends with `N passed, N failed`. */
+/** `npm run chaos`: parses the options and starts a chaos run. The last line of output is `N passed, N failed`. */
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'

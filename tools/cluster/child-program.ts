@@ -1,4 +1,7 @@
-/** Starts one of our programs as a child process, waits for its ready line, logs the rest, ends it in time. */
+/**
+ * Starts a Rookery program as a child process, waits for its ready line, logs its output, and stops it within a
+ * deadline.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync, writeSync } from 'node:fs'
@@ -12,7 +15,7 @@ const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta
 /** The entry point of `rookery-cluster`. */
 export const clusterProgram: string = fileOf('main.js')
 
-/** The arguments of Node.js for each program, including the V8 options of its shebang line. */
+/** The Node.js arguments for each program, including the V8 options of its shebang line. */
 const programs = {
   'rookery-cluster': [clusterProgram],
   'rookery-node': [...v8Options, fileOf('../../node/main.js')],
@@ -23,40 +26,41 @@ const withParent = new URL('../../../tools/with-parent.mjs', import.meta.url).hr
 
 export interface ChildOptions {
   readonly program: keyof typeof programs
-  /** Runs this file in place of the program's own, such as that of another version. */
+  /** An entry file to run instead of the program's own, for example that of another version. */
   readonly entry?: string
   readonly args: readonly string[]
-  /** Everything that the child says, appended. */
+  /** The file to which the child's stdout and stderr are appended. */
   readonly logFile: string
-  /** How long it may take until its ready line. */
+  /** The longest wait for the child's ready line. */
   readonly readyMsMax?: number
-  /** How long it may take to end after SIGTERM before it is killed. */
+  /** How long the child may take to exit after SIGTERM before it is killed. */
   readonly stopMsMax?: number
-  /** Ends the wait for the ready line, and the child. */
+  /** Aborts the wait for the ready line, and stops the child. */
   readonly signal?: AbortSignal
 }
 
 export interface ChildProgram {
   readonly pid: number
-  /** The JSON object of its first line on stdout. */
+  /** The ready line: the JSON object that the child prints as its first line on stdout. */
   readonly ready: Readonly<Record<string, unknown>>
-  /** Resolves with its exit code, or the signal that ended it. */
+  /** Resolves with the child's exit code, or the signal that ended it. */
   readonly ended: Promise<number | NodeJS.Signals>
   stop(): Promise<void>
-  /** SIGKILL, at once. */
+  /** Ends the child at once, with SIGKILL. */
   kill(): Promise<void>
 }
 
 const living = new Set<ChildProcess>()
-// Before other handlers remove the folders that the children write to.
+// This handler is prepended, so that it runs before other handlers remove the folders that the children write to.
 process.prependOnceListener('exit', () => {
   for (const child of living) child.kill('SIGKILL')
 })
 
 /**
- * The child ends when this process does, however that comes about.
- * @throws Error when the child ends or stays silent before its ready line, with its last words; the
- *   signal's reason, once the child has ended
+ * Starts a program and resolves when it has printed its ready line. The child ends when this process ends, for whatever
+ * reason.
+ * @throws Error with the end of the child's output, if it exits or times out before its ready line
+ * @throws the signal's reason if the start is aborted, after the child has ended
  */
 export async function startProgram(options: ChildOptions): Promise<ChildProgram> {
   const { program, logFile, readyMsMax = 60_000, stopMsMax = 15_000, signal } = options
@@ -65,16 +69,16 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
   const own = programs[program]
   const command = options.entry === undefined ? own : [...own.slice(0, -1), options.entry]
   const log = openSync(logFile, 'a')
-  // A process group of its own: Ctrl-C reaches the launcher alone, which ends its children in order.
+  // The child gets its own process group, so Ctrl-C reaches only this process, which then stops its children cleanly.
   const child = spawn(
     process.execPath,
     [`--import=${withParent}`, ...command, ...args],
-    // Nothing is written to its stdin: it is open for as long as this process lives.
+    // Nothing is written to the child's stdin. It stays open while this process lives, so the child can detect its end.
     { stdio: ['pipe', 'pipe', 'pipe', ...stdio], detached: true },
   )
   give(child)
   child.stdin?.on('error', () => {})
-  // Its last words may come after its end.
+  // The log is closed on `close`, because output can still arrive after `exit`.
   child.once('close', () => closeSync(log))
   const ended = new Promise<number | NodeJS.Signals>((resolve) => {
     child.once('exit', (code, signal) => resolve(signal ?? code ?? 0))
@@ -106,8 +110,8 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
 const wordsMax = 2_000
 
 /**
- * Copies what the child says to its log, and keeps the end of it for an error message.
- * @param log the file's descriptor
+ * Copies the child's output to its log. Returns a function that gives the end of that output, for error messages.
+ * @param log the file descriptor of the log
  */
 function rememberWords(child: ChildProcess, log: number): () => string {
   let words = ''
@@ -120,12 +124,15 @@ function rememberWords(child: ChildProcess, log: number): () => string {
   return () => words
 }
 
-/** What a full disk does not take is lost: nobody stops for its log, which goes on once there is room. */
+/**
+ * Appends to the log. If the disk is full, the output is dropped instead of stopping anything, and logging resumes when
+ * there is space again.
+ */
 function append(log: number, chunk: Uint8Array): void {
   try {
     writeSync(log, chunk)
   } catch {
-    // Nobody could be told either.
+    // There is nowhere to report this error either.
   }
 }
 

@@ -1,14 +1,17 @@
-/** What goes wrong with a cluster, told to its operator in one sentence. README.md lists the exit codes. */
+/**
+ * The errors of `rookery-cluster`, each with a one-sentence message for the operator, and its exit codes, which
+ * `--help` lists.
+ */
 
 export const exitCodes = {
   done: 0,
-  /** The world does not play along: a port, a directory, a node that does not start. */
+  /** A failure of the environment, such as a port in use, an unusable directory, or a node that does not start. */
   failed: 1,
-  /** Wrong input, or one that does not fit what is there. Nothing was changed. */
+  /** The input is invalid, or conflicts with the existing cluster. Nothing was changed. */
   usage: 2,
-  /** No cluster runs there. */
+  /** No cluster is running in the directory. */
   notRunning: 3,
-  /** `status`: a node does not run or is not synced. `load`: not everything was certified everywhere. */
+  /** For `status`: a node is not running or not synced. For `load`: not all names were certified at all nodes. */
   notWell: 4,
 } as const
 

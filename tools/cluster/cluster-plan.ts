@@ -1,4 +1,4 @@
-/** What a cluster consists of, kept in its directory: nodes, their parts, and where each one listens. */
+/** The plan of a cluster, stored in its directory: the nodes, their roles, and the address at which each listens. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import process from 'node:process'
@@ -12,15 +12,15 @@ import { ClusterError, usageError } from './cluster-error.js'
 import { freePorts } from './free-ports.js'
 
 export interface PlannedNode {
-  /** `node-1`, `mirror-1`: also its folder. */
+  /** The node's name, such as `node-1` or `mirror-1`. It is also the name of its folder. */
   readonly name: string
   readonly role: 'member' | 'mirror'
-  /** Where others dial it; on a port that it listens on itself. */
+  /** The address at which the node listens and its peers dial it. */
   readonly multiaddr: string
 }
 
 export interface ClusterPlan {
-  /** Members first. */
+  /** All nodes, with the members before the mirrors. */
   readonly nodes: readonly PlannedNode[]
 }
 
@@ -33,7 +33,7 @@ export interface ClusterPaths {
   readonly mixnet: string
   readonly webPort: string
   readonly dashboardPort: string
-  /** At which port each node answers as nym-api. */
+  /** The file that stores the port at which each node serves nym-api. */
   readonly nymApiPorts: string
   node(name: string): string
   log(name: string): string
@@ -55,7 +55,9 @@ export function clusterPaths(directory: string): ClusterPaths {
   }
 }
 
-/** A path as its user would type it. */
+/**
+ * Formats a path as the user would type it: relative if it is below the working directory, and quoted for the shell.
+ */
 export function shownPath(path: string): string {
   const short = relative(process.cwd(), path)
   return shellWord(short.startsWith('..') ? path : short || '.')
@@ -66,7 +68,10 @@ export const membersOf = ({ nodes }: ClusterPlan): readonly PlannedNode[] =>
 export const mirrorsOf = ({ nodes }: ClusterPlan): readonly PlannedNode[] =>
   nodes.filter(({ role }) => role === 'mirror')
 
-/** @returns the plan in a directory, if there is one. @throws ClusterError for a damaged one */
+/**
+ * Returns the plan in a cluster's directory, or undefined if there is none.
+ * @throws ClusterError if the plan is damaged
+ */
 export function readPlan({ plan: path }: ClusterPaths): ClusterPlan | undefined {
   if (!isThere(path, '--data')) return undefined
   try {
@@ -94,12 +99,15 @@ function writePlan(paths: ClusterPaths, { nodes }: ClusterPlan): void {
   writeDurably(paths.plan, `${text}\n`, { replace: true })
 }
 
-/** What is wished for; undefined: as it is, or the default for a new cluster. */
+/**
+ * The requested layout of a cluster. An undefined field keeps the existing value, or takes the default in a new
+ * cluster.
+ */
 export interface ClusterWishes {
   readonly members?: number | undefined
   readonly mirrors?: number | undefined
   readonly basePort?: number | undefined
-  /** Of the members, instead of ports on loopback. */
+  /** The members' multiaddrs, to use instead of loopback ports. */
   readonly addresses?: readonly string[] | undefined
 }
 
@@ -107,8 +115,8 @@ export const membersDefault = 4
 const mirrorsMax = 64
 
 /**
- * The plan in the directory, grown by mirrors where more are wished for, or a new one.
- * @throws ClusterError (usage) for wishes that are impossible or do not fit what is there
+ * Returns the plan in the directory, extended if more mirrors are requested, or creates a new plan.
+ * @throws ClusterError (usage) if the layout is invalid or conflicts with the existing plan
  */
 export async function settlePlan(paths: ClusterPaths, wishes: ClusterWishes): Promise<ClusterPlan> {
   expectPossible(wishes)
@@ -127,7 +135,10 @@ export async function settlePlan(paths: ClusterPaths, wishes: ClusterWishes): Pr
 
 const strangers = /^(genesis\.json|node\.key|names\.sqlite|(node|mirror)-\d+)$/
 
-/** @throws ClusterError (usage) for what no cluster can be */
+/**
+ * Checks that a cluster can have this layout at all.
+ * @throws ClusterError (usage) if it cannot
+ */
 export function expectPossible({ members, mirrors = 0, addresses, basePort }: ClusterWishes): void {
   if (members === 2) {
     throw usageError(
@@ -159,7 +170,10 @@ export function expectPossible({ members, mirrors = 0, addresses, basePort }: Cl
   }
 }
 
-/** It stands in the genesis for good, so it must be one that can be dialled. @throws ClusterError (usage) */
+/**
+ * Checks that an address can be dialled, because it is written into the genesis permanently.
+ * @throws ClusterError (usage)
+ */
 function expectAddress(text: string): void {
   try {
     expectTcpMultiaddr(text)
@@ -195,7 +209,10 @@ function expectFitting(paths: ClusterPaths, there: ClusterPlan, wishes: ClusterW
   }
 }
 
-/** A node, or nodes, that no plan speaks of are somebody's, and are not touched. */
+/**
+ * Refuses a directory that has node data but no plan. That data was not created by `rookery-cluster`, and must not be
+ * touched.
+ */
 function expectNoStrangers({ directory }: ClusterPaths): void {
   if (!existsSync(directory)) return
   const odd = readdirSync(directory).find(
@@ -208,7 +225,7 @@ function expectNoStrangers({ directory }: ClusterPaths): void {
   )
 }
 
-/** As the mount point of a new volume is. */
+/** Returns whether the path is an empty directory, such as the mount point of a new volume. */
 function isEmpty(path: string): boolean {
   return statSync(path).isDirectory() && readdirSync(path).length === 0
 }
@@ -249,7 +266,10 @@ export function portOf(multiaddr: string): number | undefined {
   return port === undefined ? undefined : Number(port)
 }
 
-/** @throws ClusterError when a node is to be dialled somewhere else than on this machine */
+/**
+ * Checks that all nodes have loopback addresses.
+ * @throws ClusterError if a node is meant to run on another machine
+ */
 export function expectLoopback({ nodes }: ClusterPlan): void {
   const odd = nodes.find(({ multiaddr }) => !multiaddr.startsWith('/ip4/127.0.0.1/tcp/'))
   if (odd === undefined) return

@@ -1,4 +1,7 @@
-/** The chat page of a cluster. A browser keeps names for each port apart, so the page has the same one at every start. */
+/**
+ * Serves a cluster's chat page. It uses the same port at every start, because browsers keep separate storage, and so
+ * separate names, for each port.
+ */
 import { PortError, type SiteServer, serveSite } from '../../client/web/serve-site.js'
 import { readSite } from '../../client/web/site-files.js'
 import { type ClusterPaths, shownPath } from './cluster-plan.js'
@@ -7,13 +10,16 @@ import { keptPort } from './free-ports.js'
 export interface ClusterWebOptions {
   readonly invite: string
   readonly mixnetKind: 'nym' | 'local'
-  /** Of nym-api, each as good as the others. */
+  /** The base URLs of nym-api. They are interchangeable. */
   readonly apiUrls: readonly string[]
-  /** Told why it is not served. */
+  /** Called with the reason if the page cannot be served. */
   readonly tell: (sentence: string) => void
 }
 
-/** @returns undefined: it is not served, and a cluster does without */
+/**
+ * Starts the page's web server.
+ * @returns the server, or undefined if its port cannot be used. The cluster then runs without the page.
+ */
 export async function serveClusterWeb(
   { webPort: file }: ClusterPaths,
   { invite, mixnetKind, apiUrls, tell }: ClusterWebOptions,

@@ -1,4 +1,4 @@
-/** A mixnet and the nodes of one federation on this machine, as child processes of this one. */
+/** Runs a mixnet and the nodes of one federation on this machine, as child processes. */
 import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -41,39 +41,42 @@ export interface ClusterOptions {
   readonly wishes: ClusterWishes
   readonly founding: FoundingWishes
   readonly meanDelayMs: number
-  /** Part of the packets that each link of the mixnet loses, 0 to 1. A route has three links. */
+  /** The fraction of packets that each link of the mixnet loses, 0 to 1. A route has three links. */
   readonly loss?: number | undefined
   /** Gives the mixnet the public network's delay and loss. Nodes and the page then use their public defaults. */
   readonly likePublic?: boolean
-  /** Of the mixnet's losses; random when absent. */
+  /** The seed for the mixnet's packet loss. Random if absent. */
   readonly seed?: string | undefined
-  /** A folder for all that the nodes hear, NODE.jsonl each; undefined: nothing is kept, as it should be. */
+  /**
+   * A folder in which each node records everything that it receives, as NODE.jsonl. If undefined, nothing is recorded,
+   * as in normal operation.
+   */
   readonly recordsIn?: string | undefined
-  /** The last node cheats at votes, and is told this: tools/demo/dishonest-node.ts. */
+  /** If set, the last node cheats in polls: it runs tools/demo/dishonest-node.ts with these arguments. */
   readonly cheating?: readonly string[] | undefined
   /** Whether the first node has a dashboard. */
   readonly dashboard?: boolean
-  /** Ends a start that is under way. */
+  /** Aborts a start that is in progress. */
   readonly signal: AbortSignal
-  /** Something happened: to a node, the mixnet, or the cluster. */
+  /** Called with a description of each event of a node, the mixnet or the cluster. */
   readonly onEvent: (source: string, text: string) => void
 }
 
 export interface RunningMixnet {
   readonly child: ChildProgram
-  /** Gives the answer of the first node that runs. Clients ask the nodes themselves: see `Cluster.apiUrls`. */
+  /** A nym-api URL that forwards to the first running node. Clients ask the nodes directly: see `Cluster.apiUrls`. */
   readonly apiUrl: string
   readonly countersUrl: string
-  /** `HOST:PORT` of every mix and gateway, where it tells what it is. */
+  /** The `HOST:PORT` of every mix and gateway, at which it serves its self-description. */
   readonly nymNodes: readonly string[]
-  /** Keys of the gateways. */
+  /** The identity keys of the gateways. */
   readonly gateways: readonly string[]
 }
 
-/** The answer to `status`. */
+/** The cluster's response to a `status` request. */
 export interface ClusterOverview {
   readonly running: true
-  /** There while it ends. */
+  /** Present while the cluster is shutting down. */
   readonly stopping?: true
   readonly pid: number
   readonly since: string
@@ -84,32 +87,34 @@ export interface ClusterOverview {
     /** The value of `--mixnet` for clients. They must also pass `apiUrls`. */
     readonly kind: 'nym' | 'local'
     readonly apiUrl: string
-    /** Every node is a nym-api of the mixnet. */
+    /** The nym-api URL of each node. Every node serves nym-api for the mixnet. */
     readonly apiUrls: readonly string[]
     readonly countersUrl: string
     readonly pid: number
   }
-  /** Of the chat page, where that is served. */
+  /** The URL of the chat page, if it is served. */
   readonly web?: string
-  /** Address of the dashboard, while its node runs. */
+  /** The URL of the dashboard, while its node is running. */
   readonly dashboard?: string
-  /** Groups that cannot talk to each other; null: the network is whole. */
+  /** The groups of nodes that cannot reach each other, or null if the network is not partitioned. */
   readonly partition: Groups | null
   readonly nodes: readonly NodeOverview[]
 }
 
-/** One of them shows the whole federation. */
+/** The node that serves a dashboard. One is enough, because it shows the whole federation. */
 const dashboardNode = 'node-1'
 const readyMsMax = 120_000
 const lookMs = 100
-/** More at once would only slow each other down. */
+/** The most nodes that start at once. More would only slow each other down. */
 const startsAtOnceMax = 8
 
 export class Cluster {
   readonly paths: ClusterPaths
   readonly mixnet: RunningMixnet
   readonly nodes: readonly SupervisedNode[]
-  /** Resolves when it should end: it was told to, or (with the reason) it cannot go on. */
+  /**
+   * Resolves when the cluster should shut down: with undefined after `down`, or with the reason if it cannot continue.
+   */
   readonly over: Promise<string | undefined>
   readonly #options: ClusterOptions
   readonly #sinceMs = Date.now()
@@ -120,9 +125,9 @@ export class Cluster {
   #web: SiteServer | undefined
 
   /**
-   * Takes the directory, makes what is missing in it, and starts the mixnet; the nodes are started by
-   * `startAll`.
-   * @throws ClusterError, and what founding and starting throw; nothing is left running then
+   * Locks the directory, creates what is missing in it, and starts the mixnet. The nodes are started by `startAll`.
+   * @throws ClusterError, and the errors of creating the federation and starting the mixnet. Nothing is left running
+   *   then.
    */
   static async open(options: ClusterOptions): Promise<Cluster> {
     const { directory, wishes, founding, signal } = options
@@ -135,7 +140,7 @@ export class Cluster {
       expectLoopback(plan)
       await untilLeft(paths, plan, options)
       mkdirSync(dirname(paths.log('node-1')), { recursive: true, mode: 0o700 })
-      // The mixnet takes a moment to start, in which keys can be made.
+      // The mixnet takes a moment to start, so the keys are generated in the meantime.
       const apiPorts = await nymApiPortsOf(paths, plan)
       const starting = startMixnet(paths, options, [...apiPorts.values()].map(apiUrlAt))
       starting.catch(() => {})
@@ -226,12 +231,15 @@ export class Cluster {
     return { program: 'watched-node', args: [join(recordsIn, `${name}.jsonl`)] }
   }
 
-  /** The kind `nym` reaches this mixnet only with `apiUrls`. Without them it means the public network. */
+  /**
+   * The value of `--mixnet`. `nym` reaches this mixnet only together with `apiUrls`; without them it means the public
+   * network.
+   */
   get mixnetKind(): 'nym' | 'local' {
     return this.#options.likePublic ? 'nym' : 'local'
   }
 
-  /** Every node is a nym-api of the mixnet: these are their base URLs. */
+  /** The base URLs of nym-api, which every node serves for the mixnet. */
   get apiUrls(): readonly string[] {
     return this.nodes.map(({ name }) => this.#apiUrlOf(name))
   }
@@ -240,7 +248,7 @@ export class Cluster {
     return apiUrlAt(this.ports.nymApi.get(name) ?? 0)
   }
 
-  /** A node asks itself first. */
+  /** Returns the nym-api URLs for a node, with its own first. */
   #apiUrlsFor(name: string): readonly string[] {
     const own = this.#apiUrlOf(name)
     return [own, ...this.apiUrls.filter((url) => url !== own)]
@@ -250,7 +258,10 @@ export class Cluster {
     return this.nodes.map(({ name }) => name)
   }
 
-  /** @throws ClusterError for a node that is not there */
+  /**
+   * Returns the node that `text` names, such as `node-2` or `2`.
+   * @throws ClusterError if there is no such node
+   */
   node(text: string): SupervisedNode {
     const name = nodeNamed(text, this.names)
     const node = this.nodes.find((one) => one.name === name)
@@ -258,7 +269,7 @@ export class Cluster {
     return node
   }
 
-  /** How the network is cut; undefined: it is whole. */
+  /** The groups of the current partition, or undefined if there is none. */
   get groups(): Groups | undefined {
     return this.#groups
   }
@@ -267,12 +278,15 @@ export class Cluster {
     return this.nodes.filter(({ state }) => state === 'running')
   }
 
-  /** Address of the dashboard, while its node runs. */
+  /** The URL of the dashboard, while its node is running. */
   get dashboard(): string | undefined {
     return this.running.find(({ name }) => name === dashboardNode)?.ready?.dashboard
   }
 
-  /** Of all nodes that were ever ready, as many as an invite may name; undefined before the first one. */
+  /**
+   * An invite with all nodes that have ever been ready, up to the number that an invite can hold. Undefined until the
+   * first node is ready.
+   */
   get invite(): string | undefined {
     const [first, ...others] = this.nodes.flatMap(({ ready }) => ready ?? [])
     if (first === undefined) return undefined
@@ -282,8 +296,8 @@ export class Cluster {
   }
 
   /**
-   * Starts every node that does not run, some at a time. One that does not start is told of, and keeps
-   * nobody from starting.
+   * Starts all nodes that are not running, a few at a time. A node that fails to start is reported through `onEvent`,
+   * and does not keep the others from starting.
    */
   async startAll(): Promise<void> {
     const waiting = this.nodes.filter(({ pid }) => pid === undefined)
@@ -298,11 +312,14 @@ export class Cluster {
     this.#options.signal.throwIfAborted()
   }
 
-  /** Serves the chat page until the end, with the invite of now. @returns its address; undefined: `tell` knows why not */
+  /**
+   * Serves the chat page with the current invite until the cluster closes.
+   * @returns the page's URL, or undefined if no node has been ready yet or if `onProblem` was called with a reason
+   */
   async serveWeb(tell: (sentence: string) => void): Promise<string | undefined> {
     const { paths, invite, apiUrls, mixnetKind } = this
     if (invite === undefined) return undefined
-    // Not everybody who runs a cluster needs it.
+    // Loaded on demand, because many users of `Cluster` do not need the page.
     const { serveClusterWeb } = await import('./cluster-web.js')
     this.#web = await serveClusterWeb(paths, { invite, mixnetKind, apiUrls, tell })
     return this.#web?.url
@@ -311,14 +328,18 @@ export class Cluster {
   async #start(node: SupervisedNode): Promise<void> {
     this.#expectGoingOn()
     const starting = node.start(this.#options.signal)
-    // Without them it finds no way into the mixnet, and never gets ready.
+    // A member must be given the nym-nodes. Otherwise it cannot connect to the mixnet, and never becomes ready.
     if (node.role === 'member') await this.#nameNymNodes(node, starting)
     await starting
-    // It may have come up into a network that is cut; its key may have been unknown to the others.
+    // The node may have started during a partition, and the other nodes may not have known its key when that was
+    // applied.
     if (this.#groups !== undefined) await this.#applyGroups()
   }
 
-  /** Every member names all of them, so that none is lost with a member. */
+  /**
+   * Adds the mixnet's nym-nodes at a member, retrying until that succeeds or the member's start is over. Every member
+   * adds all of them, so that no nym-node is lost when a member leaves.
+   */
   async #nameNymNodes({ name }: SupervisedNode, starting: Promise<unknown>): Promise<void> {
     let isOver = false
     const over = starting.then(
@@ -336,7 +357,7 @@ export class Cluster {
     await this.#start(this.node(text))
   }
 
-  /** Cuts the network: nodes of different groups no longer talk, in either direction. */
+  /** Partitions the network: nodes in different groups can no longer reach each other, in either direction. */
   async partition(texts: readonly string[]): Promise<Groups> {
     const groups = parseGroups(texts, this.names)
     this.#groups = groups
@@ -446,7 +467,7 @@ export class Cluster {
     if (this.#stopping !== undefined) throw new ClusterError('The cluster is stopping.')
   }
 
-  /** Stops nodes and mixnet in order; the socket still answers. */
+  /** Stops the nodes and then the mixnet cleanly. The control socket keeps answering. */
   stop(): Promise<void> {
     this.#stopping ??= this.#stop()
     return this.#stopping
@@ -458,7 +479,7 @@ export class Cluster {
     await this.mixnet.child.stop()
   }
 
-  /** Stops everything and gives the directory back. */
+  /** Stops everything and releases the directory's lock. */
   async close(): Promise<void> {
     await this.stop()
     await this.#web?.close()
@@ -478,7 +499,7 @@ function nymApiPortsOf(
   return keptPorts(paths.nymApiPorts, names, taken)
 }
 
-/** @returns 0, for any that is free, where another program has taken the one of before */
+/** Returns the dashboard's stored port, or 0 (any free port) if another program has taken that one. */
 async function dashboardPortOf(paths: ClusterPaths): Promise<number> {
   const kept = await keptPort(paths.dashboardPort)
   return (await isFree(kept)) ? kept : 0

@@ -1,4 +1,4 @@
-/** Asks a running cluster for something. */
+/** Sends requests to a running cluster over its control socket. */
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { connectPrivately } from '../../node/operator/private-socket.js'
@@ -10,9 +10,10 @@ import { type ClusterRequest, parseAnswer } from './control-protocol.js'
 type Facts = Readonly<Record<string, unknown>>
 
 /**
- * @param onProgress what the cluster tells meanwhile
- * @returns what it answers
- * @throws ClusterError as the cluster says, or when none runs there
+ * Sends one request and waits for its result.
+ * @param onProgress called with each progress report of the cluster
+ * @returns the cluster's result
+ * @throws ClusterError if the cluster reports a failure, or is not running
  */
 export async function askCluster(
   paths: ClusterPaths,

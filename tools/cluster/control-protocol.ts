@@ -1,7 +1,8 @@
 /**
- * What is said to a running cluster over the unix socket in its directory: one line of JSON with `ask` and
- * its arguments. The answer is lines of JSON: any number of `{ "progress": … }`, then one `{ "done": … }`
- * or `{ "failed": { "sentence", "exitCode" } }`. Whoever closes the connection ends what he asked for.
+ * The protocol of the Unix socket in a running cluster's directory. A request is one line of JSON with `ask`, the name
+ * of the command, and its arguments. The response is lines of JSON: any number of `{ "progress": … }`, then one
+ * `{ "done": … }` or `{ "failed": { "sentence", "exitCode" } }`, where `sentence` is the error message. Closing the
+ * connection cancels the request.
  */
 import { type ExitCode, exitCodes, usageError } from './cluster-error.js'
 
@@ -12,10 +13,10 @@ export type ClusterRequest =
   | ({ readonly ask: 'load' } & LoadWishes)
 
 export interface LoadWishes {
-  /** Registrations a second, of all nodes together. */
+  /** Registrations per second, for all nodes together. */
   readonly rate: number
   readonly seconds: number
-  /** Where they are submitted; undefined: at every running member in turn. */
+  /** The node to submit at. If undefined, the load is spread over all running members. */
   readonly node?: string | undefined
 }
 
@@ -26,7 +27,10 @@ export type ClusterAnswer =
 
 export const requestLineCharactersMax = 16_384
 
-/** @throws ClusterError for anything else than a request */
+/**
+ * Parses a request line.
+ * @throws ClusterError if it is not a valid request
+ */
 export function parseRequest(line: string): ClusterRequest {
   const value = parseObject(line)
   const { ask, node, groups, rate, seconds } = value
@@ -43,7 +47,10 @@ export function parseRequest(line: string): ClusterRequest {
   )
 }
 
-/** @throws ClusterError for anything else than an answer */
+/**
+ * Parses a response line.
+ * @throws ClusterError if it is not a valid response
+ */
 export function parseAnswer(line: string): ClusterAnswer {
   const { progress, done, failed } = parseObject(line)
   if (isRecord(progress)) return { progress }

@@ -1,4 +1,4 @@
-/** Serves a running cluster's socket. */
+/** Serves the control socket of a running cluster. */
 import { rmSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { listenPrivately } from '../../node/operator/private-socket.js'
@@ -14,10 +14,11 @@ import {
 type Facts = Readonly<Record<string, unknown>>
 
 /**
- * Does what is asked.
- * @param progress tells whoever waits how far it is
- * @param signal whoever asked is gone
- * @returns what to answer @throws ClusterError
+ * Handles one control request.
+ * @param progress sends a progress report to the client
+ * @param signal aborts when the client disconnects
+ * @returns the result to send to the client
+ * @throws ClusterError
  */
 export type HandleRequest = (
   request: ClusterRequest,
@@ -28,9 +29,10 @@ export type HandleRequest = (
 const connectionsMax = 32
 
 /**
- * @param path whoever calls this holds the directory's lock, so a file there is a dead cluster's
- * @returns how to close it, once what was asked is answered
- * @throws SocketPathError, or what the system says
+ * Listens on the control socket.
+ * @param path the socket's path. The caller holds the directory's lock, so any file there was left by a dead cluster.
+ * @returns a function that closes the server once pending requests are answered
+ * @throws SocketPathError, or a system error
  */
 export async function serveControl(
   path: string,
@@ -48,7 +50,7 @@ export async function serveControl(
   return async () => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()))
     for (const [socket, { hasAsked, answered }] of sockets) {
-      // Whoever has asked nothing yet would keep us for ever.
+      // A connection that has sent no request is destroyed, because it could keep the server open forever.
       if (hasAsked()) answered.then(() => socket.destroySoon())
       else socket.destroy()
     }
@@ -99,7 +101,7 @@ function failureOf(error: unknown) {
   return { sentence, exitCode: exitCodes.failed }
 }
 
-/** @returns the first line, or undefined when there is none */
+/** Returns the first line from the socket, or undefined if the socket closes before one arrives. */
 function readLine(socket: Socket): Promise<string | undefined> {
   return new Promise((resolve) => {
     let text = ''
@@ -108,7 +110,7 @@ function readLine(socket: Socket): Promise<string | undefined> {
       const end = text.indexOf('\n')
       if (end === -1 && text.length <= requestLineCharactersMax) return
       socket.off('data', onData)
-      // What follows is read and dropped, so that the end of the connection is noticed.
+      // Further data is read and discarded, so that the end of the connection is noticed.
       socket.resume()
       resolve(end === -1 ? '' : text.slice(0, end))
     }

@@ -1,4 +1,4 @@
-/** Makes what a cluster's plan speaks of: keys, genesis and stores of its members, and its mirrors. */
+/** Creates the data for a cluster's plan: the members' keys, genesis and stores, and the mirrors. */
 
 import { existsSync, rmSync } from 'node:fs'
 import { chooseOptions, passphraseOf } from '../../node/cli/options.js'
@@ -13,24 +13,25 @@ import type { CertifiedManifest, Policy } from '../../proto/members/manifest.js'
 import { usageError } from './cluster-error.js'
 import { type ClusterPaths, type ClusterPlan, membersOf, mirrorsOf } from './cluster-plan.js'
 
-/** Of a federation that is made to run here: enough to see that work is done, and little to wait for. */
+/** The proof of work for a name in a local federation: enough to exercise the mechanism, and quick to compute. */
 export const localAdmissionBits = 8
 
-/** Of the genesis; undefined: as it is, or the default. */
+/** Options for the genesis. An undefined field keeps the existing value, or takes the default in a new federation. */
 export interface FoundingWishes {
   readonly admissionBits?: number | undefined
-  /** When a federation is made and nothing is said; otherwise that of every federation. */
+  /** Used for a new federation if `admissionBits` is not given. If this is absent too, the default policy applies. */
   readonly admissionBitsDefault?: number | undefined
   readonly quarantineDays?: number | undefined
-  /** Its first line encrypts all private keys. */
+  /** A file whose first line is the passphrase that encrypts all private keys. */
   readonly passphraseFile?: string | undefined
 }
 
 const dayMs = 86_400_000
 
 /**
- * Idempotent: what an interrupted founding has left is finished, what is complete is left alone.
- * @returns whether anything was made
+ * Creates the members' data directories and the genesis. It is idempotent: it completes an interrupted attempt, and
+ * leaves a complete cluster alone.
+ * @returns the genesis, and whether anything was created
  * @throws ClusterError, UsageError, InitialiseError, KeyFileError, SocketPathError
  */
 export function foundCluster(
@@ -52,7 +53,7 @@ export function foundCluster(
   return { made: true, genesis }
 }
 
-/** The policy that is wished for, with the defaults for the rest. */
+/** Returns the requested policy, with defaults for anything not given. */
 export function foundingPolicy(wishes: FoundingWishes) {
   const { admissionBits, admissionBitsDefault, quarantineDays } = wishes
   return {
@@ -62,7 +63,7 @@ export function foundingPolicy(wishes: FoundingWishes) {
   }
 }
 
-/** What was asked for expressly must be what is there. */
+/** Checks that the options given explicitly match the policy of the existing federation. */
 function expectPolicy(policy: Policy, { admissionBits, quarantineDays }: FoundingWishes): void {
   if (admissionBits !== undefined && admissionBits !== policy.admissionBits) {
     throw usageError(
@@ -79,7 +80,10 @@ function expectPolicy(policy: Policy, { admissionBits, quarantineDays }: Foundin
   }
 }
 
-/** Makes the mirrors that are planned and not there. @throws InitialiseError, GenesisFileError */
+/**
+ * Creates the planned mirrors that do not exist yet.
+ * @throws InitialiseError, GenesisFileError
+ */
 export function makeMirrors(
   paths: ClusterPaths,
   plan: ClusterPlan,
@@ -94,13 +98,16 @@ export function makeMirrors(
   for (const { name } of missing) {
     const mirror = dataPaths(paths.node(name))
     usableSocketPath(mirror.operatorSocket)
-    // What an interrupted start has left: nobody has seen it.
+    // Removes the leftovers of an interrupted start. That is safe, because no peer has seen this key.
     for (const file of [mirror.nodeKey, mirror.mirror]) rmSync(file, { force: true })
     initialiseFollower({ dataDirectory: paths.node(name), chain, role: 'mirror', passphrase })
   }
 }
 
-/** @throws UsageError for a file that cannot be read, or is empty */
+/**
+ * Reads the passphrase from a file, if one is given.
+ * @throws UsageError if the file is unreadable or empty
+ */
 export function passphraseIn(file: string | undefined): Uint8Array | undefined {
   return file === undefined
     ? undefined

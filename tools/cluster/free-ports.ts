@@ -1,4 +1,4 @@
-/** Ports for nodes that keep them: written into the manifest, they must be free again at the next start. */
+/** Finds ports that nodes keep. They are written into the manifest, so they must still be free at the next start. */
 import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
@@ -6,15 +6,15 @@ import { createServer } from 'node:net'
 import { writeDurably } from '../../node/keys/durable-file.js'
 import { ClusterError } from './cluster-error.js'
 
-/** Below the ports that systems give to outgoing connections, which come and go. */
+/** The start of the range, which lies below the ephemeral ports that systems assign to outgoing connections. */
 const portMin = 20_000
 const portMax = 32_000
 const attemptsMax = 1_000
 
 /**
- * @param count how many, one after the other where possible
- * @param avoid ports that are spoken for
- * @throws ClusterError when there are none
+ * Finds free ports on 127.0.0.1, consecutive ones where possible.
+ * @param avoid ports that are reserved for something else
+ * @throws ClusterError if there are not enough
  */
 export async function freePorts(count: number, avoid: readonly number[] = []): Promise<number[]> {
   const found: number[] = []
@@ -29,7 +29,7 @@ export async function freePorts(count: number, avoid: readonly number[] = []): P
   return found
 }
 
-/** The port that a file names; where there is none yet, it gets a free one. */
+/** Returns the port stored in a file. If the file has none yet, a free port is chosen and stored. */
 export async function keptPort(file: string): Promise<number> {
   const kept = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0
   if (Number.isInteger(kept) && kept > 0 && kept < 65_536) return kept
@@ -39,8 +39,9 @@ export async function keptPort(file: string): Promise<number> {
 }
 
 /**
- * The ports that a file names, for each of these; who has none yet, or one that another program has taken, gets a new one.
- * @param avoid ports that are spoken for
+ * Returns the port stored in a file for each of `names`. A name gets a new port if it has none yet, or if another
+ * program has taken its port.
+ * @param avoid ports that are reserved for something else
  */
 export async function keptPorts(
   file: string,
@@ -61,7 +62,7 @@ export async function keptPorts(
   return ports
 }
 
-/** A file that is damaged names none. */
+/** Returns the ports in a file, or none if the file is missing or damaged. */
 function storedPorts(file: string): Readonly<Record<string, number>> {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) ?? {}

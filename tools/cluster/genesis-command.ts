@@ -58,7 +58,7 @@ const options = {
 
 type GenesisArguments = InferredOptionTypes<typeof options>
 
-/** `rookery-cluster genesis`: keys, genesis and stores of all members of a new federation. */
+/** `rookery-cluster genesis`: creates the keys, genesis and stores of all members of a new federation. */
 export const genesisCommand: CommandModule<object, GenesisArguments> = {
   command: 'genesis',
   describe: 'Create the data directories of a new federation',
@@ -79,7 +79,7 @@ export const genesisCommand: CommandModule<object, GenesisArguments> = {
         '$0 genesis --member a.json b.json c.json --out genesis.json',
         'Use cards that `rookery-node init --member` printed',
       )
-      // --address and --member may be repeated; what may not is refused below.
+      // --address and --member may be repeated. Repeats of other options are refused by the checks below.
       .parserConfiguration({ 'duplicate-arguments-array': true })
       .epilogue(exitCodesText)
       .strict(),
@@ -116,7 +116,7 @@ async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<Exit
   return exitCodes.done
 }
 
-/** Of cards, approved by nobody yet. */
+/** Creates a genesis from the members' card files. It has no approvals yet. */
 function genesisOf(files: readonly string[], args: ArgumentsCamelCase<GenesisArguments>): ExitCode {
   const { out, json } = args
   if (typeof out !== 'string' || out === '') throw usageError('--out must be one file.')

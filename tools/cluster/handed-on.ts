@@ -1,21 +1,27 @@
-/** A pipe gives its passphrase once, and to this process: its children get it by pipes of their own. */
+/**
+ * Forwards a piped passphrase to child processes. A pipe can be read only once, by this process, so each child gets the
+ * passphrase through a pipe of its own.
+ */
 import type { ChildProcess } from 'node:child_process'
 import { statSync } from 'node:fs'
 import { passphraseBytesIn } from '../../client/platform/files/passphrase-file.js'
 
 const flag = '--passphrase-file'
-/** The first one behind stdin, stdout and stderr. */
+/** The first file descriptor after stdin, stdout and stderr. */
 const descriptor = 3
 
 export interface HandedOn {
-  /** As they are, but for a passphrase file that is none. */
+  /** The child's arguments. They are unchanged, unless the passphrase file is not a regular file. */
   readonly args: readonly string[]
-  /** What the child's `stdio` has besides. */
+  /** The entries to append to the child's `stdio`. */
   readonly stdio: readonly 'pipe'[]
   give(child: ChildProcess): void
 }
 
-/** @param args of a child process */
+/**
+ * Prepares the forwarding for one child. After spawning it, call `give` to write the passphrase to its pipe.
+ * @param args the child's arguments
+ */
 export function handedOn(args: readonly string[]): HandedOn {
   const joined = args.findIndex((arg) => arg.startsWith(`${flag}=`))
   const at = joined === -1 ? args.indexOf(flag) + 1 : joined
@@ -32,9 +38,9 @@ export function handedOn(args: readonly string[]): HandedOn {
     give({ stdio }) {
       const pipe = stdio[descriptor]
       if (!pipe || !('end' in pipe)) throw new TypeError('It was started with this pipe')
-      // A child that ends before it has read it says why itself.
+      // If the child exits before reading the pipe, it reports the reason itself.
       pipe.on('error', () => {})
-      // Open, it would keep this process for as long as the child lives.
+      // An open pipe would keep this process alive for as long as the child lives.
       pipe.end(content, () => pipe.destroy())
     },
   }

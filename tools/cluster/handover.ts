@@ -1,6 +1,6 @@
 /**
- * One cluster after the other in a directory. One that was told to end, or whose terminal was closed, takes some
- * seconds; and when its process was killed, its nodes and its mixnet still do.
+ * Waits for the previous cluster in a directory to end. A cluster takes some seconds to stop after `down` or after its
+ * terminal is closed. If its process was killed, its nodes and its mixnet still need that time.
  */
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -11,7 +11,7 @@ import { ClusterError } from './cluster-error.js'
 import { type ClusterPaths, type ClusterPlan, shownPath } from './cluster-plan.js'
 import { askCluster } from './control-client.js'
 
-/** Longer than a child of ours may take to end. */
+/** The longest wait, which is longer than a child process may take to stop. */
 const patienceMs = 20_000
 const lookMs = 200
 
@@ -20,7 +20,10 @@ export interface HandoverOptions {
   readonly onEvent: (source: string, text: string) => void
 }
 
-/** @throws ClusterError, saying who holds the directory; the signal's reason */
+/**
+ * Locks the cluster's directory, waiting if its holder is just starting or stopping.
+ * @throws ClusterError naming the process that holds the directory, or the signal's reason
+ */
 export async function takeDirectory(paths: ClusterPaths, options: HandoverOptions): Promise<Lock> {
   return patiently(options, async () => {
     try {
@@ -34,7 +37,11 @@ export async function takeDirectory(paths: ClusterPaths, options: HandoverOption
   })
 }
 
-/** To be called with the directory taken. @throws ClusterError when something still runs; the signal's reason */
+/**
+ * Waits until the previous cluster's nodes and mixnet have released their locks. The caller must hold the directory's
+ * lock.
+ * @throws ClusterError if one of them keeps running, or the signal's reason
+ */
 export async function untilLeft(
   paths: ClusterPaths,
   { nodes }: ClusterPlan,
@@ -52,11 +59,11 @@ export async function untilLeft(
   )
 }
 
-/** Somebody is there. */
+/** The result of an attempt that found a lock held by another process. */
 class Held {
   constructor(
     readonly reason: Error,
-    /** Whether that may be over soon. */
+    /** Whether the lock may be released soon, so that waiting makes sense. */
     readonly isPassing = true,
   ) {}
 }

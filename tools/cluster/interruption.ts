@@ -1,15 +1,21 @@
-/** What a program that starts others does at Ctrl-C: the first asks it to stop, a second one ends it. */
+/**
+ * Ctrl-C handling for programs that start child processes: the first one requests a clean stop, and a second one exits
+ * at once.
+ */
 import process from 'node:process'
 
-/** A terminal and npm may both pass on one Ctrl-C; nobody presses it twice as fast as this, ms. */
+/**
+ * Signals closer together than this count as one. The terminal and npm may both forward the same Ctrl-C, and a user
+ * does not press it twice that fast.
+ */
 const repeatMsMin = 500
 
-/** Ctrl-C's exit code: 128 and the number of SIGINT, as shells have it. */
+/** The exit code after Ctrl-C: 128 plus the number of SIGINT, as in shells. */
 export const interruptedExitCode = 130
 
 /**
- * Aborts at the first SIGINT, SIGTERM or SIGHUP. A later one ends the process at once, and by its exit
- * handlers its children and temporary folders.
+ * Returns a signal that aborts at the first SIGINT, SIGTERM or SIGHUP. A later one exits the process at once, and its
+ * exit handlers then kill its children and remove its temporary folders.
  */
 export function interruption(): AbortSignal {
   const controller = new AbortController()

@@ -29,7 +29,7 @@ const options = {
 
 type LoadArguments = InferredOptionTypes<typeof options>
 
-/** `rookery-cluster load`: synthetic registrations, and whether every node has them in the end. */
+/** `rookery-cluster load`: submits synthetic registrations, and checks that every node has them in the end. */
 export const loadCommand: CommandModule<object, LoadArguments> = {
   command: 'load',
   describe: 'Measure how fast the nodes register names',

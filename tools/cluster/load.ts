@@ -1,4 +1,4 @@
-/** Load on a running cluster: so many registrations a second, and what became of them. */
+/** Submits registrations to a running cluster at a fixed rate, and reports their outcomes. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { readManifestsOf } from '../../node/membership/genesis-file.js'
 import { ClusterError, exitCodes, usageError } from './cluster-error.js'
@@ -12,25 +12,25 @@ import type { SupervisedNode } from './supervised-node.js'
 type Facts = Readonly<Record<string, unknown>>
 
 const progressMs = 1_000
-/** What nodes may spend on proofs of work, all together: about a core's. */
+/** The most proof-of-work hashes per second for all nodes together, which is about what one core can do. */
 const hashesPerSecondMax = 500_000
-/** How long the nodes may take until they have the same names, and between two looks. */
+/** The longest wait for all nodes to have the same names. */
 const sameNamesMsMax = 30_000
 const lookAgainMs = 200
 
-/** What is asked of a cluster here. */
+/** The part of `Cluster` that a load test needs. */
 export interface LoadedCluster {
   readonly paths: ClusterPaths
   readonly running: readonly SupervisedNode[]
-  /** Nodes that reach each other, while the network is cut. */
+  /** The groups of nodes that can reach each other during a partition. */
   readonly groups: Groups | undefined
   node(name: string): SupervisedNode
 }
 
 /**
- * Submits at a steady rate, whatever the answers, so that a cluster that cannot keep up shows it; then
- * waits until all running nodes have the same names.
- * @throws ClusterError when there is nobody to submit to, OperatorError when a node refuses
+ * Submits at a steady rate without waiting for answers, so that a cluster that cannot keep up shows it. Then waits
+ * until all running nodes have the same names.
+ * @throws ClusterError if no target node is running, OperatorError if a node refuses
  */
 export async function load(
   cluster: LoadedCluster,
@@ -62,7 +62,7 @@ export async function load(
             signal.throwIfAborted()
             const last = soFar.get(target)
             if (target.state === 'running' && last === undefined) throw error
-            // A node that is killed or falls silent under load takes with it what it had not answered.
+            // If a node is killed or stops responding under load, its unanswered registrations count as undecided.
             return { ...(last ?? nothingLoaded), submitted: count }
           },
         )
@@ -87,7 +87,10 @@ export async function load(
   }
 }
 
-/** Owners pay for their names; those of a load are played by the nodes, which have other work to do. */
+/**
+ * Checks that the nodes can compute the proofs of work at this rate. Normally the owners of names do that, but in a
+ * load test the nodes play the owners in addition to their own work.
+ */
 function expectAffordable({ genesis: path }: ClusterPaths, rate: number): void {
   const [genesis] = readManifestsOf(path)
   const bits = genesis?.manifest.policy.admissionBits ?? 0
@@ -109,7 +112,7 @@ function targetsOf(cluster: LoadedCluster, node: string | undefined): readonly S
   throw new ClusterError('No member is running.', exitCodes.usage)
 }
 
-/** Evenly, the first ones taking what is left over. */
+/** Returns one target's share of `total`. The shares are even, and the first targets take the remainder. */
 function shareOf(total: number, count: number, index: number): number {
   return Math.floor(total / count) + (index < total % count ? 1 : 0)
 }
@@ -124,7 +127,10 @@ function largest(values: readonly number[]): number | undefined {
   return values.length === 0 ? undefined : Math.max(...values)
 }
 
-/** Running nodes that can have what was submitted: while the network is cut, those on the same side. */
+/**
+ * Returns the running nodes that can have received the submitted names. During a partition, these are the nodes in the
+ * same group as a target.
+ */
 function withinReach({ running, groups }: LoadedCluster, targets: readonly SupervisedNode[]) {
   return running.filter(({ name }) => {
     const away = cutOffFrom(name, groups)
@@ -132,7 +138,7 @@ function withinReach({ running, groups }: LoadedCluster, targets: readonly Super
   })
 }
 
-/** Waits until all of them have hashed their names to the same root. */
+/** Waits until all the nodes report the same names root and number of certificates. */
 async function untilSameNames(
   nodes: readonly SupervisedNode[],
   paths: ClusterPaths,

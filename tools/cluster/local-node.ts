@@ -1,4 +1,4 @@
-/** A node of a federation of one on a local mixnet, as a child process. */
+/** Starts a single-node federation on a local mixnet, as a child process. */
 import { existsSync } from 'node:fs'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
@@ -6,15 +6,15 @@ import { initialise } from '../../node/membership/new-data-directory.js'
 import { type ChildProgram, startProgram } from './child-program.js'
 
 export interface LocalNodeOptions {
-  /** Made into a node's when it is none yet. */
+  /** The node's data directory. It is initialised if it has no store yet. */
   readonly dataDirectory: string
   readonly apiUrl: string
   readonly logFile: string
-  /** Work for a name, when the node is made. */
+  /** The proof of work for a name, in bits. It applies only when the node is initialised. */
   readonly admissionBits?: number
-  /** Further options of `rookery-node start`. */
+  /** Further options for `rookery-node start`. */
   readonly args?: readonly string[]
-  /** Ends the start. */
+  /** Aborts the start. */
   readonly signal?: AbortSignal
 }
 

@@ -57,10 +57,16 @@ const commands = new Map<string, (parser: Argv) => Promise<unknown>>([
 ])
 
 const words = withQuestions(hideBin(process.argv))
-/** Only the command that is named, where it comes first: `status` should not wait for what `up` needs. */
+/**
+ * The loader of the command that the first argument names. Only that command is loaded, so that `status` does not wait
+ * for the modules of `up`.
+ */
 const named = commands.get((isShellAsking(words) ? words[2] : words[0]) ?? '')
 
-/** `rookery-cluster`: federations on one machine, and what stands in for the world. Data goes to stdout, talk to stderr. */
+/**
+ * `rookery-cluster`: runs federations and a simulated mixnet on one machine. Data goes to stdout, and messages for
+ * people go to stderr.
+ */
 const parser = withoutUnusedHelp(yargs([...words]))
   .scriptName(name)
   .usage('$0 <command>\n\nRuns test federations with a mixnet on this machine.')
@@ -75,7 +81,7 @@ const parser = withoutUnusedHelp(yargs([...words]))
   .epilogue(completionAdvice(name))
   .wrap(Math.min(100, process.stdout.columns ?? 80))
   .fail((message, error, parser) => {
-    // Commands report their own failures; what arrives here is a wrong command line or a bug.
+    // Commands report their own failures, so anything that arrives here is a wrong command line or a bug.
     if (error !== undefined && error !== null) throw error
     parser.showHelp((help) => {
       const sentence = explained(message, words, help)

@@ -69,7 +69,7 @@ const options = {
 
 type MixnetArguments = InferredOptionTypes<typeof options>
 
-/** `rookery-cluster mixnet`: a local mixnet until Ctrl-C. */
+/** `rookery-cluster mixnet`: runs a local mixnet until Ctrl-C. */
 export const mixnetCommand: CommandModule<object, MixnetArguments> = {
   command: 'mixnet',
   describe: 'Run a local mixnet for the Nym SDKs',
@@ -94,7 +94,7 @@ export const mixnetCommand: CommandModule<object, MixnetArguments> = {
   handler: runMixnet,
 }
 
-/** How the options of a network are called on the command line. */
+/** The command-line flag for each mixnet option, for error messages. */
 const flagOf: Readonly<Record<keyof LocalnetOptions, string>> = {
   host: '--host',
   apiPort: '--api-port',
@@ -162,7 +162,10 @@ function toOptions(args: ArgumentsCamelCase<MixnetArguments>): LocalnetOptions {
   }
 }
 
-/** @throws ClusterError */
+/**
+ * Reads the TLS options.
+ * @throws ClusterError if only some are given, or a file cannot be read
+ */
 function tlsOptions(args: ArgumentsCamelCase<MixnetArguments>): Pick<LocalnetOptions, 'tls'> {
   const { tlsCertificate, tlsKey, tlsHostname: hostname } = args
   const given = [tlsCertificate, tlsKey, hostname].filter((value) => value !== undefined)
@@ -174,10 +177,13 @@ function tlsOptions(args: ArgumentsCamelCase<MixnetArguments>): Pick<LocalnetOpt
   return { tls: { certificate, key: readPem('--tls-key', tlsKey), hostname } }
 }
 
-/** A certificate with all that vouch for it. */
+/** The size limit of a PEM file, which is enough for a certificate with its whole chain. */
 const pemBytesMax = 1_048_576
 
-/** @throws ClusterError */
+/**
+ * Reads a PEM file.
+ * @throws ClusterError if it is unreadable or too large
+ */
 function readPem(flag: string, file: string): string {
   try {
     return readText(expandedPath(file), { what: flag, bytesMax: pemBytesMax })

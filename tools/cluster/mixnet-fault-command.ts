@@ -30,14 +30,14 @@ const positionals = {
 type FaultArguments = ArgumentsCamelCase<InferredOptionTypes<typeof options>>
 
 interface Fault {
-  /** With its arguments. */
+  /** The subcommand with its arguments, in the syntax of yargs. */
   readonly command: string
   readonly describe: string
-  /** What has happened, in one sentence. */
+  /** Formats the mixnet's response as one sentence that says what happened. */
   tell(facts: Facts): string
 }
 
-/** What goes wrong in a real network. The mixnet checks the arguments. */
+/** The faults of a real network that can be simulated. The mixnet itself validates their arguments. */
 const faults: readonly Fault[] = [
   {
     command: 'end-bandwidth <gateway>',
@@ -129,7 +129,7 @@ const faults: readonly Fault[] = [
   },
 ]
 
-/** `rookery-cluster mixnet-fault`: what goes wrong in a real mixnet, in a local one that runs. */
+/** `rookery-cluster mixnet-fault`: simulates a fault of a real mixnet in a running local one. */
 export const mixnetFaultCommand: CommandModule = {
   command: 'mixnet-fault',
   describe: 'Simulate faults in a running local mixnet',
@@ -173,7 +173,7 @@ function faultCommand({ command, describe, tell }: Fault): CommandModule<object,
   }
 }
 
-/** What somebody typed: a number, or a switch. */
+/** Converts `on` and `off` to booleans, and returns any other argument unchanged. */
 function plainValue(value: unknown): unknown {
   if (value === 'on' || value === 'off') return value === 'on'
   return value

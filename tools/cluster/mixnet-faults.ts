@@ -1,13 +1,15 @@
-/** Asks a running mixnet to do what goes wrong in a real one. */
+/** Asks a running local mixnet to simulate a fault. */
 import { ClusterError, exitCodes, usageError } from './cluster-error.js'
 import { isRecord } from './control-protocol.js'
 
 export type Facts = Readonly<Record<string, unknown>>
 
 /**
- * @param api any address of the mixnet's nym-api or counters
- * @param wishes the name of the fault, and its arguments
- * @returns what has happened @throws ClusterError
+ * Posts a fault to the mixnet.
+ * @param api any URL of the mixnet's nym-api or counters
+ * @param request the name of the fault, and its arguments
+ * @returns the mixnet's description of what happened
+ * @throws ClusterError
  */
 export async function provokeMixnetFault(api: string, wishes: Facts): Promise<Facts> {
   const url = URL.canParse(api) ? new URL('/faults', api) : undefined

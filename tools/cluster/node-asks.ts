@@ -1,13 +1,14 @@
-/** Asks a node of the cluster, as its operator, for what only a node with fault injection does. */
+/** Requests to a cluster node's operator socket. Most of them need a node that runs with `--fault-injection`. */
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { ClusterError } from './cluster-error.js'
 import { isRecord } from './control-protocol.js'
 
 /**
- * Makes it refuse and close connections with these nodes, and with no others.
- * @param directory of the node @param nodeKeys hex
- * @throws OperatorError when it says no, ClusterError when it does not run
+ * Makes a node close and refuse connections with exactly these peers.
+ * @param directory the node's data directory
+ * @param nodeKeys the peers' node keys, in hex
+ * @throws OperatorError if the node refuses, ClusterError if it is not running
  */
 export async function block(directory: string, nodeKeys: readonly string[]): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
@@ -16,8 +17,8 @@ export async function block(directory: string, nodeKeys: readonly string[]): Pro
 }
 
 /**
- * Has a member name the nodes of its mixnet.
- * @returns false while it cannot be asked yet, or cannot reach one of them
+ * Adds the mixnet's nym-nodes at a member.
+ * @returns false if the member does not answer yet, or cannot reach one of the nym-nodes
  */
 export async function nameNymNodes(
   directory: string,
@@ -32,20 +33,23 @@ export async function nameNymNodes(
   }
 }
 
-/** Sets its clock wrong. @throws as `block` */
+/**
+ * Offsets a node's clock by `aheadMs`.
+ * @throws OperatorError if the node refuses, ClusterError if it is not running
+ */
 export async function setClock(directory: string, aheadMs: number): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
   const answer = await askOperatorJson(operatorSocket, 'clock', { aheadMs })
   if (answer === undefined) throw notRunning(directory)
 }
 
-/** What a node did, or has done so far. */
+/** The final or intermediate counts of a load test at one node. */
 export interface Loaded {
   readonly submitted: number
   readonly certified: number
-  /** Refused, or another's. */
+  /** The registrations that were refused, or whose name went to another owner. */
   readonly refused: number
-  /** From submission to answer, ms; undefined until all are answered. */
+  /** The median time from submission to answer. Undefined until all registrations are answered. */
   readonly p50Ms: number | undefined
   readonly p99Ms: number | undefined
 }
@@ -59,9 +63,9 @@ export const nothingLoaded: Loaded = {
 }
 
 /**
- * Has it register synthetic names at a steady rate, and waits until they are decided.
- * @param count of all of them
- * @throws OperatorError when it says no or stops, ClusterError when it does not run
+ * Makes a node register synthetic names at a steady rate, and waits until they are decided.
+ * @param count the total number of names
+ * @throws OperatorError if the node refuses or stops, ClusterError if it is not running
  */
 export async function loadNode(
   directory: string,
@@ -70,10 +74,10 @@ export async function loadNode(
   signal: AbortSignal,
 ): Promise<Loaded> {
   const { operatorSocket } = dataPaths(directory)
-  // The node rounds rate times seconds down, which must not lose one to a float.
+  // The node rounds rate times seconds down, so a tiny margin keeps a floating-point error from losing one name.
   const given = { rate: (count + 1e-6) / seconds, seconds }
   const answer = await askOperatorJson(operatorSocket, 'load', given, (facts) => {
-    // Leaving ends the load.
+    // Throwing here closes the connection, which ends the load.
     signal.throwIfAborted()
     progress(loadedOf(facts))
   })

@@ -19,7 +19,7 @@ interface NodeArguments extends Common {
 
 type NodeAsk = 'kill' | 'start' | 'stop'
 
-/** `rookery-cluster kill|start|stop NODE` */
+/** Creates one of the commands `rookery-cluster kill|start|stop NODE`. */
 function nodeCommand(ask: NodeAsk, describe: string): CommandModule<object, NodeArguments> {
   return {
     command: `${ask} <node>`,
@@ -56,7 +56,7 @@ interface PartitionArguments extends Common {
   readonly groups: readonly string[]
 }
 
-/** `rookery-cluster partition A,B|C,D` */
+/** `rookery-cluster partition A,B|C,D`: cuts the network between groups of nodes. */
 export const partitionCommand: CommandModule<object, PartitionArguments> = {
   command: 'partition <groups..>',
   describe: 'Cut the network between groups of nodes',
@@ -75,7 +75,7 @@ export const partitionCommand: CommandModule<object, PartitionArguments> = {
         demandOption: true,
         describe: "Groups of nodes, such as '1,2|3,4'",
       })
-      // Without it only the last group would count. Of repeated options it is the last that counts.
+      // Without this setting only the last group would count. For repeated options, `coerce` keeps the last value.
       .parserConfiguration({ 'duplicate-arguments-array': true })
       .coerce(['data', 'json'], last)
       .example("$0 partition '1|2,3,4'", 'Cut off node-1')
@@ -94,7 +94,7 @@ async function partition(args: ArgumentsCamelCase<PartitionArguments>): Promise<
   return exitCodes.done
 }
 
-/** `rookery-cluster heal` */
+/** `rookery-cluster heal`: ends a partition. */
 export const healCommand: CommandModule<object, Common> = {
   command: 'heal',
   describe: 'End the partition',

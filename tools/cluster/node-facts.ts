@@ -1,4 +1,4 @@
-/** What a node tells its operator, as far as a cluster's table and summaries need it. */
+/** Fetches a node's status, and interprets the fields that the cluster's table and summaries need. */
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { isRecord } from './control-protocol.js'
@@ -7,7 +7,7 @@ import { ago } from './table.js'
 
 type Facts = Readonly<Record<string, unknown>>
 
-/** One node in the cluster's answer to `status`. */
+/** One node in the cluster's response to `status`. */
 export interface NodeOverview {
   readonly name: string
   readonly role: 'member' | 'mirror'
@@ -17,14 +17,16 @@ export interface NodeOverview {
   readonly eventAtMs: number
   readonly data: string
   readonly log: string
-  /** What it says itself; undefined while it does not run, or when it does not answer. */
+  /** The status that the node itself reports. Undefined if it is not running or does not answer. */
   readonly status: Facts | undefined
 }
 
-/** A node that is stopped by a debugger, or drowns in work, keeps nobody waiting for longer, ms. */
+/**
+ * The timeout of a status request, so that an overloaded node, or one paused in a debugger, does not block the caller.
+ */
 const answerMsMax = 5_000
 
-/** @returns undefined when no node runs there, or it does not answer in time */
+/** Returns a node's status, or undefined if no node runs in the directory or it does not answer in time. */
 export async function askStatus(directory: string): Promise<Facts | undefined> {
   const { operatorSocket } = dataPaths(directory)
   let timer: NodeJS.Timeout | undefined
@@ -39,13 +41,13 @@ export async function askStatus(directory: string): Promise<Facts | undefined> {
   }
 }
 
-/** Whether it runs, serves, reaches enough members to decide, and has the names that they have. */
+/** Returns whether a node is running and serving, reaches a quorum, and has the same names as the other members. */
 export function isWell({ state, status }: Pick<NodeOverview, 'state' | 'status'>): boolean {
   const serves = state === 'running' && status?.state === 'serving'
   return serves && isSynced(status) !== false && reachesQuorum(status)
 }
 
-/** Whether it and the members that it is connected with are enough to decide anything. */
+/** Returns whether the node and the members that it is connected to form a quorum. */
 export function reachesQuorum({ role, quorum, peers }: Facts): boolean {
   if (typeof quorum !== 'number' || !Array.isArray(peers)) return true
   const members = peers.filter(
@@ -54,12 +56,18 @@ export function reachesQuorum({ role, quorum, peers }: Facts): boolean {
   return members.length + (role === 'mirror' ? 0 : 1) >= quorum
 }
 
-/** A federation of one has nobody to agree with, and says nothing about it. */
+/**
+ * Returns whether a node is synced, or undefined if it does not say. A single-node federation has no peer to compare
+ * with.
+ */
 export function isSynced(status: Facts | undefined): boolean | undefined {
   return typeof status?.synced === 'boolean' ? status.synced : undefined
 }
 
-/** @param others how many other nodes the cluster has */
+/**
+ * Converts a node's overview to a table row.
+ * @param others the number of other nodes in the cluster
+ */
 export function rowOf(node: NodeOverview, others: number, nowMs: number): Row {
   const { name, pid, state, status, event, eventAtMs } = node
   const count = (key: string): number | undefined => {

@@ -1,12 +1,13 @@
-/** How nodes are called on the command line, and which of them a partition keeps apart. */
+/** Resolves the node names of the command line, and the groups of a partition. */
 import { usageError } from './cluster-error.js'
 
-/** Groups of names: every node of the cluster in exactly one. */
+/** The groups of a partition, as node names. Every node of the cluster is in exactly one group. */
 export type Groups = readonly (readonly string[])[]
 
 /**
+ * Returns the full name of a node.
  * @param text `node-2`, `2` for short, or `mirror-1`
- * @throws ClusterError for a node that is not there
+ * @throws ClusterError if there is no such node
  */
 export function nodeNamed(text: string, names: readonly string[]): string {
   const wanted = text.trim()
@@ -16,9 +17,9 @@ export function nodeNamed(text: string, names: readonly string[]): string {
 }
 
 /**
- * Reads groups as people write them: `1,2|3,4` in one argument, or a group an argument. Nodes that are in
- * none make one more group.
- * @throws ClusterError when nothing would be cut, or a node is in two groups
+ * Parses groups from the command line: either `1,2|3,4` in one argument, or one group per argument. The nodes that are
+ * not named form one more group.
+ * @throws ClusterError if there would be only one group, or a node is in two groups
  */
 export function parseGroups(texts: readonly string[], names: readonly string[]): Groups {
   const groups = texts
@@ -37,12 +38,12 @@ export function parseGroups(texts: readonly string[], names: readonly string[]):
   return all
 }
 
-/** Whom a node may not talk to while the network is cut into these groups; nobody when it is whole. */
+/** Returns the nodes that a partition separates from this node. The list is empty if there is no partition. */
 export function cutOffFrom(name: string, groups: Groups | undefined): readonly string[] {
   return groups?.filter((group) => !group.includes(name)).flat() ?? []
 }
 
-/** `node-1 | node-2, node-3` */
+/** Formats groups like `node-1 | node-2, node-3`. */
 export function showGroups(groups: Groups): string {
   return groups.map((group) => group.join(', ')).join(' | ')
 }

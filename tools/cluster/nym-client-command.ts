@@ -31,7 +31,7 @@ const options = {
 
 type NymClientArguments = InferredOptionTypes<typeof options>
 
-/** `rookery-cluster nym-client`: prints its address and serves until it is told to stop. */
+/** `rookery-cluster nym-client`: prints its mixnet address, and serves the websocket until it gets a stop signal. */
 export const nymClientCommand: CommandModule<object, NymClientArguments> = {
   command: 'nym-client',
   describe: 'Run a replacement for the native nym-client',

@@ -1,16 +1,16 @@
-/** Lines at the end of a terminal that are drawn again in place, with words that scroll by above them. */
+/** A region at the bottom of a terminal that is redrawn in place, while other output scrolls by above it. */
 import { cut } from './table.js'
 
 export interface Redrawn {
-  /** Replaces what is drawn. */
+  /** Replaces the lines of the region. */
   draw(lines: readonly string[]): void
-  /** Says something above it that stays. */
+  /** Prints a permanent line above the region. */
   say(text: string): void
-  /** Leaves it as it is; what comes next begins below. */
+  /** Leaves the region on the screen as it is. Further output begins below it. */
   leave(): void
 }
 
-/** What is used of a terminal. */
+/** The part of a terminal stream that is needed here. */
 export interface Screen {
   readonly columns?: number
   readonly rows?: number
@@ -19,11 +19,11 @@ export interface Screen {
 
 export function redrawn(screen: Screen): Redrawn {
   let drawn: readonly string[] = []
-  // Up to the first of our lines, and all below it away.
+  // Moves the cursor up to the region's first line, and erases everything below it.
   const clear = (): string => (drawn.length === 0 ? '' : `\u001b[${drawn.length}A\u001b[J`)
   const draw = (before: string, lines: readonly string[]): void => {
     const width = screen.columns ?? 80
-    // What has scrolled out of the window cannot be reached any more.
+    // The region is limited to the window's height, because the cursor cannot reach lines that have scrolled out.
     const fitting = lines.slice(0, Math.max(1, (screen.rows ?? 24) - 1))
     const text = fitting.map((line) => `${cut(line, width)}\n`).join('')
     screen.write(`${clear()}${before}${text}`)

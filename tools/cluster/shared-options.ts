@@ -1,4 +1,4 @@
-/** Options that several commands have, and what they are worth. */
+/** Options that several commands share, and their validation. */
 import { resolve } from 'node:path'
 import { expandedPath } from '../../client/platform/files/folders.js'
 import { admissionBitsMax } from '../../proto/limits.js'
@@ -27,7 +27,7 @@ export const likePublicOption = {
   },
 } as const
 
-/** Of a federation that is to be made. */
+/** The options for creating a new federation. */
 export const foundingOptions = {
   'admission-bits': {
     type: 'number',
@@ -55,7 +55,10 @@ export function pathsOf({ data }: { readonly data: string }): ClusterPaths {
   return clusterPaths(resolve(expandedPath(data)))
 }
 
-/** @throws ClusterError for a number that is none, or out of bounds */
+/**
+ * Checks a numeric option, if it is given.
+ * @throws ClusterError if it is not a valid number or is out of range
+ */
 export function expectNumber(
   value: number | undefined,
   flag: string,
@@ -79,7 +82,7 @@ export function foundingWishes(args: {
   const { admissionBits, quarantineDays, passphraseFile } = args
   expectNumber(admissionBits, '--admission-bits', { min: 0, max: admissionBitsMax })
   expectNumber(quarantineDays, '--quarantine-days', { min: 0, max: 3_652 })
-  // Read again when it is needed; what is wrong with it is told before anything is made.
+  // The file is read again when it is needed. Reading it here reports any problem before anything is created.
   passphraseIn(passphraseFile)
   return { admissionBits, quarantineDays, passphraseFile }
 }

@@ -13,7 +13,7 @@ import { overviewLines } from './up-display.js'
 const options = { ...dataOption, ...jsonOption } as const
 type Arguments = InferredOptionTypes<typeof options>
 
-/** `rookery-cluster status`: the nodes and how they are. */
+/** `rookery-cluster status`: shows the nodes and their health. */
 export const statusCommand: CommandModule<object, Arguments> = {
   command: 'status',
   describe: 'Show the status of the nodes',
@@ -40,7 +40,7 @@ async function status(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
   return overview.nodes.every(isWell) ? exitCodes.done : exitCodes.notWell
 }
 
-/** `rookery-cluster down`: ends a cluster in order, wherever it was started. */
+/** `rookery-cluster down`: stops a cluster cleanly, from whichever terminal it was started. */
 export const downCommand: CommandModule<object, Arguments> = {
   command: 'down',
   describe: 'Stop a running cluster; keeps its data',
@@ -59,7 +59,7 @@ async function down(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
 
 const freeMsMax = 15_000
 
-/** What comes next may be another `up`, which needs the directory. */
+/** Waits until the directory's lock is released, because the next command may be an `up` that needs it. */
 async function untilFree({ lock }: ClusterPaths): Promise<void> {
   const deadline = performance.now() + freeMsMax
   while (performance.now() < deadline) {

@@ -1,6 +1,7 @@
 /**
- * Resolves at the first SIGINT, SIGTERM or SIGHUP. A second one ends the process at once, as without us, but for SIGHUP:
- * a terminal that is closed says so twice, by its shell and by the system.
+ * Returns a promise that resolves at the first SIGINT, SIGTERM or SIGHUP. A second SIGINT or SIGTERM has its default
+ * effect and ends the process at once. A second SIGHUP does not, because closing a terminal sends it twice: from the
+ * shell and from the system.
  */
 export function stopSignal(): { readonly signal: Promise<void>; cancel(): void } {
   const signals = ['SIGINT', 'SIGTERM'] as const

@@ -1,11 +1,11 @@
-/** One node of a cluster, as a child process that is started, stopped and killed in turn. */
+/** One node of a cluster, run as a child process that can be started, stopped and killed repeatedly. */
 import { type ChildProgram, startProgram } from './child-program.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
 
 export type RunState = 'stopped' | 'starting' | 'running' | 'stopping' | 'killed' | 'failed'
 
 export interface NodeVariant {
-  /** It writes down all that it hears, or cheats at votes. */
+  /** `watched-node` records everything that it receives, and `dishonest-node` cheats in polls. */
   readonly program: 'watched-node' | 'dishonest-node'
   readonly args: readonly string[]
 }
@@ -13,22 +13,22 @@ export interface NodeVariant {
 export interface SupervisedNodeOptions {
   readonly name: string
   readonly role: 'member' | 'mirror'
-  /** A program that does more than `rookery-node`, and what it is told first. */
+  /** A modified node program to run instead of `rookery-node`, with the arguments that come before the usual ones. */
   readonly variant?: NodeVariant | undefined
-  /** Of `rookery-node`; asked for at each start. */
+  /** Returns the arguments of `rookery-node`. It is called at each start. */
   readonly args: () => readonly string[]
   readonly logFile: string
   readonly readyMsMax: number
-  /** Something happened to it, in a few words. */
+  /** Called with a short description of each event of the node. */
   readonly onEvent: (text: string) => void
 }
 
-/** What a node says when it is ready. */
+/** The fields of a node's ready line. */
 export interface ReadyNode {
   readonly invite: string
   readonly address: string
   readonly nodeKey: string
-  /** Address of its dashboard, if it has one. */
+  /** The URL of the node's dashboard, if it has one. */
   readonly dashboard?: string
 }
 
@@ -56,12 +56,12 @@ export class SupervisedNode {
     return this.#state
   }
 
-  /** Of the running process. */
+  /** The process id, while the node has a process. */
   get pid(): number | undefined {
     return this.#child?.pid
   }
 
-  /** As it was when it last became ready; undefined before the first time. */
+  /** The node's latest ready line. Undefined until it has been ready once. */
   get ready(): ReadyNode | undefined {
     return this.#ready
   }
@@ -70,13 +70,16 @@ export class SupervisedNode {
     return this.#lastEvent
   }
 
-  /** Resolves when it is ready. @throws ClusterError when it runs already, or does not start */
+  /**
+   * Starts the node and resolves when it is ready.
+   * @throws ClusterError if it is already running, or fails to start
+   */
   async start(signal?: AbortSignal): Promise<ReadyNode> {
     if (this.#state === 'running' || this.#state === 'starting' || this.#state === 'stopping') {
       throw this.#refusal(`is already ${this.#state}`)
     }
     const abort = new AbortController()
-    // It may be on its way out, having been killed: what becomes of it says nothing about the new one.
+    // A killed process may still be exiting. It is detached here, so that its exit does not affect the new one's state.
     const before = this.#child?.ended
     this.#child = undefined
     const starting = this.#run(
@@ -137,7 +140,10 @@ export class SupervisedNode {
     else this.#become('failed', `ended by itself (${how})`)
   }
 
-  /** In order: what it took is answered. @throws ClusterError when it does not run */
+  /**
+   * Stops the node cleanly: it first answers the requests that it has accepted.
+   * @throws ClusterError if it is not running
+   */
   async stop(): Promise<void> {
     if (this.#state === 'starting') return this.#endStart()
     const child = this.#expectRunning()
@@ -145,7 +151,10 @@ export class SupervisedNode {
     await child.stop()
   }
 
-  /** SIGKILL, as a crash would. @throws ClusterError when it does not run */
+  /**
+   * Kills the node with SIGKILL, to simulate a crash.
+   * @throws ClusterError if it is not running
+   */
   async kill(): Promise<void> {
     if (this.#state === 'starting') return this.#endStart()
     const child = this.#child
@@ -180,7 +189,7 @@ export class SupervisedNode {
   }
 }
 
-/** The last thing that a program said before it ended, which is why. */
+/** Returns the last line of a program's output, which gives the reason why it ended. */
 function lastWords(reason: string): string {
   return reason.trimEnd().split('\n').at(-1) ?? reason
 }

@@ -1,4 +1,4 @@
-/** The table of a cluster's nodes: text in, lines out. */
+/** Formats the table of a cluster's nodes as lines of text. */
 
 export interface Row {
   readonly name: string
@@ -6,7 +6,7 @@ export interface Row {
   readonly state: string
   readonly role: string
   readonly epoch: number | undefined
-  /** Connected nodes, and how many others there are. */
+  /** The number of connected peers and the number of other nodes, such as `2/3`. */
   readonly peers: string | undefined
   readonly synced: string | undefined
   readonly names: number | undefined
@@ -36,8 +36,9 @@ const columns: readonly {
 const gap = '  '
 
 /**
- * @param width longer lines are cut, so that each takes one line of the terminal
- * @returns a line of titles and one for each row
+ * Formats the table.
+ * @param width longer lines are truncated, so that each takes one line of the terminal
+ * @returns a header line, and one line for each row
  */
 export function tableLines(rows: readonly Row[], width = Number.POSITIVE_INFINITY): string[] {
   const cells = rows.map((row) => columns.map(({ of }) => `${of(row) ?? '-'}`))
@@ -53,12 +54,12 @@ export function tableLines(rows: readonly Row[], width = Number.POSITIVE_INFINIT
   })
 }
 
-/** To that many characters at most. */
+/** Shortens a line to at most `width` characters, ending it with an ellipsis. */
 export function cut(line: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, Math.max(0, width - 1))}…`
 }
 
-/** `4 s ago`, `12 min ago`, `3 h ago` */
+/** Formats an age like `4 s ago`, `12 min ago` or `3 h ago`. */
 export function ago(ms: number): string {
   if (ms < 1_500) return 'just now'
   if (ms < 120_000) return `${Math.round(ms / 1_000)} s ago`

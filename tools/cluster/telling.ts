@@ -1,4 +1,4 @@
-/** Runs a command, tells what went wrong in one line, and makes the exit code the answer. */
+/** Runs a command, prints any failure as one line, and sets the process's exit code. */
 import process from 'node:process'
 import { UsageError } from '../../node/cli/options.js'
 import { GenesisFileError } from '../../node/membership/genesis-file.js'
@@ -10,7 +10,7 @@ export async function told(run: () => Promise<ExitCode>): Promise<void> {
   try {
     process.exitCode = await run()
   } catch (error) {
-    // A mistake of ours should show where it comes from.
+    // Programming errors are rethrown, so that their stack trace is shown.
     if (!(error instanceof Error) || error instanceof TypeError || error instanceof RangeError) {
       throw error
     }
@@ -19,7 +19,7 @@ export async function told(run: () => Promise<ExitCode>): Promise<void> {
   }
 }
 
-/** Of the node, whose work some commands do. */
+/** The usage errors of the node's code, which some commands call. */
 const usageErrors = [UsageError, SocketPathError, MembershipError, GenesisFileError]
 
 function exitCodeOf(error: Error): ExitCode {
@@ -28,12 +28,12 @@ function exitCodeOf(error: Error): ExitCode {
   return isUsage ? exitCodes.usage : exitCodes.failed
 }
 
-/** A line for people, on stderr. */
+/** Prints a line for people to stderr. */
 export function talk(line: string): void {
   process.stderr.write(`${line}\n`)
 }
 
-/** A line of data, on stdout. */
+/** Prints a line of data to stdout. */
 export function data(line: string): void {
   process.stdout.write(`${line}\n`)
 }

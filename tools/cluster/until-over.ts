@@ -1,6 +1,9 @@
 import type { Cluster } from './cluster.js'
 
-/** @returns why the cluster cannot go on, or undefined when it was told to end */
+/**
+ * Waits until the cluster should shut down.
+ * @returns the reason if it cannot continue, or undefined after `down` or an interrupt
+ */
 export function untilOver(
   { over }: Pick<Cluster, 'over'>,
   interrupted: AbortSignal,

@@ -63,12 +63,12 @@ const options = {
   },
 } as const
 
-/** Of ten packets with their three links, one would come through. */
+/** The highest loss per link. At this loss, only about one packet in ten survives the three links of a route. */
 const lossMax = 0.5
 
 type UpArguments = InferredOptionTypes<typeof options>
 
-/** `rookery-cluster up`: a mixnet and a federation until Ctrl-C. */
+/** `rookery-cluster up`: runs a mixnet and a federation until Ctrl-C. */
 export const upCommand: CommandModule<object, UpArguments> = {
   command: 'up',
   describe: 'Run a local mixnet and a federation',
@@ -121,7 +121,7 @@ async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
     try {
       display.show(cluster)
       const { over } = cluster
-      // A mixnet that ends, or `down`, while nodes start need not wait for them.
+      // If the mixnet ends or `down` arrives while the nodes start, the shutdown does not wait for them.
       const isUp = await Promise.race([cluster.startAll().then(() => true), over.then(() => false)])
       if (isUp) tellReady(cluster, await cluster.serveWeb(display.say), args.json, display)
       const reason = await untilOver(cluster, interrupted)
@@ -143,7 +143,10 @@ function displayFor(json: boolean): UpDisplay {
   return process.stdout.isTTY ? tableDisplay(process.stdout) : lineDisplay(data)
 }
 
-/** @throws ClusterError when not a single node has started */
+/**
+ * Prints the invite and the cluster's addresses.
+ * @throws ClusterError if no node has started
+ */
 function tellReady(
   cluster: Cluster,
   web: string | undefined,
@@ -177,7 +180,7 @@ function tellReady(
   )
 }
 
-/** Starts this command again, without a terminal, and waits for its ready line. */
+/** Runs this command again in the background, without a terminal, and waits for its ready line. */
 async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
   const { paths } = checked(args)
   mkdirSync(dirname(paths.log('cluster')), { recursive: true, mode: 0o700 })
@@ -190,7 +193,7 @@ async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> 
   })
   give(child)
   closeSync(log)
-  // It has a process group of its own, which Ctrl-C does not reach.
+  // The child has its own process group, which Ctrl-C does not reach, so the interrupt is forwarded to it.
   const interrupted = interruption()
   const stop = () => child.kill('SIGTERM')
   interrupted.addEventListener('abort', stop, { once: true })
@@ -241,7 +244,7 @@ function codeOf(code: number | null): ExitCode {
   return Object.values(exitCodes).find((one) => one === code) ?? exitCodes.failed
 }
 
-/** The same options, as they would be typed. */
+/** Converts the parsed options back to command-line arguments. */
 function argumentsOf(args: ArgumentsCamelCase<UpArguments>): string[] {
   const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
     ['data', args.data],

@@ -1,4 +1,4 @@
-/** What `up` shows while a cluster runs: a table that is redrawn, or a line for each event. */
+/** The output of `up` while a cluster runs: either a table that is redrawn, or one line for each event. */
 
 import type { Cluster, ClusterOverview } from './cluster.js'
 import { shownPath } from './cluster-plan.js'
@@ -8,9 +8,9 @@ import { redrawn, type Screen } from './redrawn.js'
 import { tableLines } from './table.js'
 
 export interface UpDisplay {
-  /** Something happened to a node, the mixnet or the network. */
+  /** Reports an event of a node, the mixnet or the network. */
   onEvent(source: string, text: string): void
-  /** From here on there is something to look at. */
+  /** Starts showing the status of this cluster. */
   show(cluster: Cluster): void
   say(text: string): void
   close(): void
@@ -18,7 +18,7 @@ export interface UpDisplay {
 
 const redrawMs = 1_000
 
-/** In a terminal. */
+/** Returns the display for a terminal: a table that is redrawn every second and at each event. */
 export function tableDisplay(screen: Screen): UpDisplay {
   const lines = redrawn(screen)
   let shown: Cluster | undefined
@@ -46,7 +46,7 @@ export function tableDisplay(screen: Screen): UpDisplay {
   }
 }
 
-/** Elsewhere: a line for each event, and for each node that becomes well or no longer is. */
+/** Returns the display for pipes and files: a line for each event, and for each change of a node's health. */
 export function lineDisplay(write: (line: string) => void): UpDisplay {
   const startedMs = performance.now()
   const say = (source: string, text: string): void => {
@@ -81,7 +81,7 @@ export function lineDisplay(write: (line: string) => void): UpDisplay {
   }
 }
 
-/** Undefined: it does not run, which is told of otherwise. */
+/** Describes a node's health. Returns undefined if it is not running, because its events already report that. */
 function healthOf({ role, state, status }: NodeOverview): string | undefined {
   if (state !== 'running') return undefined
   if (status === undefined) return 'does not answer status requests'
@@ -92,7 +92,7 @@ function healthOf({ role, state, status }: NodeOverview): string | undefined {
   return `${status.state}${synced}${alone}${voting}`
 }
 
-/** The cluster in a few lines, then its nodes, then what they warn of. */
+/** Formats the overview: a few lines about the cluster, then the table of nodes, then their warnings. */
 export function overviewLines(overview: ClusterOverview, width?: number): string[] {
   const { nodes, partition, mixnet, web, dashboard, data, pid } = overview
   const nowMs = Date.now()
@@ -114,5 +114,7 @@ function warningsOf({ name, status }: NodeOverview): string[] {
   return warnings.filter((one) => !isOurDoing(one)).map((warning) => `! ${name}: ${warning}`)
 }
 
-/** Every node of a cluster may be injured: that is what it is for. */
+/**
+ * Recognises the warning about fault injection. It is hidden, because a cluster enables that on every node on purpose.
+ */
 const isOurDoing = (warning: unknown) => String(warning).startsWith('Fault injection is on')

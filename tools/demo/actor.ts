@@ -1,4 +1,4 @@
-/** Somebody in the story: a person who comes and goes, and what she can be waited for. */
+/** A user in a demo, who goes online and offline, with helpers that wait for the user's messages and groups. */
 
 import type { Conversation, Message, MessengerEvent } from '../../client/messaging/events.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
@@ -6,7 +6,7 @@ import type { Timings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/message-store.js'
 import { openConversing, openPerson, type Person, type PersonOptions } from '../people/person.js'
 
-/** Some times shorter than a user's, since a reader of the story waits. */
+/** Timings several times shorter than a real user's, because a person is watching the demo. */
 const timings: Partial<Timings> = {
   receiptDelayMs: 200,
   spreadMs: 1_000,
@@ -14,12 +14,12 @@ const timings: Partial<Timings> = {
   checkFromMs: 10_000,
   turnMs: 1_000,
 }
-/** A machine may be slow; what takes longer than this will not come. */
+/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
 const patienceMs = 240_000
 
 export class Actor {
   readonly person: Person
-  /** Warnings of her messenger, which a story without mishaps has not. */
+  /** The warnings of this user's messenger. A demo without failures has none. */
   readonly warnings: string[] = []
   readonly #options: PersonOptions
   #messenger: Messenger | undefined
@@ -43,7 +43,7 @@ export class Actor {
     return this.#messenger
   }
 
-  /** Resolves when she has what waited for her, and strangers can write to her. */
+  /** Goes online. Resolves when the waiting messages have been fetched, and strangers can write to this user. */
   async comeOnline(): Promise<void> {
     this.#messenger = await openConversing(this.person, {
       timings,
@@ -57,7 +57,7 @@ export class Actor {
     await this.messenger.fetch()
   }
 
-  /** Her program ends; the home stays on its disk. */
+  /** Closes the messenger, as if the program ended. The user's data directory stays on disk. */
   async goOffline(): Promise<void> {
     await this.#messenger?.close()
     this.#messenger = undefined
@@ -73,7 +73,10 @@ export class Actor {
     for (const look of this.#waiting) look()
   }
 
-  /** @returns the first thing that `find` gives @throws Error when it does not come */
+  /**
+   * Calls `find` after each event until it returns a value, and returns that value.
+   * @throws Error on timeout
+   */
   async until<T>(what: string, find: () => T | undefined | Promise<T | undefined>): Promise<T> {
     const { signal } = this.#options
     const deadline = performance.now() + patienceMs
@@ -82,7 +85,8 @@ export class Actor {
       const news = new Promise<void>((resolve) => {
         look = resolve
       })
-      // Something may happen while `find` looks; a second is for what no event tells.
+      // The listener is added first, because an event may occur while `find` runs. The timer covers changes that emit
+      // no event.
       this.#waiting.add(look)
       const timer = setTimeout(look, 1_000)
       try {
@@ -99,7 +103,7 @@ export class Actor {
     }
   }
 
-  /** Waits until an own text is so far. */
+  /** Waits until a message that this user sent is in one of `states`. */
   async untilState(message: Message, states: readonly DeliveryState[]): Promise<DeliveryState> {
     return this.until(`'${message.text}' is ${states.join(' or ')}`, async () => {
       const all = await this.messenger.history(message.conversation, { limit: 200 })
@@ -108,7 +112,7 @@ export class Actor {
     })
   }
 
-  /** Waits for a text of somebody, and takes the conversation up if a stranger began it. */
+  /** Waits for a message with this text, and accepts the conversation if a stranger started it. */
   async untilText(conversation: string, text: string): Promise<Message> {
     const message = await this.until(`'${text}' comes`, async () => {
       const all = await this.messenger.history(conversation, { limit: 200 })
@@ -126,7 +130,7 @@ export class Actor {
     return group
   }
 
-  /** How often each text is in a conversation. */
+  /** Counts how often each text occurs in a conversation. */
   async countTexts(conversation: string): Promise<ReadonlyMap<string, number>> {
     const counts = new Map<string, number>()
     for (const { kind, text } of await this.messenger.history(conversation, { limit: 200 })) {

@@ -1,4 +1,7 @@
-/** A community closes its door, invites friends, bears a flood of strangers, and lets somebody into a group. */
+/**
+ * The community demo: a federation switches to names by invitation, invites friends, withstands a flood of messages
+ * from strangers, and admits a user to a group by its link.
+ */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { openRookery, type Rookery } from '../../client/library/index.js'
@@ -13,18 +16,18 @@ import { until, untilNodes } from './waiting.js'
 export const storyMembers = 4
 
 export interface Told {
-  /** Letters of strangers that the home node had when a friend wrote. */
+  /** The number of envelopes from strangers that the home node had accepted when a friend sent a message. */
   readonly strangersLetters: number
-  /** How long a friend's text took meanwhile, until the node had it. */
+  /** The time until the node had stored the friend's message during the flood. */
   readonly friendMs: number
 }
 
 const strangers = 2
-/** Nobody waits longer for the node to refuse them. */
+/** The longest wait for the node to start refusing the strangers. */
 const floodMs = 20_000
 
 interface Community extends StoryOptions {
-  /** Closed in the end. */
+  /** The open clients, which are closed at the end. */
   readonly open: Rookery[]
 }
 
@@ -54,14 +57,14 @@ function inviteOf({ cluster }: StoryOptions): string {
   return cluster.invite
 }
 
-/** Somebody with a program that stays open, as the chat page does. */
+/** Opens a client that stays online, as the chat page does. */
 async function enter(community: Community, invite: string): Promise<Rookery> {
   const { cluster, meanDelayMs, interrupted, open } = community
   const rookery = await openRookery({
     memory: true,
     invite,
     mixnet: { kind: 'local', apiUrl: cluster.apiUrls, averageHopDelayMs: meanDelayMs },
-    // A reader of the story waits for what otherwise waits so that times tell less.
+    // Receipts are normally delayed to hide timing, which would keep the demo's viewer waiting.
     receiptDelayMs: 1_000,
     signal: interrupted,
   })
@@ -69,7 +72,7 @@ async function enter(community: Community, invite: string): Promise<Rookery> {
   return rookery
 }
 
-/** Somebody who types commands. */
+/** Creates a user of the command line. */
 function newcomer(community: Community, name: string, invite: string): Promise<Newcomer> {
   const { cluster, directory, interrupted } = community
   const folder = join(directory, name)
@@ -112,7 +115,7 @@ function reasonIn({ answer }: Typed): string {
   throw new Error(`Refused for another reason: ${JSON.stringify(answer)}`)
 }
 
-/** @returns their links */
+/** Creates two invitations and returns their links. */
 async function printInvitations(community: Community): Promise<readonly string[]> {
   const { cluster, narrator, interrupted } = community
   const { invitations } = await operate(
@@ -130,7 +133,7 @@ interface Invited {
   readonly link: string
 }
 
-/** He gets one home node, so that strangers need not flood three. */
+/** Registers ben with an invitation. He gets only one home node, so that the strangers need not flood three. */
 async function letIn(community: Community, { ann, eve, link }: Invited): Promise<Rookery> {
   const { narrator } = community
   const ben = await enter(community, link)

@@ -1,4 +1,7 @@
-/** `npm run demo:community`: a community gives names by invitation, and its people are not lost among strangers. */
+/**
+ * `npm run demo:community`: a federation gives out names by invitation, and a flood from strangers does not block its
+ * users.
+ */
 import { storyMembers, tellStory } from './community-story.js'
 import { runStory } from './run-story.js'
 

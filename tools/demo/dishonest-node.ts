@@ -1,6 +1,6 @@
 /**
- * rookery-node of an operator who cheats at votes: `dishonest-node NAME CHOICE ARGUMENTS…` gives this name no ballot, and takes no votes
- * for this choice. Everything else it does as others do.
+ * A `rookery-node` that cheats in polls. `dishonest-node NAME CHOICE ARGUMENTS…` refuses to issue a ballot to NAME, and
+ * refuses all votes for CHOICE. Otherwise it behaves like any node.
  */
 import type { Frame } from '../../client/mixnet/carrier.js'
 import { processTerminal } from '../../node/cli/process-terminal.js'
@@ -30,7 +30,7 @@ function cheating(options: NodeOptions): NodeOptions {
             const refusal = { code: 'no-ballot', sentence: 'There is no ballot for you.' } as const
             const body = { kind: 'refusal', ...refusal, retry: false, retryAfterMs: 0 } as const
             const answer = encodeResponse({ requestId: request.id, body })
-            // Whoever has gone misses nothing.
+            // A failed reply is ignored: the client has gone, and misses only a refusal.
             void carrier.reply(frame.senderTag, answer).catch(() => {})
           },
         },

@@ -1,25 +1,28 @@
-/** Strangers who write to somebody without end: they need no name for that. What they send means nothing. */
+/** Simulates strangers who send random envelopes to one user without pause. They need no registered name for that. */
 import { createHash, randomBytes } from 'node:crypto'
 import { type Client, contextOf } from '../../client/core/connect.js'
 import { ClientError } from '../../client/core/errors.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 
 export interface Flood {
-  /** Letters that the node has taken so far. */
+  /** The number of envelopes that the node has accepted so far. */
   readonly taken: number
-  /** Resolves as soon as it refuses one. It lets 25 a second in for good, which a busy machine may not reach. */
+  /**
+   * Resolves when the node first refuses an envelope. It accepts a sustained 25 per second, which a busy machine may
+   * not reach.
+   */
   readonly refused: Promise<void>
-  /** Until then they go on. */
+  /** Ends the flood, which continues until this is called. */
   stop(): Promise<void>
 }
 
 export interface Flooded {
   readonly name: string
-  /** Mixnet address of a home node. */
+  /** The mixnet address of one of the user's home nodes. */
   readonly address: string
 }
 
-/** Of each stranger. */
+/** The number of requests that each stranger keeps in flight. */
 const atOnce = 8
 const letterBytes = 1_400
 const answerMsMax = 20_000
@@ -47,7 +50,7 @@ export function flood(strangers: readonly Client[], { name, address }: Flooded):
       } catch (error) {
         if (!(error instanceof ClientError)) throw error
         if (error.code === 'refused') onRefused()
-        // What they send may get lost in the crowd.
+        // Timeouts are ignored, because requests can get lost in the flood.
         else if (error.code !== 'aborted' && error.code !== 'timeout') throw error
       }
     }

@@ -1,4 +1,4 @@
-/** `npm run demo`: users of four nodes write to each other, whatever happens to users and nodes. */
+/** `npm run demo`: users of four nodes exchange messages while users go offline and a node fails. */
 import { runStory } from './run-story.js'
 import { storyMembers, tellStory } from './story.js'
 

@@ -1,4 +1,7 @@
-/** Two newcomers reach each other by four commands, also when a home node of both dies between them. */
+/**
+ * The newcomers demo: two new users reach each other with four commands, even after a home node that they share is
+ * killed.
+ */
 import { join } from 'node:path'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 import { homesOf, type Newcomer, openNewcomer, textsOf } from '../people/newcomer.js'
@@ -7,7 +10,7 @@ import type { StoryOptions } from './run-story.js'
 export const storyMembers = 4
 
 export interface Told {
-  /** How long the commands took, start of the process included. */
+  /** The durations of the commands before the node is killed, including the start of their processes. */
   readonly before: Times
   readonly after: Times
   readonly homes: Readonly<Record<string, number>>
@@ -20,7 +23,7 @@ interface Times {
 
 interface Person {
   readonly newcomer: Newcomer
-  /** Node keys, hex. */
+  /** The node keys of the user's home nodes, in hex. */
   readonly homes: readonly string[]
 }
 
@@ -76,7 +79,7 @@ function commonHome(options: StoryOptions, one: Person, other: Person): Supervis
   return nodeOf(options, key)
 }
 
-/** One text, from `send` to `inbox`. */
+/** Sends one message with `send`, and checks that the recipient's `inbox` shows it. */
 async function talk(
   { narrator }: StoryOptions,
   from: Newcomer,

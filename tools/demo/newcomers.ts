@@ -1,4 +1,7 @@
-/** `npm run demo:newcomers`: two people who have only the manual, and a home node that dies between them. */
+/**
+ * `npm run demo:newcomers`: two users follow only the manual, and a home node that they share is killed between their
+ * messages.
+ */
 import { storyMembers, tellStory } from './newcomers-story.js'
 import { runStory } from './run-story.js'
 

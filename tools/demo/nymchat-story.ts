@@ -1,6 +1,6 @@
 /**
- * Users of nymCHAT at two of our nodes: they register, look each other up, write both ways, and one is away for a
- * while. Every act holds what it promises, or throws.
+ * The nymCHAT demo: two nymCHAT users at two Rookery nodes register, look each other up and write both ways, and one is
+ * offline for a while. Every step checks its result, and throws if it is wrong.
  */
 import { fingerprintOf } from '../../client/core/fingerprint.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -9,20 +9,23 @@ import { openNodeClient } from '../start/node-client.js'
 import { NymchatUser } from './nymchat-user.js'
 import type { StoryOptions } from './run-story.js'
 
-/** What happened, in figures. */
+/** The figures that `--json` prints. */
 export interface Told {
   readonly nodes: number
   readonly registerMs: number
   readonly loginMs: number
   readonly lookupMs: number
-  /** From one user to the other, through two nodes. */
+  /** The time of a message from one user to the other, through two nodes. */
   readonly messageMs: number
-  /** From the login of who was away until everything had come. */
+  /** The time from the returning user's login until all waiting messages had arrived. */
   readonly waitedMs: number
   readonly messages: { readonly alice: readonly string[]; readonly bob: readonly string[] }
-  /** What a client of ours has verified by the certificate of a name of nymCHAT's. */
+  /** Whether a Rookery client has verified the certificate of a name that was registered through nymCHAT. */
   readonly certified: boolean
-  /** Messages that a server gave again, since it cannot know that they had arrived: shown once. */
+  /**
+   * The number of messages that a server delivered again, because it cannot know that they had arrived. Each is shown
+   * only once.
+   */
   readonly repeated: number
 }
 
@@ -34,7 +37,10 @@ interface Cast {
   readonly bob: NymchatUser
 }
 
-/** @throws NymchatError, ClientError, or Error when something is not as it should be */
+/**
+ * Runs the demo.
+ * @throws NymchatError, ClientError, or Error if a step has a wrong result
+ */
 export async function tellStory(options: StoryOptions): Promise<Told> {
   const { cluster, narrator } = options
   await cluster.startAll()
@@ -90,7 +96,7 @@ async function register({ narrator }: StoryOptions, { alice, bob }: Cast) {
   return { registerMs: registered.ms, loginMs }
 }
 
-/** A client of ours at the third node verifies what the first one has registered. */
+/** Lets a Rookery client verify, at the third node, the name that was registered at the first. */
 async function seenByAll(options: StoryOptions, { alice }: Cast): Promise<boolean> {
   const { cluster, narrator, meanDelayMs, interrupted: signal } = options
   const { mixnet, apiUrls } = cluster
@@ -147,14 +153,20 @@ async function awayAndBack({ narrator }: StoryOptions, { alice, bob }: Cast): Pr
   return ms
 }
 
-/** What each has read, once: a message that comes again shows up as a problem and not as a text. */
+/**
+ * Returns the messages that a user has read, and checks that none occurs twice. A repeated delivery must show up as a
+ * problem and not as a message.
+ */
 function textsOf(user: NymchatUser): string[] {
   const texts = user.messages.map(({ sender, text }) => `${sender}: ${text}`)
   if (new Set(texts).size !== texts.length) throw new Error(`${user.name} has read something twice`)
   return texts
 }
 
-/** @throws Error when anything else was wrong with what came */
+/**
+ * Counts the repeated deliveries.
+ * @throws Error if a user had any other problem with an incoming message
+ */
 function repeatsOf(users: readonly NymchatUser[]): number {
   const problems = users.flatMap((user) => user.problems)
   const other = problems.find(({ code }) => code !== 'repeated')

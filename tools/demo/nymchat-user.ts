@@ -1,6 +1,7 @@
 /**
- * A user of nymCHAT as its first clients were: a program that speaks text frames to a nym-client of its own
- * (`rookery-cluster nym-client`), which knows the mixnet. Both start anew after a pause, with another address.
+ * A nymCHAT user who works like nymCHAT's original clients: a program that exchanges text frames with its own
+ * nym-client (`rookery-cluster nym-client`), which connects to the mixnet. After being offline, both restart with a new
+ * address.
  */
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -21,18 +22,18 @@ import { type ChildProgram, startProgram } from '../cluster/child-program.js'
 
 export interface NymchatUserOptions {
   readonly name: string
-  /** Mixnet address of the node that is its server. */
+  /** The mixnet address of the node that acts as this user's server. */
   readonly server: string
   readonly apiUrl: string
-  /** Key of the gateway. */
+  /** The identity key of the gateway. */
   readonly gateway: string | undefined
-  /** For the log of its nym-client. */
+  /** The directory for the log of the nym-client. */
   readonly directory: string
   readonly signal: AbortSignal
 }
 
 const random = (length: number) => new Uint8Array(randomBytes(length))
-/** A machine may be slow; what takes longer than this will not come. */
+/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
 const patienceMs = 120_000
 
 export class NymchatUser {
@@ -59,7 +60,10 @@ export class NymchatUser {
     return this.#running.client
   }
 
-  /** @returns its mixnet address */
+  /**
+   * Starts the nym-client and the nymCHAT client.
+   * @returns the user's new mixnet address
+   */
   async come(): Promise<string> {
     const { apiUrl, gateway, directory, signal } = this.#options
     const nymClient = await startProgram({
@@ -82,13 +86,13 @@ export class NymchatUser {
       const tag = typeof senderTag === 'string' && { senderTag: senderTag as SenderTag }
       client.hear({ bytes: Buffer.from(message), ...tag })
     })
-    // The form of its first request is the form of what it gets.
+    // nym-client answers in the format of the first request, so this one selects text frames.
     socket.send(JSON.stringify({ type: 'selfAddress' }))
     this.#running = { client, socket, nymClient }
     return String(address)
   }
 
-  /** Without a word to anybody, as nymCHAT's client ends. */
+  /** Goes offline without notifying the server, as nymCHAT's client does. */
   async go(): Promise<void> {
     const running = this.#running
     if (running === undefined) return
@@ -135,7 +139,10 @@ export class NymchatUser {
     })
   }
 
-  /** @throws Error when so many messages do not come */
+  /**
+   * Waits until `count` messages have arrived in total.
+   * @throws Error on timeout
+   */
   async untilMessages(count: number): Promise<void> {
     if (this.messages.length >= count) return
     let listener = () => {}

@@ -1,4 +1,7 @@
-/** `npm run demo:nymchat`: nymCHAT's users come along, over a nym-client each and a local mixnet. */
+/**
+ * `npm run demo:nymchat`: nymCHAT clients use Rookery nodes as their servers, each through its own nym-client and a
+ * local mixnet.
+ */
 import { storyMembers, tellStory } from './nymchat-story.js'
 import { runStory } from './run-story.js'
 

@@ -1,4 +1,4 @@
-/** An operator types a command of `rookery-node` about a node that runs. */
+/** Runs `rookery-node` commands against a running node, as its operator would. */
 import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
@@ -7,9 +7,10 @@ import { promisify } from 'node:util'
 const program = fileURLToPath(new URL('../../node/main.js', import.meta.url))
 
 /**
- * @param directory of the node's data
- * @returns the command's JSON object
- * @throws Error with what was said, when it fails
+ * Runs one command with `--json`.
+ * @param directory the node's data directory
+ * @returns the JSON object that the command prints
+ * @throws Error with the command's output, if it fails
  */
 export async function operate(
   directory: string,

@@ -1,4 +1,6 @@
-/** What the programs of stories have in common: options, a cluster in a temporary place, the last line, the exit code. */
+/**
+ * The code that all demos share: options, a cluster in a temporary directory, the final JSON line, and the exit code.
+ */
 import { join } from 'node:path'
 import process from 'node:process'
 import yargs from 'yargs'
@@ -10,16 +12,20 @@ import { type Narrator, narrator } from '../start/narrator.js'
 import { openPlace } from '../start/place.js'
 
 export interface StoryProgram {
-  /** `npm run demo --` */
+  /** The command shown in the help, such as `npm run demo --`. */
   readonly scriptName: string
   readonly about: string
   readonly title: string
   readonly members: number
-  /** How many people take part unless `--people` says another number; absent: it is always the same. */
+  /** The default of `--people`. Absent if the demo has a fixed number of users. */
   readonly people?: number
-  /** One member cheats at votes: `ClusterOptions`. */
+  /** Makes one member cheat in polls. See `ClusterOptions.cheating`. */
   readonly cheating?: readonly string[]
-  /** @returns the figures of the last line @throws Error when something is not as it should be */
+  /**
+   * Runs the demo's steps.
+   * @returns the figures for the final JSON line
+   * @throws Error if a step has a wrong result
+   */
   readonly tell: (options: StoryOptions) => Promise<object>
 }
 
@@ -29,11 +35,11 @@ export interface StoryOptions {
   readonly meanDelayMs: number
   readonly interrupted: AbortSignal
   readonly people: number
-  /** For what the story itself keeps; it goes with the run. */
+  /** A directory for the demo's own files. It is deleted when the run ends. */
   readonly directory: string
 }
 
-/** Runs the program that was started, to its end. */
+/** Runs a demo to its end, and exits the process. */
 export async function runStory(program: StoryProgram): Promise<never> {
   const { json, meanDelayMs, people } = await optionsOf(program)
   const interrupted = interruption()
@@ -52,7 +58,7 @@ export async function runStory(program: StoryProgram): Promise<never> {
       meanDelayMs,
       cheating: program.cheating,
       signal: interrupted,
-      // What the story does to nodes, it tells itself.
+      // Cluster events are not printed, because the demo itself narrates what it does to the nodes.
       onEvent: () => {},
     })
     try {

@@ -1,6 +1,6 @@
 /**
- * What messages can do, end to end: one who is offline, a home node that dies, a group of three, a second device.
- * Every act holds what it promises, or throws.
+ * The messaging demo, end to end: an offline recipient, a home node that is killed, a group of three, and a second
+ * device. Every step checks its result, and throws if it is wrong.
  */
 import { join } from 'node:path'
 import { hexToBytes } from '../../proto/basics/bytes.js'
@@ -16,19 +16,19 @@ export interface Told {
   readonly relayedMs: number
   readonly groupMs: number
   readonly deviceMs: number
-  /** Of all conversations in the end. */
+  /** The number of messages in all conversations at the end, each checked to occur only once. */
   readonly textsOnce: number
   readonly warnings: readonly string[]
 }
 
 export const storyMembers = 4
 
-/** Where mailboxes are, by number of the node, best first. Bob has two; Carol's only one is his first. */
+/** Each user's home nodes by node number, in order of preference. Bob has two, and his first is Carol's only one. */
 const homesOf = { ann: [1], bob: [3, 4], carol: [3] } as const
 type Role = keyof typeof homesOf
 
 interface Cast extends Readonly<Record<Role, Actor>> {
-  /** Joins in the last act. */
+  /** Bob's second device, which joins in the last step. */
   phone?: Actor
 }
 
@@ -223,7 +223,11 @@ async function secondDevice(options: StoryOptions, cast: Cast): Promise<number> 
   return deviceMs
 }
 
-/** @returns how many texts there are @throws Error for one that is there twice */
+/**
+ * Checks that no message occurs twice in a conversation.
+ * @returns the number of messages
+ * @throws Error for a duplicate
+ */
 async function expectOnce(actors: readonly Actor[]): Promise<number> {
   let texts = 0
   for (const actor of actors) {

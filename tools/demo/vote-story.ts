@@ -1,4 +1,7 @@
-/** People vote at four members, one of which cheats. Everybody counts, and a service lets each of them in once. */
+/**
+ * The voting demo: users vote at four members, one of which cheats. Anyone can count the result, and a service admits
+ * each user once.
+ */
 import {
   ClientError,
   type CountedPoll,
@@ -13,23 +16,23 @@ import type { StoryOptions } from './run-story.js'
 
 export const storyMembers = 4
 const choices = ['At the lake', 'In the wood', 'In town'] as const
-/** Gets no ballot from the member that cheats. */
+/** The user to whom the cheating member refuses a ballot. */
 const unwanted = 'ned'
-/** It takes no votes for the first choice. */
+/** The arguments of dishonest-node.ts: refuse a ballot to that user, and refuse votes for the first choice. */
 export const cheating = [unwanted, '0']
 
 export interface Told {
   readonly voters: number
-  /** By choice. */
+  /** The number of votes for each choice. */
   readonly votes: readonly number[]
   readonly resultBytes: number
 }
 
 const dayMs = 86_400_000
 const leapMs = 2 * dayMs
-/** A machine may be slow; what takes longer than this will not come. */
+/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
 const patienceMs = 240_000
-/** More would only wait for each other. */
+/** The number of users who vote at once. More would only wait for each other. */
 const atOnce = 5
 
 export async function tellStory(options: StoryOptions): Promise<Told> {
@@ -44,7 +47,7 @@ export async function tellStory(options: StoryOptions): Promise<Told> {
   return { voters: people, ...told }
 }
 
-/** Runs something with the program of one person, which keeps nothing. */
+/** Runs `work` with an in-memory client, registered as `name` if that is given, and closes the client afterwards. */
 async function as<Value>(
   { cluster, meanDelayMs, interrupted }: StoryOptions,
   name: string | undefined,
@@ -69,7 +72,7 @@ async function as<Value>(
 async function ask(options: StoryOptions): Promise<string> {
   const question = 'Where do we meet?'
   return as(options, 'olga', async ({ polls }) => {
-    // Until tomorrow, so that midnight ends no vote of ours.
+    // The poll runs until tomorrow, so that it does not end if midnight passes during the demo.
     const wishes = { ageDays: 0, lastDayMs: Date.now() + dayMs }
     const { link } = await polls.create(question, choices, wishes)
     options.narrator.tell('olga', `asks everybody: "${question}"`)
@@ -77,7 +80,10 @@ async function ask(options: StoryOptions): Promise<string> {
   })
 }
 
-/** @returns how many have chosen what */
+/**
+ * Lets all users vote.
+ * @returns the number of votes cast for each choice
+ */
 async function voteAll(options: StoryOptions, link: string, people: number): Promise<number[]> {
   const { narrator } = options
   const chosen = choices.map(() => 0)
@@ -109,7 +115,7 @@ async function vote(
   { polls }: Rookery,
   { link, name, choice }: Vote,
 ): Promise<void> {
-  // Nobody stays for the hours in which a vote would otherwise leave.
+  // Casts the vote at once. Normally it is sent at some time in the following hours, which the demo cannot wait for.
   const { own } = await polls.vote(link, choice, { isNow: true })
   if (own.state !== 'cast') throw new Error(`${name} could not vote: ${JSON.stringify(own)}`)
   if (name !== unwanted) return
@@ -118,8 +124,9 @@ async function vote(
 }
 
 /**
- * To the time after the poll, here as well: clients believe no node that is days ahead of them. Mixes have clocks of their own. They must
- * not take new keys when nodes, as nym-api, tell of later epochs: clients would go on with the old ones.
+ * Moves the clocks of the nodes past the end of the poll, and this process's clock too, because clients distrust a node
+ * that is days ahead of them. The mixes keep their own clocks. They must not rotate their keys when the nodes, as
+ * nym-api, report later epochs, because the clients would keep using the old keys.
  */
 async function leap({ cluster, narrator }: StoryOptions): Promise<void> {
   await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
@@ -151,7 +158,7 @@ async function count(
   return { votes: again.votes, resultBytes: file.length }
 }
 
-/** Members that a busy machine keeps from answering are asked again. */
+/** Counts the poll, and retries while a busy machine keeps too many members from answering. */
 async function countPatiently(polls: Rookery['polls'], link: string): Promise<CountedPoll> {
   const endMs = performance.now() + patienceMs
   for (;;) {
@@ -167,7 +174,7 @@ async function countPatiently(polls: Rookery['polls'], link: string): Promise<Co
 async function openDoor(options: StoryOptions): Promise<void> {
   const { narrator } = options
   const seen = new Set<string>()
-  /** What a service does. It is offline. */
+  /** Plays the service, which verifies a pass offline and admits each pass id only once. */
   const letIn = async (service: string, pass: string): Promise<boolean> => {
     const id = await verifyPass(service, pass)
     return seen.size < seen.add(id).size

@@ -1,4 +1,7 @@
-/** `npm run demo:vote`: a community votes in secret, though one of its members cheats, and a service knows its people by nothing. */
+/**
+ * `npm run demo:vote`: a community votes in secret although one member node cheats, and a service admits users without
+ * learning who they are.
+ */
 import { runStory } from './run-story.js'
 import { cheating, storyMembers, tellStory } from './vote-story.js'
 

@@ -1,14 +1,17 @@
-/** Waiting for what no event tells. */
+/** Polling helpers for conditions that no event announces. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { StoryOptions } from './run-story.js'
 
-/** A machine may be slow; what takes longer than this will not come. */
+/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
 const patienceMs = 120_000
 const lookMs = 100
 
 type Facts = Readonly<Record<string, unknown>>
 
-/** Until all nodes say so. @throws Error when they do not */
+/**
+ * Waits until the status of every node satisfies `condition`.
+ * @throws Error on timeout
+ */
 export function untilNodes(
   { cluster }: Pick<StoryOptions, 'cluster'>,
   what: string,
@@ -20,7 +23,10 @@ export function untilNodes(
   })
 }
 
-/** @throws Error when it does not come */
+/**
+ * Polls `condition` until it returns true.
+ * @throws Error on timeout, with `what` in its message
+ */
 export async function until(what: string, isSo: () => Promise<boolean>): Promise<void> {
   const endMs = performance.now() + patienceMs
   while (!(await isSo())) {

@@ -1,4 +1,7 @@
-/** `npm run fuzz`: seeded rubbish at the nymCHAT door. Exit code 1 when it had an effect. */
+/**
+ * `npm run fuzz`: sends seeded random frames to a node's nymCHAT server. The exit code is 1 if they affected other
+ * users.
+ */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { describeFuzz, fuzzNymchat } from './nymchat.js'

@@ -1,4 +1,4 @@
-/** Mailboxes in memory: what the nymCHAT server needs of them, without their disk. */
+/** In-memory mailboxes that implement what the nymCHAT server needs, without a disk. */
 
 import type { NymchatLetter, NymchatMailbox, WaitingMessage } from '../../node/nymchat/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -11,15 +11,16 @@ interface Box {
 }
 
 export interface MemoryMailbox extends NymchatMailbox {
-  /** What was taken for homes elsewhere. */
+  /** The messages that were accepted for relaying to other home nodes. */
   readonly relayed: readonly NymchatLetter[]
-  /** Envelopes that wait for a name. */
+  /** Returns the envelopes that are waiting for a name. */
   waitingFor(name: string): readonly Uint8Array[]
 }
 
 /**
- * @param isHome whether a name has its home here
- * @param messagesMax that may wait for a name
+ * Creates empty mailboxes.
+ * @param isHome returns whether this node is a home node of the name
+ * @param messagesMax the most messages that may wait for one name
  */
 export function memoryMailbox(
   isHome: (name: string) => boolean,

@@ -1,4 +1,6 @@
-/** A client at the door of a nymCHAT server, without a mixnet: it says what the real one says. */
+/**
+ * A test client that calls a nymCHAT server directly, without a mixnet, and sends the same frames as the real client.
+ */
 import { randomBytes } from 'node:crypto'
 import { nodeP256Signer } from '../../node/keys/signatures.js'
 import {
@@ -26,7 +28,7 @@ export function newNymchatSigner(): Signer {
     try {
       return nodeP256Signer(randomBytes(32))
     } catch {
-      // One in 2^32 numbers of 32 bytes is no P-256 key.
+      // Tries again: about one in 2^32 random 32-byte strings is not a valid P-256 key.
     }
   }
 }
@@ -35,7 +37,7 @@ export class NymchatClient {
   readonly #world: NymchatWorld
   readonly name: string
   readonly signer: Signer
-  /** Another one: the same user after a restart. */
+  /** The sender tag. Changing it simulates the same user after a restart. */
   tag: string
 
   constructor(
@@ -49,12 +51,18 @@ export class NymchatClient {
     this.tag = tag
   }
 
-  /** @returns everything that was said, to whomever */
+  /**
+   * Passes a frame to the server.
+   * @returns all frames that the server sent as a result, to any tag
+   */
   hand(frame: string): Promise<Said[]> {
     return this.#world.hand(frame, this.tag)
   }
 
-  /** @returns the answer's content, without the messages that follow it */
+  /**
+   * Sends a request.
+   * @returns the content of the answer, without any messages that follow it
+   */
   async ask(frame: string): Promise<string> {
     const [first] = repliesTo(await this.hand(frame), this.tag)
     if (first === undefined) throw new Error('no answer')
@@ -70,7 +78,10 @@ export class NymchatClient {
     return this.ask(clientFrames.registrationResponse(this.name, signature))
   }
 
-  /** @returns the answers: the outcome, then what waited */
+  /**
+   * Logs in.
+   * @returns the contents of the replies: the outcome, and then the messages that were waiting
+   */
   async login(): Promise<string[]> {
     const content = await this.ask(clientFrames.login(this.name))
     if (!content.startsWith('{')) return [content]
@@ -89,7 +100,7 @@ export class NymchatClient {
   }
 }
 
-/** What was said to one tag, parsed. */
+/** Parses the frames that the server sent to one tag. */
 export function repliesTo(said: readonly Said[], tag: string): ReceivedReply[] {
   return said.filter(({ senderTag }) => senderTag === tag).map(({ text }) => parseReply(text))
 }

@@ -1,6 +1,6 @@
 /**
- * Frames that no client of nymCHAT would write, and some that one would, from a seed. docs/protocol/nymchat.md, "A node
- * as server".
+ * Generates frames from a seed: mostly ones that no nymCHAT client would send, and some valid ones. See
+ * docs/protocol/nymchat.md, "A node as server".
  */
 import { clientFrames } from '../../proto/nymchat/frames.js'
 import { contentText } from '../../proto/nymchat/message.js'
@@ -15,15 +15,15 @@ export interface FuzzFrame {
   readonly bytes: Uint8Array
 }
 
-/** Somebody who sends rubbish, and now and then what its key is good for. */
+/** A sender of fuzzed frames, who occasionally also sends a request that is correctly signed with its key. */
 export interface FuzzSender {
   readonly tag: string
   readonly signer: Signer
-  /** That it was given last, until it has answered. */
+  /** The last challenge that this sender received, until it has answered it. */
   challenge: { readonly context: string; readonly nonce: string } | undefined
 }
 
-/** A name of one of them. */
+/** A registered name that belongs to one of the fuzzing senders. */
 export interface FuzzOwner {
   readonly name: string
   readonly signer: Signer
@@ -31,13 +31,13 @@ export interface FuzzOwner {
 
 export interface FuzzSources {
   readonly chance: Chance
-  /** Keys of whoever sends rubbish. */
+  /** The keys of the fuzzing senders. */
   readonly signers: readonly Signer[]
-  /** At least one. Their names are registered. */
+  /** The senders that have registered names. There must be at least one. */
   readonly owners: readonly FuzzOwner[]
-  /** Names that are in use, and some that are not. */
+  /** Names to put into frames: some registered, some not. */
   readonly names: readonly string[]
-  /** Frames of others, as a thief may have seen them. */
+  /** Returns frames of other users, as an eavesdropper could have captured them. */
   readonly overheard: () => readonly string[]
 }
 
@@ -45,7 +45,10 @@ const actions = [
   ...['register', 'registrationResponse', 'login', 'loginResponse', 'query', 'send'],
   ...['update', 'createGroup', 'sendGroup', 'inviteGroup', 'incomingMessage', '__proto__', ''],
 ]
-/** Names that come into use by and by, so that some frames find them so and others do not. */
+/**
+ * The number of names that become registered during the run, so that some frames find them taken and others find them
+ * free.
+ */
 const freshNames = 200
 const repeatsMax = 20
 
@@ -53,9 +56,9 @@ export class FuzzFrames {
   readonly #sources: FuzzSources
   readonly #names: readonly string[]
   readonly #values: FuzzValues
-  /** Signed frames, some of which are sent again. */
+  /** Recent correctly signed frames, some of which are replayed. */
   readonly #signed: string[] = []
-  /** Each kind as often as it weighs. */
+  /** The frame generators. Each is repeated according to its weight, so that a uniform pick is weighted. */
   readonly #kinds: readonly (readonly [string, (from: FuzzSender) => string | Uint8Array])[]
 
   constructor(sources: FuzzSources) {
@@ -91,7 +94,7 @@ export class FuzzFrames {
     return chance.happens(0.2) ? `fresh-${chance.below(freshNames)}` : chance.pick(this.#names)
   }
 
-  /** What a client would write, of somebody who may even have the name. */
+  /** Returns a well-formed client request, signed with a key that may or may not own the name. */
   #plausible(sender: FuzzSender): string {
     const { chance, signers } = this.#sources
     const signer = chance.happens(0.5) ? sender.signer : chance.pick(signers)
@@ -114,7 +117,10 @@ export class FuzzFrames {
     }
   }
 
-  /** What comes behind the check of a signature: a `send` that the owner of its sender's name has signed. */
+  /**
+   * Returns a `send` with random content that the sender's owner has signed, to reach the code behind the signature
+   * check.
+   */
   #signedByOwner(): string {
     const { chance, owners } = this.#sources
     const value = () => this.#values.value()
@@ -127,7 +133,9 @@ export class FuzzFrames {
     return frame
   }
 
-  /** Whoever was challenged answers, mostly rightly; others ask for a challenge. */
+  /**
+   * Returns an answer to the sender's challenge, usually a correct one. Without a challenge, it usually requests one.
+   */
   #answered({ signer, challenge }: FuzzSender): string {
     const { chance, signers, owners } = this.#sources
     if (challenge === undefined && chance.happens(0.8)) {
@@ -152,7 +160,7 @@ export class FuzzFrames {
     return `{${members.join(', ')}}`
   }
 
-  /** Bytes of a frame changed, cut and put together again. */
+  /** Returns a frame with some bytes changed, and sometimes truncated or concatenated. */
   #damaged(sender: FuzzSender): Uint8Array {
     const { chance, overheard } = this.#sources
     const whole = [this.#plausible(sender), this.#wrongTypes(), ...overheard(), ...this.#signed]

@@ -1,4 +1,4 @@
-/** JSON that no client of nymCHAT would write, from a seed. */
+/** Generates, from a seed, JSON values that no nymCHAT client would send. */
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { Chance } from '../simulator/chance.js'
@@ -12,7 +12,10 @@ export class FuzzValues {
   readonly #signers: readonly Signer[]
   readonly #names: readonly string[]
 
-  /** @param signers whose keys are in some of them @param names that are in some of them */
+  /**
+   * @param signers the signers whose public keys appear in some values
+   * @param names the names that appear in some values
+   */
   constructor(chance: Chance, signers: readonly Signer[], names: readonly string[]) {
     this.#chance = chance
     this.#signers = signers
@@ -57,12 +60,12 @@ export class FuzzValues {
     }
   }
 
-  /** Up to three of them. */
+  /** Returns up to three generated items, separated by commas. */
   #many(one: () => string): string {
     return Array.from({ length: this.#chance.below(4) }, one).join(',')
   }
 
-  /** What may stand in a message. */
+  /** Returns a valid or invalid `content` field of a message. */
   #content(): string {
     const chance = this.#chance
     if (chance.happens(0.3))

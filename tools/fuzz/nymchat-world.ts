@@ -1,4 +1,7 @@
-/** The nymCHAT server of a node on a real store and driver (a federation of one), its carrier a list of what was said. */
+/**
+ * A node's nymCHAT server on a real store and driver, in a single-node federation. Instead of using a transport, it
+ * collects the frames that it sends in a list.
+ */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -38,9 +41,12 @@ export interface NymchatWorld {
   readonly replyKey: Signer
   readonly newest: (name: string) => StoredCertificate | undefined
   readonly faults: readonly unknown[]
-  /** Hands in a frame. @returns what was said by the time that it was answered, in order, to whomever */
+  /**
+   * Passes a frame to the server.
+   * @returns the frames that the server sent until it had handled this one, in order, to any tag
+   */
   hand(frame: string | Uint8Array, senderTag: string): Promise<Said[]>
-  /** What was said since it was last asked. */
+  /** Returns and clears the frames that the server has sent since they were last returned. */
   said(): Said[]
   close(): Promise<void>
 }
@@ -50,11 +56,11 @@ export interface WorldOptions {
   readonly clock?: () => number
   readonly settings?: Partial<NymchatSettings>
   readonly messagesMax?: number
-  /** Whether the carrier takes a reply. */
+  /** Decides whether the simulated transport accepts a reply to this tag. */
   readonly takes?: (senderTag: string) => boolean
-  /** Names that were registered in another way, before the driver's are looked at. */
+  /** Supplies certificates of names that were registered in another way. They take precedence over the store's. */
   readonly newest?: (name: string) => StoredCertificate | undefined
-  /** Wraps the mailboxes, to make them fail. */
+  /** Wraps the mailboxes, so that a test can make them fail. */
   readonly mailbox?: (real: MemoryMailbox) => NymchatMailbox
   readonly driver?: (real: Driver) => NymchatParts['driver']
   readonly timers?: Pick<Timers, 'now' | 'after'>

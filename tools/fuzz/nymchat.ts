@@ -1,6 +1,6 @@
 /**
- * Throws seeded rubbish at the nymCHAT door of a node, while two users go on with what they do: they register, log
- * in, look each other up and write to each other, and must notice nothing but what strangers rightly write to them.
+ * Sends seeded random frames to a node's nymCHAT server while two users register, log in, look each other up and
+ * exchange messages. The users must notice nothing, except for messages that strangers have validly sent to them.
  */
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -26,21 +26,25 @@ export interface FuzzOptions {
 
 export interface FuzzSummary {
   readonly frames: number
-  /** How often the two users did all that they do, and all was right. */
+  /** The number of times that the two users ran all their operations successfully. */
   readonly checks: number
-  /** Messages that the frames had pushed to whomever. */
+  /** The number of messages that the fuzzed frames caused to be pushed, to any recipient. */
   readonly delivered: number
-  /** By kind of frame: what it was answered, and how often; '' for nothing. */
+  /** For each kind of frame, how often each answer occurred. The key '' stands for no answer. */
   readonly outcomes: ReadonlyMap<string, ReadonlyMap<string, number>>
 }
 
-/** Between two looks at whether all is well. */
+/** The number of frames between two checks that the users are unaffected. */
 const framesBetweenChecks = 100
 const overheardMax = 20
 
-/** @throws Error that says after how many frames what went wrong */
+/**
+ * Runs the fuzzer.
+ * @throws Error that says what went wrong, and at which frame
+ */
 export async function fuzzNymchat(options: FuzzOptions): Promise<FuzzSummary> {
-  // Whoever is heard again has got what was pushed to it: mailboxes stay small.
+  // With `confirmMs: 0`, any later frame from a client confirms the messages pushed to it, which keeps the mailboxes
+  // small.
   const world = await openNymchatWorld({ settings: { confirmMs: 0 } })
   try {
     return await fuzz(world, options)
@@ -88,7 +92,7 @@ async function fuzz(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptio
   return { frames, checks, delivered, outcomes }
 }
 
-/** Twenty senders who share five keys; three of the keys have names. */
+/** Creates twenty senders who share five keys, and registers names for three of the keys. */
 async function openStrangers(world: NymchatWorld) {
   const signers = Array.from({ length: 5 }, newNymchatSigner)
   const senders = Array.from({ length: 4 }, () => signers)
@@ -112,7 +116,7 @@ interface Heard {
   readonly reply: ReceivedReply
 }
 
-/** What was said, each signed by the server. */
+/** Parses the frames that the server sent, and checks that it has signed each and reported no fault. */
 function heardOf(said: readonly Said[], what: string, world: NymchatWorld): Heard[] {
   if (world.faults.length > 0) throw new Error(`A fault: ${String(world.faults[0])}; ${what}`)
   return said.map(({ senderTag, text }) => {
@@ -144,7 +148,7 @@ function count(
   outcomes.set(kind, ofKind)
 }
 
-/** Two users who notice nothing, and now and then a third who comes. */
+/** Two ordinary users who must be unaffected by the fuzzing. At each check, one more user registers. */
 class Users {
   readonly #world: NymchatWorld
   readonly #overheard: string[]
@@ -165,8 +169,9 @@ class Users {
   }
 
   /**
-   * Strangers may write to each other and to the two, in names of their own, and nobody hears anything else.
-   * @throws Error
+   * Checks a pushed message. Strangers may write to each other and to the two users, but only under their own names,
+   * and no other tag may receive anything.
+   * @throws Error otherwise
    */
   expectRightful(
     { senderTag, reply }: Heard,
@@ -181,7 +186,10 @@ class Users {
     }
   }
 
-  /** @throws Error when anything is not as it would be without the rubbish */
+  /**
+   * Runs the users' operations once.
+   * @throws Error if any result differs from what it would be without the fuzzing
+   */
   async check(round: number): Promise<void> {
     const [alice, bob] = [this.#alice, this.#bob]
     const text = `round ${round}`
@@ -191,7 +199,8 @@ class Users {
     expectSame(heard.join(), [bob.tag, alice.tag].join(), `${text}: bob hears alice`)
     this.#overheard.push(frame)
     if (this.#overheard.length > overheardMax) this.#overheard.shift()
-    // Bob comes back under another tag; what he was given last may not have arrived.
+    // Bob returns under a new tag. The last message pushed to him may not have arrived, so the server must send it
+    // again.
     bob.tag = newNymchatTag()
     const waited = await bob.login()
     expectSame(waited[0], 'success', `${text}: bob logs in`)
@@ -207,7 +216,7 @@ function expectSame(got: string | undefined, expected: string, what: string): vo
   if (got !== expected) throw new Error(`${what}: ${expected} was expected, and came ${got}`)
 }
 
-/** @returns lines for people: each kind with its outcomes, most frequent first */
+/** Formats a summary for people: each kind of frame with its outcomes, most frequent first. */
 export function describeFuzz({ frames, checks, delivered, outcomes }: FuzzSummary): string[] {
   const lines = [
     `${frames} frames, ${delivered} messages delivered, ${checks} checks passed that other users noticed nothing`,

@@ -13,25 +13,25 @@ import { replySurbsMax } from '../../client/mixnet/settings.js'
 import { formMsMax, frameBytesMax, pendingRequestsMax, unreadBytesMax } from './limits.js'
 import type { Postbox } from './postbox.js'
 
-/** The program at the other end of the websocket. */
+/** The connection to the application at the other end of the websocket. */
 export interface Application {
-  /** Resolves when it has gone. */
+  /** Resolves when the application has disconnected. */
   readonly left: Promise<void>
   cutOff(): void
 }
 
-/** The native client's ErrorKind: MalformedRequest and Other. */
+/** The codes of the native client's ErrorKind: MalformedRequest and Other. */
 const malformed = 4
 const other = 255
 
-/** Serves one application until it leaves: its requests in order, and messages as they come. */
+/** Serves one application until it disconnects: handles its requests in order, and pushes messages as they arrive. */
 export function createApplication(
   websocket: WebSocket,
   carrier: Answerer,
   postbox: Postbox,
 ): Application {
-  // Messages go out in the form of the last request, as in the native client; what waited for the
-  // application is held until its first request tells the form, or for a moment.
+  // As in the native client, messages are pushed in the format (text or binary) of the last request. Queued messages
+  // are held back until the first request shows the format, or until `formatWaitMsMax` has passed.
   let speaksText: boolean | undefined
   let tail = Promise.resolve()
   let pending = 0
@@ -69,7 +69,7 @@ export function createApplication(
       if (websocket.isPaused && pending < pendingRequestsMax / 2) websocket.resume()
     })
   })
-  // An unreadable frame closes this connection and nothing else.
+  // An invalid frame closes this connection, and must not affect anything else.
   websocket.on('error', () => {})
   const left = new Promise<void>((resolve) => {
     websocket.once('close', () => {
@@ -82,7 +82,7 @@ export function createApplication(
   return { left, cutOff: () => websocket.terminate() }
 }
 
-/** Performs one request; whatever is wrong with it becomes an `error` for its sender. */
+/** Parses and performs one request. Any problem with it becomes an `error` response. */
 async function answer(
   frame: Buffer,
   isBinary: boolean,
@@ -125,7 +125,10 @@ async function perform(
   }
 }
 
-/** There are no lanes here: what was accepted has left the queue. Asked for only with a connection. */
+/**
+ * Returns the queue length, which is always 0: there are no lanes here, and an accepted message has already left the
+ * queue. Only a request with a connection id gets this response.
+ */
 function queueLength(connectionId: bigint | undefined): NymClientResponse | undefined {
   if (connectionId === undefined) return undefined
   return { kind: 'laneQueueLength', lane: connectionId, queueLength: 0n }

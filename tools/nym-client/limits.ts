@@ -1,27 +1,33 @@
-/** Limits of the nym-client drop-in. */
+/** The limits of the nym-client replacement. */
 
 /**
- * Largest frame taken or given, bytes: the default of Python's websockets library, which nymCHAT's
- * server uses and which closes its connection, for good, at anything larger (docs/protocol/nym.md, "The
- * websocket of nym-client").
+ * The largest frame that is accepted or sent. It is the default limit of Python's websockets library, which nymCHAT's
+ * server uses, and which closes its connection permanently on a larger frame (docs/protocol/nym.md, "The websocket of
+ * nym-client").
  */
 export const frameBytesMax = 1024 * 1024
 
-/** Largest frame that is read at all, so that it can be answered by an `error`; the native client's. */
+/**
+ * The largest frame that is read at all, so that it can be answered with an `error`. The native client has the same
+ * limit.
+ */
 export const incomingBytesMax = 16 * 1024 * 1024
 
-/** Largest message: what a binary frame holds beside its fields of at most 125 bytes. */
+/** The largest message: what fits into a binary frame beside its other fields, which take at most 125 bytes. */
 export const messageBytesMax = frameBytesMax - 125
 
-/** Messages kept for an application that is away or does not read, and their bytes together. */
+/**
+ * The most messages that are queued for an application that is disconnected or not reading. The next limit is their
+ * total size.
+ */
 export const keptMessagesMax = 10_000
 export const keptBytesMax = 64 * 1024 * 1024
 
-/** Bytes written to an application and not yet taken by its socket before we hold back. */
+/** The most bytes buffered in the application's socket. Beyond that, further messages stay in the queue. */
 export const unreadBytesMax = 4 * 1024 * 1024
 
-/** Requests of an application that wait for the mixnet before we stop reading from it. */
+/** The most requests that may wait for the mixnet. At this number, reading from the application pauses. */
 export const pendingRequestsMax = 64
 
-/** How long messages wait for the first request, which tells whether text or binary is spoken, ms. */
+/** How long queued messages wait for the application's first request, which selects text or binary frames. */
 export const formMsMax = 500

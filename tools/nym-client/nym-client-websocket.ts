@@ -10,38 +10,41 @@ import { incomingBytesMax, messageBytesMax } from './limits.js'
 import { type DroppedCounts, Postbox } from './postbox.js'
 
 export interface NymClientWebsocketOptions {
-  /** Base URL of the nym-api. */
+  /** The base URL of nym-api. */
   readonly apiUrl: string
-  /** Port to listen on; 0 takes any free one, 1977 is the native client's. */
+  /** The port to listen on, or 0 for any free one. The default is 1977, as in the native client. */
   readonly port?: number
-  /** Address to listen on; 127.0.0.1. */
+  /** The address to listen on. The default is 127.0.0.1. */
   readonly host?: string
-  /** Keeps the identity, so the address; without it each start makes a new one. */
+  /** The directory that stores the identity, and so the mixnet address. Without it, each start creates a new one. */
   readonly dataDirectory?: string
   readonly preferredGateway?: string
-  /** Nym's cover traffic and delays, as on the public network; off for a local one. */
+  /** Enables Nym's cover traffic and delays, as on the public network. Leave it off for a local mixnet. */
   readonly coverTraffic?: boolean
   readonly connectTimeoutMs?: number
   readonly onState?: (state: CarrierState) => void
 }
 
 export interface NymClientWebsocket {
-  /** ws://host:port */
+  /** The websocket's URL, `ws://host:port`. */
   readonly url: string
   readonly address: string
-  /** What was dropped because nobody took it or it was too large for a frame. */
+  /**
+   * The numbers of messages that were dropped because the application did not read them, or because they did not fit
+   * into a frame.
+   */
   readonly dropped: DroppedCounts
-  /** Safe to call twice. */
+  /** Closes the websocket server and the mixnet connection. It is safe to call twice. */
   close(): Promise<void>
 }
 
 const defaultPort = 1977
-/** A connection that does not become a websocket is cut off after this time, ms. */
+/** The time after which a connection that has not upgraded to a websocket is closed. */
 const handshakeMsMax = 10_000
 
 /**
- * Starts a drop-in for the native nym-client: its websocket, on top of the WASM client.
- * @throws CarrierError as `openNymWasmCarrier`; ListenError when the port cannot be had
+ * Starts a drop-in replacement for the native nym-client: the same websocket interface, on top of the WASM client.
+ * @throws CarrierError as `openNymWasmCarrier` does, or ListenError if the port cannot be used
  */
 export async function startNymClientWebsocket(
   options: NymClientWebsocketOptions,
@@ -86,7 +89,10 @@ function openCarrier(options: NymClientWebsocketOptions, postbox: Postbox): Prom
   )
 }
 
-/** As the native client does, the door lets in one application at a time and drops any other. */
+/**
+ * Creates the websocket server. Like the native client, it accepts one application at a time and drops other
+ * connections.
+ */
 function createDoor(carrier: Answerer, postbox: Postbox) {
   let application: Application | undefined
   const websockets = new WebSocketServer({

@@ -1,22 +1,22 @@
 import type { Frame } from '../../client/mixnet/carrier.js'
 import { keptBytesMax, keptMessagesMax } from './limits.js'
 
-/** Counts since the start, by reason. */
+/** The numbers of messages dropped since the start, by reason. */
 export interface DroppedCounts {
-  /** The application was away or did not read for too long; the oldest go first. */
+  /** Messages dropped, oldest first, because the application was disconnected or did not read for too long. */
   unread: number
-  /** Did not fit into a frame. */
+  /** Messages that did not fit into a frame. */
   oversized: number
 }
 
-/** Messages from the mixnet that wait for the application: bounded, the oldest dropped first. */
+/** A bounded queue of mixnet messages that wait for the application. When it is full, the oldest are dropped. */
 export class Postbox {
   readonly dropped: DroppedCounts = { unread: 0, oversized: 0 }
   #frames: Frame[] = []
   #bytes = 0
   #onPut: (() => void) | undefined
 
-  /** Who is told of new messages; undefined when nobody takes any. */
+  /** The callback for new messages, or undefined while no application is connected. */
   set reader(onPut: (() => void) | undefined) {
     this.#onPut = onPut
   }

@@ -1,4 +1,4 @@
-/** The files that a person sends and fetches, as the chat page does it: small pictures come by themselves. */
+/** File transfers for a simulated user, set up as in the chat page: small pictures are downloaded automatically. */
 import { contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { FileTransfers } from '../../client/messaging/files/file-transfers.js'
@@ -6,7 +6,10 @@ import { createAddressees } from '../../client/messaging/mail/addressees.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { ownDevice, type Person, timeoutMs } from './person.js'
 
-/** What an earlier program has not finished goes on. The caller closes it before the messenger. */
+/**
+ * Opens the user's file transfers, and resumes those that an earlier run left unfinished. The caller must close the
+ * result before the messenger.
+ */
 export async function openFiles(
   { name, home, client }: Person,
   messenger: Messenger,

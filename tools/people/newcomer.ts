@@ -1,4 +1,7 @@
-/** Somebody who has read the manual: she types commands of `rookery`, each a process of its own, in a home of hers. */
+/**
+ * A simulated user of the command line, who runs each `rookery` command as a separate process, with the user's own data
+ * directory.
+ */
 import { execFile } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,38 +12,41 @@ const currentProgram = fileURLToPath(new URL('../../client/cli/main.js', import.
 
 export interface NewcomerOptions {
   readonly name: string
-  /** Of her home and passphrase; made here. */
+  /** The folder for the user's data directory and passphrase file. It is created if necessary. */
   readonly folder: string
   readonly invite: string
   readonly apiUrl: string | readonly string[]
-  /** `local` unless given. */
+  /** The kind of mixnet. The default is `local`. */
   readonly mixnetKind?: 'nym' | 'local'
-  /** The key of her gateway. */
+  /** The identity key of the user's gateway. */
   readonly gateway?: string
-  /** The file of `rookery`, if she runs another version. */
+  /** The entry file of `rookery`, to run another version. */
   readonly program?: string
   readonly signal?: AbortSignal
 }
 
-/** What a command has answered. */
+/** The result of one command. */
 export interface Typed {
   readonly exitCode: number
-  /** From the start of the process to its end. */
+  /** The time from the start of the process to its exit. */
   readonly ms: number
-  /** Its JSON object. */
+  /** The JSON object that the command printed. */
   readonly answer: Readonly<Record<string, unknown>>
   readonly stderr: string
 }
 
 export interface Newcomer {
   readonly name: string
-  /** Runs one command, whatever its exit code. */
+  /** Runs one command, and resolves whatever its exit code is. */
   type(...words: readonly string[]): Promise<Typed>
-  /** @throws Error for every other exit code, with what was said */
+  /**
+   * Runs one command that must end with `exitCode`.
+   * @throws Error with the command's output, for any other exit code
+   */
   expect(exitCode: number, ...words: readonly string[]): Promise<Typed>
 }
 
-/** Makes her home: `rookery init`. */
+/** Creates the user's data directory with `rookery init`. */
 export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> {
   const {
     name,
@@ -98,7 +104,7 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
   return newcomer
 }
 
-/** The texts that `inbox` has shown. */
+/** Returns the message texts in the output of `inbox`. */
 export function textsOf({ answer }: Typed): string[] {
   const { conversations } = answer as {
     readonly conversations: readonly { readonly messages: readonly { readonly text: string }[] }[]
@@ -106,7 +112,7 @@ export function textsOf({ answer }: Typed): string[] {
   return conversations.flatMap(({ messages }) => messages.map(({ text }) => text))
 }
 
-/** The nodes that a registration lists as its homes, as hex keys. */
+/** Returns the home nodes in the output of `register`, as node keys in hex. */
 export function homesOf({ answer }: Typed): readonly string[] {
   return answer.homeNodes as readonly string[]
 }

@@ -1,4 +1,7 @@
-/** A user of a local federation, as a program of hers would be: a home on disk, a Nym client, and a messenger. */
+/**
+ * A simulated user of a local federation, with what a real client has: a data directory on disk, a Nym client, and a
+ * messenger.
+ */
 import { type Client, connect, contextOf } from '../../client/core/connect.js'
 import { ClientError } from '../../client/core/errors.js'
 import { deadlineIn } from '../../client/core/waiting.js'
@@ -19,10 +22,12 @@ import { type Home, openHome } from '../../client/store/home.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import type { Registration } from '../../proto/names/registration.js'
 
-/** The world that people live in; it can be sent to another process. */
+/**
+ * The mixnet and federation that simulated users connect to. It is plain data, so it can be sent to another process.
+ */
 export interface Surroundings {
   readonly apiUrl: string | readonly string[]
-  /** Keys of the gateways. */
+  /** The identity keys of the gateways. */
   readonly gateways: readonly string[]
   readonly invite: string
   readonly meanDelayMs: number
@@ -31,23 +36,23 @@ export interface Surroundings {
 export interface PersonOptions {
   readonly surroundings: Surroundings
   readonly name: string
-  /** Of the home; made when it is not there. */
+  /** The user's data directory. It is created if it does not exist. */
   readonly folder: string
-  /** Which of the gateways a new home is at. */
+  /** The index of the gateway at which a new identity registers. */
   readonly gateway: number
-  /** Asks for everybody through the Nym client that logs in: its home nodes see whom she knows. */
+  /** Sends all requests through the Nym client that logs in, so the user's home nodes can see who the contacts are. */
   readonly isCareless?: boolean
-  /** Without it the person sends no dummies. */
+  /** Controls the cover traffic. Without it, the user sends no dummy packets. */
   readonly trafficControl?: TrafficControl
   readonly signal?: AbortSignal
 }
 
-/** Somebody who is connected, and has no messenger open yet. */
+/** A connected user who has no messenger open yet. */
 export interface Person {
   readonly name: string
   readonly home: Home
   readonly client: Client
-  /** Closes client and home. */
+  /** Closes the client and the data directory. */
   close(): Promise<void>
 }
 
@@ -56,9 +61,12 @@ export interface Conversing {
   readonly onEvent?: (event: MessengerEvent) => void
 }
 
-/** A home of this run only: what would keep a thief busy would only slow it down. */
+/**
+ * A cheap key derivation. The data directory exists only for this run, so protecting it against theft would only cost
+ * time.
+ */
 const scryptCost = { costLog2: 10, blockSize: 8, parallelism: 1 }
-/** A machine that is busy with fifty clients may be slow. */
+/** The timeout of requests. It is long, because a machine that runs fifty clients can be slow. */
 export const timeoutMs = 180_000
 
 export async function openPerson(options: PersonOptions): Promise<Person> {
@@ -103,8 +111,8 @@ export async function openPerson(options: PersonOptions): Promise<Person> {
 }
 
 /**
- * Claims the name where that is not done yet.
- * @param homeNodes keys of nodes, best first
+ * Registers the user's name, unless that is already done.
+ * @param homeNodes node keys, in order of preference
  */
 export async function claimName(
   { name, home, client }: Person,
@@ -116,7 +124,10 @@ export async function claimName(
   return certificate.registration
 }
 
-/** The caller closes it before the person. @throws ClientError `not-owner`: the name lists no key of this home */
+/**
+ * Opens the user's messenger. The caller must close it before closing the person.
+ * @throws ClientError `not-owner` if the name lists no key from this data directory
+ */
 export async function openConversing(
   { name, home, client }: Person,
   { timings, onEvent }: Conversing,
@@ -141,7 +152,10 @@ export async function openConversing(
   })
 }
 
-/** Key with which this home is online under the name. @throws ClientError `not-owner` */
+/**
+ * Returns the device key with which this data directory logs in under the name.
+ * @throws ClientError `not-owner`
+ */
 export async function ownDevice(home: Home, client: Client, name: string): Promise<Uint8Array> {
   const device = await deviceOf(home, name, client, { timeoutMs })
   if (device !== undefined) return device

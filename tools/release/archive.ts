@@ -1,4 +1,4 @@
-/** Archives that are the same whenever and by whomever they are made. */
+/** Creates reproducible archives, whose bytes do not depend on when or by whom they are made. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -8,9 +8,9 @@ import tar from 'tar-stream'
 const readableByAll = 0o644
 
 /**
- * @param name of the only folder in it
- * @param seconds since 1970: the time of every file
- * @returns a .tar.gz
+ * Packs the files of a folder into a .tar.gz.
+ * @param name the name of the archive's only folder
+ * @param seconds the modification time of every file, in seconds since 1970
  */
 export async function archiveOf(folder: string, name: string, seconds: number): Promise<Buffer> {
   const pack = tar.pack()

@@ -1,4 +1,4 @@
-/** Which packages of others a release has in it, or fetches: CycloneDX, by npm. */
+/** Lists the third-party packages that a release bundles or depends on, as a CycloneDX document from `npm sbom`. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -25,8 +25,9 @@ interface Bill {
 }
 
 /**
- * @param source the sources, built as a package
- * @param seconds since 1970: when it says that it was made
+ * Returns the bill of materials as JSON text.
+ * @param source the folder with the sources, built as a package
+ * @param seconds the document's timestamp, in seconds since 1970
  */
 export async function billOfMaterials(source: string, seconds: number): Promise<string> {
   const args = ['sbom', '--sbom-format', 'cyclonedx', '--package-lock-only']
@@ -43,16 +44,16 @@ export async function billOfMaterials(source: string, seconds: number): Promise<
     .filter(({ ref }) => !left.has(ref))
     .map((one) => ({ ...one, dependsOn: one.dependsOn.filter((ref) => !left.has(ref)) }))
   const timestamp = new Date(seconds * 1_000).toISOString()
-  // npm calls it like its folder.
+  // npm names the root component after its folder, so the name is replaced below.
   const { properties: _, ...release } = all.metadata.component
   const metadata = { ...all.metadata, timestamp, component: { ...release, name: 'rookery' } }
   const bill = { ...all, metadata, components, dependencies }
-  // npm draws it by chance.
+  // npm generates a random serial number. This one is derived from the content, to be reproducible.
   const serialNumber = `urn:uuid:${uuidOf(JSON.stringify({ ...bill, serialNumber: '' }))}`
   return `${JSON.stringify({ ...bill, serialNumber }, undefined, 2)}\n`
 }
 
-/** Version 8 of RFC 9562: by a rule of one's own. */
+/** Derives a UUID from a hash of the text. It has version 8, which RFC 9562 reserves for custom schemes. */
 function uuidOf(text: string): string {
   const hex = createHash('sha256').update(text).digest('hex')
   const parts = [

@@ -1,6 +1,6 @@
-/** The part of CHANGELOG.md that a version has. */
+/** Extracts one version's section from CHANGELOG.md. */
 
-/** @returns its text without the heading, or undefined: there is none, or nothing in it */
+/** Returns the section's text without its heading, or undefined if the section is missing or empty. */
 export function changesOf(changelog: string, version: string): string | undefined {
   const [, ...sections] = changelog.split(/^## /m)
   const found = sections.find((one) => one.split('\n', 1)[0]?.trim() === version)

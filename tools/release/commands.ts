@@ -1,4 +1,4 @@
-/** Programs that a release is made with. */
+/** Runs the external programs that a release needs. */
 import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { promisify } from 'node:util'
@@ -9,8 +9,8 @@ const shownLines = 20
 const run = promisify(execFile)
 
 /**
- * @returns what it wrote to stdout
- * @throws ReleaseError with its last words if it fails or is not there
+ * Runs a program in a folder, and returns its stdout.
+ * @throws ReleaseError with the end of its output, if it fails or is not installed
  */
 export async function runIn(
   folder: string,
@@ -28,7 +28,7 @@ export async function runIn(
   }
 }
 
-/** The npm that runs us, or else the one on the PATH. */
+/** Runs the npm that started this program, or else the one on the PATH. */
 export function npmIn(folder: string, args: readonly string[]): Promise<string> {
   const script = process.env.npm_execpath
   return script ? runIn(folder, process.execPath, [script, ...args]) : runIn(folder, 'npm', args)

@@ -1,4 +1,6 @@
-/** Container images that are the same to the byte: what Docker builds, with the times of a commit. */
+/**
+ * Builds reproducible container images: Docker builds them, and their timestamps are then clamped to the commit's time.
+ */
 import { createHash } from 'node:crypto'
 import { createReadStream, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,17 +16,17 @@ export const architectures = ['amd64', 'arm64'] as const
 export type Architecture = (typeof architectures)[number]
 
 export interface ImageOrder {
-  /** With the Dockerfile. */
+  /** The folder with the Dockerfile. */
   readonly source: string
   readonly version: string
-  /** Since 1970. What is newer gets this time. */
+  /** The commit's time, in seconds since 1970. All later timestamps are set to it. */
   readonly seconds: number
   readonly architecture: Architecture
-  /** A file for `docker load`. */
+  /** The output file, for `docker load`. */
   readonly file: string
 }
 
-/** @returns the architecture of the engine that answers, or undefined: none does */
+/** Returns the architecture of the Docker engine, or undefined if no engine answers. */
 export async function engineArchitecture(folder: string): Promise<string | undefined> {
   const args = ['version', '--format', '{{.Server.Arch}}']
   return runIn(folder, 'docker', args).then(
@@ -33,16 +35,20 @@ export async function engineArchitecture(folder: string): Promise<string | undef
   )
 }
 
-/** @throws ReleaseError with the reason of Docker */
+/**
+ * Builds one image and writes it to `file`.
+ * @throws ReleaseError with Docker's error output
+ */
 export async function makeImage(order: ImageOrder): Promise<void> {
   const { source, version, seconds, architecture, file } = order
-  // A name of its own: the user may have an image of that version.
+  // A unique temporary tag, because the user may already have an image of this version.
   const built = `rookery-release:${version}-${architecture}-${process.pid}`
   const environment = { ROOKERY_IMAGE: built, DOCKER_DEFAULT_PLATFORM: `linux/${architecture}` }
   const docker = (...args: string[]) => runIn(source, 'docker', args, environment)
   const saved = `${file}.saved`
   try {
-    // Compose builds as its users do, also where Docker has no builder of its own. It reads NODE_IMAGE and NPM_REGISTRY.
+    // Builds with Compose, as users do, which also works where Docker lacks a builder plugin. It reads NODE_IMAGE and
+    // NPM_REGISTRY.
     await docker('compose', '--file', 'docker-compose.node.yml', 'build')
     await docker('save', '--output', saved, built)
     writeFileSync(file, compressed(await withTimes(saved, `rookery:${version}`, seconds)))
@@ -59,8 +65,9 @@ interface Configuration {
 }
 
 /**
- * @param saved what `docker save` has written
- * @returns an archive for `docker load`, in the form that every engine reads
+ * Rewrites a saved image so that no timestamp is later than `seconds`.
+ * @param saved the file that `docker save` has written
+ * @returns an archive for `docker load`, in the format that every engine reads
  */
 export async function withTimes(saved: string, name: string, seconds: number): Promise<Buffer> {
   const files = await readTar(createReadStream(saved))
@@ -79,7 +86,7 @@ export async function withTimes(saved: string, name: string, seconds: number): P
   const { config, architecture, os, variant, ...given } = JSON.parse(
     read(image.Config).toString(),
   ) as Configuration & Readonly<Record<string, unknown>>
-  // Not more: builders also write down on what, and in which container, they worked.
+  // Only these fields are kept, because builders also record the machine and container in which they ran.
   const configuration = JSON.stringify({
     architecture,
     ...(variant !== undefined && { variant }),
@@ -110,7 +117,7 @@ async function readTar(from: Readable): Promise<ReadonlyMap<string, Buffer>> {
   const links = new Map<string, string>()
   for await (const entry of from.pipe(tar.extract())) {
     const { name, type, linkname } = entry.header
-    // Some engines save a layer that comes twice as a link.
+    // Some engines save a repeated layer as a symbolic link.
     if (type === 'symlink' && linkname) links.set(name, join(name, '..', linkname))
     else found.set(name, await buffer(entry))
     entry.resume()
@@ -122,7 +129,9 @@ async function readTar(from: Readable): Promise<ReadonlyMap<string, Buffer>> {
   return found
 }
 
-/** A layer without anything newer stays as it is: others have it already. */
+/**
+ * Clamps the timestamps in a layer. A layer with no newer file is left unchanged, because users may have it already.
+ */
 async function withLayerTimes(layer: Buffer, seconds: number): Promise<Buffer> {
   const latest = new Date(seconds * 1_000)
   if (!(await hasNewer(layer, latest))) return layer
@@ -131,7 +140,7 @@ async function withLayerTimes(layer: Buffer, seconds: number): Promise<Buffer> {
   for await (const entry of Readable.from([layer]).pipe(tar.extract())) {
     const { header } = entry
     const isNew = header.mtime !== undefined && header.mtime > latest
-    // Here times stand once more, with parts of seconds.
+    // PAX headers repeat the timestamps with fractions of a second, so those entries are removed.
     const pax = Object.entries(header.pax ?? {}).filter(([key]) => !/^[acm]time$/.test(key))
     const mtime = isNew ? latest : header.mtime
     const timed = { ...header, ...(mtime && { mtime }), pax: Object.fromEntries(pax) }

@@ -9,7 +9,10 @@ import { promisify } from 'node:util'
 
 export type ReleasedCommit = '2cf1d87' | 'f24a687'
 
-/** Imports a module of a version. @param path relative to `dist` */
+/**
+ * Imports a module from an installed version.
+ * @param path the module's path, relative to `dist`
+ */
 export function importFrom<Module>(
   { folder }: { readonly folder: string },
   path: string,
@@ -38,7 +41,10 @@ export async function installRelease(commit: ReleasedCommit): Promise<string> {
   return folder
 }
 
-/** Another process may have installed the same version in the meantime. */
+/**
+ * Gives a finished installation its final name. If another process has installed the same version meanwhile, its copy
+ * is kept.
+ */
 function moveIntoPlace(unfinished: string, installation: string): void {
   try {
     renameSync(unfinished, installation)

@@ -1,4 +1,4 @@
-/** `npm run release`: what is asked for, and what became of it. */
+/** `npm run release`: parses the options, builds the release, and lists the resulting files. */
 import { readdirSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'

@@ -1,4 +1,4 @@
-/** Makes everything that a release has. Nothing is published. */
+/** Builds all files of a release. Nothing is published. */
 import { createHash } from 'node:crypto'
 import {
   copyFileSync,
@@ -23,16 +23,17 @@ import { ReleaseError } from './release-error.js'
 import { checkSources, commitSeconds, copySources, type Wanted } from './sources.js'
 
 export interface ReleaseOrder extends Wanted {
-  /** Of the package at npm. */
+  /** The package's name on npm. */
   readonly name: string
   readonly images: readonly Architecture[]
-  /** What happens, in a few words. */
+  /** Reports the current step in a few words. */
   tell(text: string): void
 }
 
 /**
- * @returns why something is not in it, by what it is
- * @throws ReleaseError if there can be no release. Nothing is left in its folder then
+ * Builds the release into its folder.
+ * @returns the items that were left out, each with the reason
+ * @throws ReleaseError if the release cannot be built. Nothing is left in its folder then.
  */
 export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<string, string>> {
   const { root, version, folder, isDraft, tell } = order
@@ -51,7 +52,8 @@ export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<stri
     tell('copies the sources')
     const seconds = await commitSeconds(root)
     await copySources(root, source)
-    // Bundles have names by the paths of what is in them: these must be as in a clone.
+    // The names of bundle files depend on the paths of their inputs, so node_modules must be at the same path as in a
+    // clone.
     symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'), 'junction')
     mkdirSync(made)
     writeFileSync(join(made, 'CHANGES.txt'), changes ?? 'A draft.\n')
@@ -101,14 +103,17 @@ async function makeImages(
     const file = join(made, `rookery-${version}-image-${architecture}.tar.gz`)
     await makeImage({ source, version, seconds, architecture, file }).catch((error: Error) => {
       if (architecture === own || !(error instanceof ReleaseError)) throw error
-      // A base image for another architecture may be out of reach.
+      // This is not fatal, because the base image for another architecture may be unavailable.
       left.set(image, error.message.split('\n').at(-1) ?? '')
     })
   }
   return left
 }
 
-/** For every community: a page that asks for an invite. @returns its folder */
+/**
+ * Exports a chat page that works for any federation, because it asks for an invite.
+ * @returns the page's folder
+ */
 async function pageOf(source: string): Promise<string> {
   const importBuilt = (file: string) => import(pathToFileURL(join(source, 'dist', file)).href)
   const { readSite }: typeof import('../../client/web/site-files.js') = await importBuilt(
@@ -129,7 +134,7 @@ async function packInto(made: string, source: string, name: string): Promise<voi
   await npmIn(source, ['pack', '--ignore-scripts', '--pack-destination', made])
 }
 
-/** As `sha256sum --check` reads them. */
+/** Returns the SHA-256 sums of a folder's files, in the format of `sha256sum --check`. */
 function sumsOf(folder: string): string {
   const sums = readdirSync(folder)
     .sort()

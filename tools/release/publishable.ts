@@ -1,15 +1,15 @@
-/** The package.json that others install. */
+/** Creates the package.json that is published. */
 
 interface Manifest {
   readonly name: string
   readonly [key: string]: unknown
 }
 
-/** What only whoever has the sources needs. */
+/** The fields that are needed only when working on the sources. */
 const ofSources = ['private', 'scripts', 'devDependencies', 'allowScripts', 'scarfSettings']
 
 export function publishable(manifest: Manifest, name: string): Manifest {
   const kept = Object.entries(manifest).filter(([key]) => !ofSources.includes(key))
-  // npm takes a name with a scope for a private one.
+  // Without `access: 'public'`, npm treats a scoped package as private.
   return { ...Object.fromEntries(kept), name, publishConfig: { access: 'public' } }
 }

@@ -1,2 +1,2 @@
-/** Why there is no release: a sentence for whoever wanted one, which says what to do. */
+/** The reason why a release cannot be built. Its message tells the user what to do. */
 export class ReleaseError extends Error {}

@@ -1,4 +1,4 @@
-/** What a release is made of: the files that git knows, when they are those of a commit. */
+/** Checks and copies the sources of a release: the files that git knows, which must match a commit. */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { runIn } from './commands.js'
@@ -7,16 +7,19 @@ import { ReleaseError } from './release-error.js'
 const shownFiles = 5
 
 export interface Wanted {
-  /** Of the repository. */
+  /** The repository's root. */
   readonly root: string
   readonly version: string
-  /** Where the release goes. */
+  /** The output folder of the release. */
   readonly folder: string
-  /** To see what a release would be: also with changes that nobody has committed. */
+  /** Builds a trial release, for which uncommitted changes are allowed. */
   readonly isDraft: boolean
 }
 
-/** @throws ReleaseError if what is here is not that version, or would be lost */
+/**
+ * Checks that the working tree is the requested version.
+ * @throws ReleaseError if it is not, or if the output folder has files that would be overwritten
+ */
 export async function checkSources({ root, version, folder, isDraft }: Wanted): Promise<void> {
   if (!/^\d+\.\d+\.\d+(-[\da-z]+(\.[\da-z]+)*)?$/.test(version)) {
     throw new ReleaseError(`'${version}' is no version. It looks like 1.2.3, or 1.2.3-beta.1.`)
@@ -46,7 +49,7 @@ export async function checkSources({ root, version, folder, isDraft }: Wanted): 
   }
 }
 
-/** When the commit was made: the only time that a release knows, in seconds since 1970. */
+/** Returns the commit's time in seconds since 1970. It is the only timestamp in a release. */
 export async function commitSeconds(root: string): Promise<number> {
   return Number(await runIn(root, 'git', ['log', '-1', '--format=%ct']))
 }

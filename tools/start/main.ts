@@ -1,4 +1,4 @@
-/** `npm start`: a mixnet, a federation of four and clients on this machine, and what they do together. */
+/** `npm start`: runs a mixnet, a federation of four nodes and some clients on this machine, and demonstrates them. */
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
@@ -65,7 +65,7 @@ async function run(): Promise<number> {
   const { meanDelayMs, once } = options
   const tells = narrator(talk)
   tells.say('Starting Rookery on this machine: a mixnet, four nodes, and clients on the Nym SDK.')
-  // What the story does to nodes, it tells itself.
+  // Cluster events are printed only after the demonstration, which narrates what it does to the nodes itself.
   let isOver = false
   const onEvent = (source: string, text: string): void => {
     if (isOver && !interrupted.aborted) talk(`${source}: ${text}`)

@@ -1,6 +1,6 @@
 import type { Argv } from 'yargs'
 
-/** Adds `--mean-delay-ms`, for programs that start a mixnet. */
+/** Adds the option `--mean-delay-ms` to a program that starts a mixnet. */
 export function withMeanDelay<T>(program: Argv<T>, defaultMs: number) {
   return program
     .option('mean-delay-ms', {

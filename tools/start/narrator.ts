@@ -1,8 +1,11 @@
-/** Says what happens, with the time since the start. */
+/** Prints the steps of a demo, each with the time since the start. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 
 export interface Narrator {
-  /** @param part what it is about; empty when it goes on about the same */
+  /**
+   * Prints one step.
+   * @param part the actor or topic, or an empty string to continue the previous one
+   */
   tell(part: string, text: string): void
   say(text: string): void
   timed<T>(work: () => Promise<T>): Promise<{ readonly value: T; readonly ms: number }>
@@ -24,7 +27,7 @@ export function narrator(write: (line: string) => void): Narrator {
   }
 }
 
-/** Enough of a mixnet address to tell two apart. */
+/** Shortens a mixnet address, keeping enough to tell two apart. */
 export function shortAddress(address: string): string {
   return address.length > 24 ? `${address.slice(0, 12)}…${address.slice(-8)}` : address
 }

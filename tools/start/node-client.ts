@@ -1,4 +1,4 @@
-/** A client that asks one node of the cluster and no other, so that it is that node which answers. */
+/** A client that sends requests to only one node of the cluster, so that every answer comes from that node. */
 import { type Client, connect } from '../../client/core/connect.js'
 import type { Memory } from '../../client/core/ports.js'
 import { forgetfulMemory } from '../../client/core/store-in-memory.js'
@@ -10,25 +10,28 @@ import type { RunningMixnet } from '../cluster/cluster.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 
 export interface NodeClient {
-  /** `node-2` */
+  /** The node's name, such as `node-2`. */
   readonly node: string
-  /** That node's mixnet address. */
+  /** The node's mixnet address. */
   readonly address: string
   readonly client: Client
   readonly memory: Memory
-  /** Called with what was signed, before any of it is sent. */
+  /** Called with the signed registration before it is sent. */
   beforeSending: (draft: Registration) => Promise<void>
 }
 
 export interface ClientSurroundings {
   readonly mixnet: Pick<RunningMixnet, 'gateways'>
-  /** Of nym-api. */
+  /** The base URLs of nym-api. */
   readonly apiUrls: readonly string[]
   readonly meanDelayMs: number
   readonly signal: AbortSignal
 }
 
-/** @param gateway the index of the gateway that it uses */
+/**
+ * Connects a client to one node.
+ * @param gateway the index of the gateway that the client uses
+ */
 export async function openNodeClient(
   { name, ready }: SupervisedNode,
   gateway: number,
@@ -68,7 +71,7 @@ export async function openNodeClient(
   return Object.assign(opened, { client })
 }
 
-/** A way to one node: for a client that has heard of others, these have no address. */
+/** Restricts a transport to one node. If the client learns of other nodes, their addresses are rejected as invalid. */
 function onlyTo(node: string, carrier: Asker): Asker {
   return {
     get address() {

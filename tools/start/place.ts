@@ -1,4 +1,4 @@
-/** Where a run keeps its state: a directory of the user's, or one that goes with the run. */
+/** The directory for a run's state: either one that the user chose, or a temporary one that is deleted afterwards. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
@@ -7,13 +7,17 @@ import process from 'node:process'
 export interface Place {
   readonly temporary: boolean
   readonly path: string
-  /** The same as a user would type it. */
+  /** Returns the path of an entry in the directory, as a user would type it. */
   shown(name: string): string
-  /** Removes it when it is temporary. */
+  /** Removes the directory if it is temporary. */
   leave(): void
 }
 
-/** @param directory undefined: a temporary one @param parent of the temporary one */
+/**
+ * Opens a work directory.
+ * @param directory its path, or undefined for a temporary one
+ * @param parent the folder in which a temporary one is created
+ */
 export function openPlace(directory: string | undefined, parent = tmpdir()): Place {
   const temporary = directory === undefined
   const root = temporary ? mkdtempSync(join(parent, 'rookery-')) : resolve(directory)
@@ -26,7 +30,7 @@ export function openPlace(directory: string | undefined, parent = tmpdir()): Pla
       return short.startsWith('..') ? pathOf(name) : short || '.'
     },
     leave: () => {
-      // A child that was just killed may be writing still.
+      // Retries, because a child process that was just killed may still be writing.
       if (temporary) rmSync(root, { recursive: true, force: true, maxRetries: 5 })
     },
   }

@@ -1,4 +1,4 @@
-/** Two owners who want one name, and send their claims to two nodes at the same moment. */
+/** Lets two owners claim the same name at two nodes at the same moment. */
 import { ClientError } from '../../client/core/errors.js'
 import { fingerprintOf } from '../../client/core/fingerprint.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -6,22 +6,23 @@ import type { NodeClient } from './node-client.js'
 
 export interface Raced {
   readonly name: string
-  /** At which node the claim was made that won. */
+  /** The node at which the winning claim was submitted. */
   readonly winner: string
   readonly loser: string
-  /** The winner's owner key, as people compare it. */
+  /** The fingerprint of the winner's owner key, in the form that users compare. */
   readonly fingerprint: string
-  /** The loser was told `taken`, and has verified the very certificate that the winner has. */
+  /** Whether the loser got `taken`, and verified the same certificate that the winner has. */
   readonly loserVerified: boolean
-  /** In which round, and by how many of the members' votes. */
+  /** The round in which the name was decided. `votes` is the number of precommits in its certificate. */
   readonly round: number
   readonly votes: number
   readonly ms: number
 }
 
 /**
- * @param onSigned both have signed and done their work, and nothing is sent yet
- * @throws ClientError, or Error when not exactly one of them has won
+ * Runs the race.
+ * @param onSigned called when both have signed and done their proof of work, before anything is sent
+ * @throws ClientError, or Error unless exactly one of them wins
  */
 export async function race(
   name: string,
@@ -74,7 +75,10 @@ async function claim(
   }
 }
 
-/** Lets whoever comes wait until all are there. Who comes later, as one who signs again, waits for nobody. */
+/**
+ * Returns a barrier at which callers wait until `count` of them have arrived. Later callers, such as a client that
+ * signs again, pass at once.
+ */
 function meeting(count: number, onMet: () => void): () => Promise<void> {
   let missing = count
   let open = (): void => {}

@@ -1,6 +1,6 @@
 /**
- * The main job, end to end: clients that register and look up at different nodes of a federation of four; a
- * name that two want; a node that is killed, misses something, and comes back.
+ * The demonstration of `npm start`, on a federation of four. Clients register and look up names at different nodes, two
+ * owners race for one name, and a node is killed, misses a registration and catches up.
  */
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -27,7 +27,7 @@ export interface NodeLookup {
   readonly verified: boolean
 }
 
-/** What happened, in figures. */
+/** The results and timings of the demonstration. */
 export interface Story {
   readonly nodes: number
   readonly invite: string
@@ -35,20 +35,23 @@ export interface Story {
   readonly lookups: readonly NodeLookup[]
   readonly contested: Raced
   readonly caughtUp: boolean
-  /** From starting the node that was away until it gave what it had missed. */
+  /** The time from restarting the killed node until it returned the name that it had missed. */
   readonly caughtUpMs: number
-  /** How long the nodes and the clients took to come up, ms. */
+  /** The time that the nodes took to start. `clientsMs` is the same for the clients. */
   readonly nodesMs: number
   readonly clientsMs: number
 }
 
-/** The smallest federation that bears a member that lies, or one that is away. */
+/** The smallest federation that tolerates one faulty or offline member. */
 export const storyMembers = 4
-/** A machine may be slow; what takes longer than this will not come. */
+/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
 const patienceMs = 120_000
 const askAgainMs = 50
 
-/** @throws ClientError, ClusterError, or Error when something is not as it should be */
+/**
+ * Runs the demonstration.
+ * @throws ClientError, ClusterError, or Error if a step has a wrong result
+ */
 export async function tellStory(options: StoryOptions): Promise<Story> {
   const { cluster, narrator } = options
   const { invite, nodesMs } = await startNodes(options)
@@ -103,7 +106,7 @@ async function openClients(options: StoryOptions): Promise<readonly NodeClient[]
   throw failed.reason
 }
 
-/** One client registers at its node; each other one looks the name up at its own. */
+/** One client registers a name at its node, and each other client looks it up at its own node. */
 async function registerAndLookUp(
   { narrator, interrupted }: StoryOptions,
   [owner, ...visitors]: readonly NodeClient[],
@@ -133,7 +136,7 @@ async function registerAndLookUp(
   return { register: { name, ms }, lookups }
 }
 
-/** A name that two want at once, at two nodes. */
+/** Lets two owners claim one name at the same time, at two nodes. */
 async function contest(
   { narrator, interrupted }: StoryOptions,
   clients: readonly NodeClient[],
@@ -155,7 +158,10 @@ async function contest(
   return raced
 }
 
-/** The last node is killed, misses a name, and comes back. @returns how long it took to have it, ms */
+/**
+ * Kills the last node, registers a name without it, and restarts it.
+ * @returns the ms from the restart until the node had the name
+ */
 async function missSomething(
   { cluster, narrator, interrupted }: StoryOptions,
   clients: readonly NodeClient[],
@@ -184,8 +190,8 @@ async function missSomething(
 type Held = Extract<LookupResult, { readonly certificate: unknown }>
 
 /**
- * Asks one node until it gives the certificate of a name, which the client verifies.
- * @throws ClientError, Error when it takes too long
+ * Looks a name up at one node until the node returns its certificate, which the client verifies.
+ * @throws ClientError, or Error on timeout
  */
 async function heldAt(
   { client, address, node }: NodeClient,
@@ -198,7 +204,7 @@ async function heldAt(
       const found = await client.lookup(name, { signal })
       if (found.status === 'held' && found.node === address) return found
     } catch (error) {
-      // A node that has just come back may not be able to say anything yet.
+      // A node that has just restarted may not be able to answer yet.
       if (!(error instanceof ClientError) || !mendedByTime.includes(error.code)) throw error
     }
     await pause(askAgainMs, undefined, { signal })

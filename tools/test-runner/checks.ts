@@ -1,4 +1,4 @@
-/** The linter, and the type checks that the build does not make. The build checks the types of all sources. */
+/** The linter, and the type checks that the build does not run. The build itself checks the types of all sources. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -7,7 +7,7 @@ import { root } from './root.js'
 
 export interface Check {
   readonly name: string
-  /** The arguments of Node.js. */
+  /** The arguments for Node.js that run the check. */
   readonly args: readonly string[]
 }
 

@@ -66,7 +66,7 @@ print(`Finished in ${Math.round((performance.now() - startedMs) / 1_000)} s.`)
 print(formatTotals(results))
 process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
 
-/** Takes checks, and then files from the queue, until none is left. */
+/** Runs the pending checks, and then files from the queue, until none is left. */
 async function runJobs(queue: string[]): Promise<void> {
   let shared: TestProcess | undefined
   let file: string | undefined

@@ -12,7 +12,10 @@ export interface Selection {
   readonly unmatched: readonly string[]
 }
 
-/** These take longest. They start first, in this order, so that the run does not end with one of them running alone. */
+/**
+ * The tests that take longest. They start first, in this order, so that the run does not end with one of them running
+ * alone.
+ */
 const longest = [
   /^containers\//,
   /^package\/installed/,
@@ -39,15 +42,20 @@ export function isIsolated(file: string): boolean {
   return isSlow(file) || file.endsWith('.isolated.test.js')
 }
 
-/** Whether a file runs after all others. This one has some thirty Nym clients, which need the whole machine. */
+/**
+ * Whether a file runs alone, after all others. The one such file has some thirty Nym clients, which need the whole
+ * machine.
+ */
 export function runsAlone(file: string): boolean {
   return file === 'end-to-end/messages.slow.test.js'
 }
 
 /**
+ * Selects the test files to run, longest first.
  * @param compiled all files below dist/test/
- * @param tier undefined selects both tiers
- * @param paths prefixes of paths below test/. A shell's completion, such as `test/proto/names.test.ts`, works too
+ * @param tier the tier to run, or undefined for both
+ * @param paths prefixes of paths below test/. A path completed by the shell, such as `test/proto/names.test.ts`, works
+ *   too.
  */
 export function selectFiles(
   compiled: readonly string[],

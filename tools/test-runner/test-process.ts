@@ -17,7 +17,7 @@ export interface Options {
 
 const defaultOptions: Options = { fileMs: 900_000, exitMs: 120_000, output: 'inherit' }
 
-/** Time that the process gets to name the test that hangs. */
+/** The time that a timed-out process gets to report what hangs, before it is killed. */
 const reportMs = 5_000
 
 export class TestProcess {
@@ -125,7 +125,7 @@ export class TestProcess {
     })
   }
 
-  /** Returns a function that cancels the timer. */
+  /** Ends the process after `ms`, for this reason. Returns a function that cancels the timer. */
   #killAfter(ms: number, reason: string): () => void {
     let timer = setTimeout(() => {
       this.#killedBecause = reason

@@ -1,4 +1,7 @@
-/** The entry `rookery/testing`: users for the tests of other programs, in memory, or with a mixnet and nodes on this machine. */
+/**
+ * The entry point `rookery/testing`: provides users for the tests of other programs, either in memory or with a mixnet
+ * and nodes on this machine.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,49 +20,50 @@ import {
 import type { Cluster } from '../cluster/cluster.js'
 import { ClusterError } from '../cluster/cluster-error.js'
 
-/** How many nodes and users a test needs. */
+/** The options of `startCluster`. */
 export interface TestClusterOptions<Name extends string> {
-  /** How many nodes keep the names together: 1 when absent, or 3 and more. Of four, one may fail. */
+  /** The number of nodes in the federation: 1 (the default), or 3 and more. With four, one may fail. */
   readonly nodes?: number
-  /** Names of users who are there from the start. */
+  /** The names of the users to register at the start. */
   readonly users?: readonly Name[]
-  /** Mean delay at each mix of the mixnet, in milliseconds: 0 when absent. */
+  /** The mean delay at each mix of the mixnet, in milliseconds. The default is 0. */
   readonly meanDelayMs?: number
-  /** Ends the start. */
+  /** Aborts the start. */
   readonly signal?: AbortSignal
 }
 
-/** A cluster that runs. Its nodes have numbers from 1. */
+/** A running test cluster. Its nodes are numbered from 1. */
 export interface TestCluster<Name extends string = string> {
   readonly invite: string
   readonly mixnet: { readonly kind: 'local'; readonly apiUrl: string }
-  /** By name: registered, online, and ready to be written to. They keep nothing on disk. */
+  /** The users, by name. They are registered, online and ready to receive messages, and keep nothing on disk. */
   readonly users: Readonly<Record<Name, Rookery>>
-  /** One more Rookery here, in memory unless it is given a `home`. `close` ends it too. */
+  /** Opens another client of this cluster, in memory unless `home` is given. The cluster's `close` also closes it. */
   open(options?: RookeryOptions): Promise<Rookery>
-  /** Ends a node at once, as a power cut would. */
+  /** Kills a node at once, as a power cut would. */
   killNode(number: number): Promise<void>
-  /** Resolves when the node is back, with all that it had. */
+  /** Restarts a node with all its data, and resolves when it is ready. */
   startNode(number: number): Promise<void>
-  /** Ends users, nodes and mixnet, and removes what they kept. Safe to call twice. */
+  /** Stops the users, the nodes and the mixnet, and removes their data. It is safe to call twice. */
   close(): Promise<void>
   [Symbol.asyncDispose](): Promise<void>
 }
 
-/** Nothing is to be hidden from these nodes: what waits, so that times tell less, waits for a tenth of the usual time. */
+/** A tenth of the usual delay of receipts. The delay hides timing from nodes, which test users do not need. */
 const receiptDelayMs = 60_000
 
-/** Users in memory, by their names. */
+/** In-memory users, by name. */
 export type UsersTogether<Name extends string = string> = Readonly<Record<Name, Rookery>> & {
-  /** Closes all of them. */
+  /** Closes all the users. */
   [Symbol.asyncDispose](): Promise<void>
 }
 
 const namesKind = listOf(text)
 
 /**
- * Opens users who can write to each other: registered, online, and gone when they are closed. They are real ones, at a real node in this
- * process, and only the mixnet is not: it is in memory, and loses nothing. The node ends with the last of them.
+ * Opens users who can write to each other. They are registered and online, and leave nothing behind when closed. The
+ * users and their node are real and run in this process. Only the mixnet is simulated: it is in memory and loses
+ * nothing. The node stops when the last user is closed.
  * @throws ClientError `invalid-input`, `invalid-name`
  */
 export async function openTogether<const Name extends string>(
@@ -86,9 +90,9 @@ const optionKinds = optionsOf({
 })
 
 /**
- * Starts a mixnet and real nodes, each a process of its own. Nothing leaves this machine. They end with this process,
- * however it ends.
- * @throws Error, with the last words of what did not start; nothing is left running then
+ * Starts a mixnet and real nodes, each in a separate process. No traffic leaves this machine. The processes end when
+ * this process ends, for whatever reason.
+ * @throws Error with the last output of the process that failed to start. Nothing is left running then.
  */
 export async function startCluster<const Name extends string = never>(
   options: TestClusterOptions<Name> = {},
@@ -96,14 +100,14 @@ export async function startCluster<const Name extends string = never>(
   const taken = takeOptions(optionKinds, options, 'startCluster()')
   const { nodes = 1, users = [], meanDelayMs = 0, signal } = taken
   const directory = mkdtempSync(join(tmpdir(), 'rookery-'))
-  // A node that was just killed may be writing still.
+  // Retries, because a node that was just killed may still be writing.
   const remove = () => rmSync(directory, { recursive: true, force: true, maxRetries: 5 })
   process.once('exit', remove)
   const leave = () => {
     process.off('exit', remove)
     remove()
   }
-  // Whoever has users in memory needs neither.
+  // Loaded on demand, because callers of `openTogether` need neither the cluster nor the mixnet code.
   const { Cluster } = await import('../cluster/cluster.js')
   const opening = Cluster.open({
     directory,
@@ -152,7 +156,10 @@ export async function startCluster<const Name extends string = never>(
   }
 }
 
-/** @throws ClusterError for the first that does not run */
+/**
+ * Starts all nodes.
+ * @throws ClusterError for the first node that is not running afterwards
+ */
 async function startNodes(cluster: Cluster): Promise<void> {
   await cluster.startAll()
   const failed = cluster.nodes.find(({ state }) => state !== 'running')
@@ -168,7 +175,7 @@ async function registered(rookery: Rookery, name: string): Promise<Rookery> {
 
 async function closeAll(opened: readonly Promise<Rookery>[], cluster: Cluster): Promise<void> {
   try {
-    // Those that did not open are told of by whoever opened them.
+    // Clients that failed to open are skipped. Their errors have already gone to the caller of `open`.
     await Promise.all(opened.map((one) => one.catch(() => undefined).then((open) => open?.close())))
   } finally {
     await cluster.close()

@@ -1,4 +1,7 @@
-/** A real node in this process, at a mixnet in memory: its files are in memory, too, where the system has a folder for that. */
+/**
+ * A real node in this process, on an in-memory mixnet. Its files are in memory too, if the system has a folder for
+ * that.
+ */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,11 +13,11 @@ import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 
 export interface MemoryNode {
   readonly node: RunningNode
-  /** Ends it, and removes its files. */
+  /** Stops the node and removes its files. */
   close(): Promise<void>
 }
 
-/** There is nobody whom these would keep out. */
+/** Settings with rate limits and quotas so high that they never apply. A test node has no abusers to keep out. */
 export const unlimitedSettings: NodeSettings = {
   ...defaultSettings,
   requestsPerMinute: 60_000_000,
@@ -30,10 +33,10 @@ export const unlimitedSettings: NodeSettings = {
   },
 }
 
-/** On Linux. What is there goes with the machine. */
+/** Linux's in-memory folder. Its content is lost when the machine shuts down. */
 const memoryFolder = '/dev/shm'
 
-/** A federation of one, where names cost no work. */
+/** Starts a single-node federation that requires no proof of work for names. */
 export async function startMemoryNode(
   openCarrier: NodeOptions['openCarrier'],
 ): Promise<MemoryNode> {

@@ -1,4 +1,4 @@
-/** Users for quick tests: real messengers and a real node in this process, at a mixnet in memory. */
+/** Users for fast tests: real messengers and a real node in this process, on an in-memory mixnet. */
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
@@ -9,7 +9,10 @@ import { parseInvite } from '../../proto/invites/invite.js'
 import { ClusterError } from '../cluster/cluster-error.js'
 import { startMemoryNode } from './memory-node.js'
 
-/** @returns them by name. The node ends with the last one */
+/**
+ * Opens and registers the users. The node stops when the last of them is closed.
+ * @returns the users, by name
+ */
 export async function openUsers(
   names: readonly string[],
   receiptDelayMs: number,
@@ -52,7 +55,7 @@ async function enter(rookery: Rookery, name: string): Promise<void> {
   throw new ClusterError(`'${name}' cannot be written to: ${away.reason ?? away.state}`)
 }
 
-/** Signs by OpenSSL: plain JavaScript takes most of the time of a short test. */
+/** Makes the keys sign with OpenSSL, because signing in plain JavaScript would take most of a short test's time. */
 function quickKeys(keys: HomeKeys): HomeKeys {
   const signer = async (publicKey: Uint8Array) => {
     const key = await keys.privateKey(publicKey)

@@ -1,6 +1,7 @@
 /**
- * How much one node carries. The mixnet and the askers need more processor time than the node, so one machine cannot saturate it.
- * This part measures the node's processor time for an answer under load instead, and derives what one core carries.
+ * Estimates the capacity of one node. The mixnet and the clients need more processor time than the node, so one machine
+ * cannot saturate it. This part measures the node's processor time per answer under load instead, and derives what one
+ * core can handle.
  */
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'

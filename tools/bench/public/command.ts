@@ -1,4 +1,4 @@
-/** One `rookery send` to a contact, from the start of its process to its end. */
+/** Benchmarks one `rookery send` to a contact, from the start of its process to its exit. */
 import { join } from 'node:path'
 import { openNewcomer } from '../../people/newcomer.js'
 import { quantile, type Row } from '../measure.js'
@@ -41,6 +41,6 @@ async function measure(network: Network, version: Version, contact: string) {
     seconds.push((await user.expect(0, 'send', contact, 'Hello')).ms / 1_000)
     requests.push((await network.requests()) - before)
   }
-  // The nodes also count repeats, and the pings of other users. The lowest count has the fewest of those.
+  // The nodes also count retransmissions and the pings of other users. The lowest count has the fewest of those.
   return { requests: Math.min(...requests), seconds: quantile(seconds, 0.5) }
 }

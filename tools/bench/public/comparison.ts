@@ -7,7 +7,7 @@ export interface Setting {
   readonly release: Version
 }
 
-/** The same figures of the current build and of the release. */
+/** The same figures for the current build and for the release. */
 export interface Comparison<Figures> {
   readonly current: Figures
   readonly release: Figures
@@ -21,7 +21,7 @@ export async function compare<Figures>(
   return { current: await measure(network, current), release: await measure(network, release) }
 }
 
-/** Returns a function that makes the row of one figure, with the release's beside it. */
+/** Returns a function that creates the row for one figure, with the release's figure as its reference. */
 export function rowsOf<Key extends string>({ current, release }: Comparison<Record<Key, number>>) {
   return (what: string, key: Key, unit: string, atMost?: number): Row =>
     row(what, current[key], unit, {

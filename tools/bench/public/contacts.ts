@@ -1,4 +1,4 @@
-/** The memory of a user who has just written to 30 people. */
+/** Measures the memory of a client that has just sent a message to each of 30 contacts. */
 import { openRookery } from '../../../client/library/index.js'
 import { type Row, throughput, timed } from '../measure.js'
 import { compare, rowsOf, type Setting } from './comparison.js'

@@ -1,4 +1,4 @@
-/** Two new users with default settings register, and exchange messages and a picture. */
+/** Benchmarks two new users with default settings, who register and then exchange messages and a picture. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { quantile, type Row, timed } from '../measure.js'
 import { type Comparison, rowsOf } from './comparison.js'
@@ -6,7 +6,7 @@ import { connectionsMin, gateways, type Network, type Version } from './network.
 import { startUser, type User } from './user.js'
 
 const laterMessages = 3
-/** The recipient acknowledges a message, and its sender asks for its state, within this time. */
+/** The time within which the recipient acknowledges a message and the sender queries its state. */
 const aftermathMs = 10_000
 const pictureBytes = 300_000
 

@@ -1,4 +1,7 @@
-/** What users get on the public network: clients with their public defaults behind its delay and loss, beside f24a687. */
+/**
+ * Benchmarks what users get on the public network: clients with their public defaults, on a mixnet with the same delay
+ * and loss. Each figure is compared with the release f24a687.
+ */
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { installRelease } from '../../release/installed-release.js'
@@ -30,7 +33,7 @@ export async function benchPublic({
   const setting = { network, current, release }
   const startedMs = performance.now()
   const begins = (part: Part): boolean => {
-    // The capacity is derived from what a message costs.
+    // The capacity is derived from the cost of a message, so it needs the conversation part too.
     const isRun = chosen.includes(part) || (part === 'conversation' && chosen.includes('capacity'))
     if (isRun)
       process.stderr.write(

@@ -1,4 +1,4 @@
-/** A mixnet with the public network's delay and loss, and four current nodes on it. */
+/** Starts a mixnet with the public network's delay and loss, and four nodes of the current build on it. */
 import { join } from 'node:path'
 import { defaultPolicy } from '../../../node/membership/default-policy.js'
 import { foundFederation } from '../../../node/membership/found-federation.js'
@@ -13,11 +13,11 @@ import { startMixnetProcess } from '../mixnet-process.js'
 
 export interface Version {
   readonly name: string
-  /** Contains its `dist`. */
+  /** The folder that contains this version's `dist`. */
   readonly folder: string
 }
 
-/** Nodes and everybody who is not measured share the first gateway. Each measured user has one alone. */
+/** Gateway indexes. The nodes and all unmeasured users share the first gateway, and each measured user has its own. */
 export const gateways = { shared: 0, user: 1, balanced: 2, 'save-data': 3, maximum: 4 } as const
 
 /** A new Nym client opens one connection to register with its gateway, and then the one that it keeps. */
@@ -81,7 +81,7 @@ export async function startNetwork(folder: string) {
       if (traffic === undefined) throw new RangeError(`There is no gateway ${index}.`)
       return traffic
     },
-    /** Returns how many requests the nodes have received together. */
+    /** Returns the total number of requests that the nodes have received. */
     async requests(): Promise<number> {
       const counts = (await statuses()).map((status) => status?.requests as { requests: number })
       return counts.reduce((sum, { requests }) => sum + requests, 0)

@@ -1,4 +1,4 @@
-/** The data that each traffic mode exchanges with the gateway, up and down, and its processor time. */
+/** Measures, for each traffic mode, the data exchanged with the gateway in both directions, and the processor time. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TrafficControl } from '../../../client/mixnet/traffic-modes.js'
 import type { Row } from '../measure.js'
@@ -6,16 +6,16 @@ import { rowsOf, type Setting } from './comparison.js'
 import { gateways } from './network.js'
 import { startUser, type User } from './user.js'
 
-/** A user writes five messages a minute. */
+/** The workload of an active user, who sends five messages a minute. */
 const inUse = { messages: 3, everyMs: 12_000 }
-/** One round of the slowest regular request, the fetch. */
+/** The sampling time for an idle client: one interval of the slowest periodic request, the fetch. */
 const untouchedMs = 120_000
-/** Maximum and f24a687 never slow down, so a short sample is enough. */
+/** The sampling time for the Maximum mode and for f24a687. They never slow down, so a short sample is enough. */
 const fullRateMs = 10_000
 
 /**
- * Resolves when the modes that keep the processor busy are measured. The others then stay untouched for three minutes, which
- * disturbs no other measurement, and `rows` resolves after that.
+ * Resolves when the modes that keep the processor busy have been measured. The other modes then stay idle for three
+ * minutes, which disturbs no other measurement, and `rows` resolves after that.
  */
 export async function benchTraffic({
   network,

@@ -1,4 +1,4 @@
-/** A user of the library, of any version, in a process of its own. It counts its requests and their answers. */
+/** Runs one user of the library, of any version, in a separate process, and counts its requests and their answers. */
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { Rookery } from '../../../client/library/index.js'
@@ -14,7 +14,7 @@ export interface UserOptions {
   readonly invite: string
   readonly apiUrl: string
   readonly gateway: string
-  /** f24a687 has no modes, and ignores this. */
+  /** The traffic mode. f24a687 has no modes, and ignores this. */
   readonly mode: TrafficMode
 }
 
@@ -40,7 +40,7 @@ const calls = {
     const { state, reason } = await rookery.send(to, text, { timeoutMs })
     if (!isStored(state)) throw new Error(`The message is ${state}: ${reason}`)
   },
-  /** Writes to all at once. Returns how many of the messages were stored in time. */
+  /** Sends a message to all of `names` at once. Returns how many of the messages were stored in time. */
   async sendToEach(names: readonly string[], timeoutMs: number): Promise<number> {
     control.noteActivity()
     const sent = await Promise.allSettled(names.map((to) => rookery.send(to, text, { timeoutMs })))
@@ -73,7 +73,7 @@ async function receive(): Promise<void> {
   for await (const { key, file } of rookery.messages()) if (file) fileKey = key
 }
 
-/** Does what `openRookery` does for a user in memory, with carriers that count. */
+/** Does what `openRookery` does for an in-memory user, but with transports that count requests and answers. */
 async function open(options: UserOptions): Promise<Rookery> {
   const [
     { openInPlace, readInvite },
@@ -133,7 +133,7 @@ function countRequests<Carrier extends Asker>(carrier: Carrier): Carrier {
   return carrier
 }
 
-/** Leaves out the answers to pings, which come whatever the user does. */
+/** Counts incoming answers and pushes. Answers to pings are left out, because they arrive whatever the user does. */
 function countAnswers(events: CarrierEvents): CarrierEvents {
   return {
     ...events,

@@ -1,4 +1,4 @@
-/** Starts a user's process, and meters it where its traffic arrives: at its gateway and at nym-api. */
+/** Starts a user's process, and meters its traffic where it arrives: at its gateway and at nym-api. */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -13,7 +13,10 @@ const program = fileURLToPath(new URL('user-process.js', import.meta.url))
 
 export type User = Awaited<ReturnType<typeof startUser>>
 
-/** @param gateway the meter counts everything at this gateway, so a measured user needs one of its own */
+/**
+ * Starts and registers a user.
+ * @param gateway the index of its gateway. All traffic at that gateway is counted, so a measured user needs its own.
+ */
 export async function startUser(
   network: Network,
   { folder }: Version,
