@@ -1,4 +1,4 @@
-/** Builds a node from its parts, in order, and takes it apart in reverse. */
+/** Starts a node by building its services in order, and stops it by closing them in reverse. */
 
 import type { SenderTag } from '../client/mixnet/carrier.js'
 import type { ServedPlace } from '../client/platform/files/ports.js'
@@ -37,46 +37,45 @@ import { openStore } from './store/store.js'
 
 export interface NodeOptions extends PartsOptions {
   readonly passphrase?: Uint8Array | undefined
-  /** Undefined: it talks to no other node. */
+  /** The configuration of the libp2p overlay. If undefined, the node connects to no other node. */
   readonly overlay?: OverlayChoice | undefined
-  /** Undefined: nobody is answered over HTTP. */
+  /** The configuration of the HTTP server. If undefined, there is no HTTP server. */
   readonly http?: HttpChoice | undefined
-  /** Where it answers as nym-api for the federation's own mixnet; undefined: nowhere. */
+  /** The address at which the node serves nym-api for the federation's own mixnet, if it does. */
   readonly nymApi?: ServedPlace | undefined
 }
 
 export interface RunningNode {
-  /** The mixnet address that new clients should write to, and an invite with it: both change when the node moves. */
+  /** The mixnet address for new clients. Both it and `invite` change when the node moves to another gateway. */
   readonly address: string
   readonly invite: string
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
-  /** Where other nodes can dial this one; none without a listener. */
+  /** The addresses at which other nodes can dial this one. Empty if the node does not listen. */
   readonly multiaddrs: readonly string[]
-  /** Address of the dashboard; undefined without one. */
+  /** The URL of the dashboard, or undefined if there is none. */
   readonly http: string | undefined
-  /** Base URL of the nym-api that it serves; undefined: none. */
+  /** The base URL of the nym-api that this node serves, or undefined if it serves none. */
   readonly nymApi: string | undefined
   readonly paths: DataPaths
-  /** Resolves, with the reason, when the node can no longer serve; then only `close` makes sense. */
+  /** Resolves with the error when the node can no longer serve. After that, only `close` should be called. */
   readonly faulted: Promise<unknown>
-  /** Answers a frame as if it had come through the mixnet. */
+  /** Handles a frame as if it had arrived through the mixnet, and returns the reply. */
   handle(bytes: Uint8Array, senderTag: SenderTag | undefined): Promise<Uint8Array | undefined>
   status(): NodeStatus
   /**
-   * Takes nothing more, answers what was accepted within a bound, and releases everything, but for a mixnet client that
-   * is being started: it ends by itself later.
+   * Stops accepting requests, answers the accepted ones within a time limit, and releases all resources. A mixnet
+   * client that is still starting cannot be stopped, and ends by itself later.
    */
   close(): Promise<void>
 }
 
-/** How long a stopping node takes to hand the last answers to its carrier. */
+/** How long a stopping node waits for its last replies to reach the transport. */
 const lastAnswersMs = 500
 
 /**
- * Starts a node.
- * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain),
- *   CarrierError; whatever was built by then is closed
+ * Starts a node. If that fails, everything built so far is closed again.
+ * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
  */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const closing = new Shutdown()
@@ -108,7 +107,8 @@ async function build(given: NodeOptions, closing: Shutdown): Promise<RunningNode
     status: () => orFault(status),
   })
   const operator = { path: paths.operatorSocket, answers, log: loggers.operator }
-  // Before the carrier, which may take minutes to connect: a starting node can be looked at.
+  // Open the operator socket before the transport, which may take minutes to connect, so that a starting node can be
+  // inspected.
   closing.add(await serveOperator(operator))
   const http = await openHttp(options, parts, { looked, status: () => orFault(status) })
   if (http !== undefined) closing.add(http.close)
@@ -139,7 +139,7 @@ async function build(given: NodeOptions, closing: Shutdown): Promise<RunningNode
   const served = { http: http?.url, nymApi: nymApi?.url }
   return runningNode(parts, { life, paths, status, close, faulted, ...served })
 
-  /** A fault in any part stops the whole node: no part may build on data that another could not read. */
+  /** Stops the whole node on a fault in any service: no service may rely on data that another could not read. */
   function onFault(reason: unknown): void {
     parts.frameHandler.stopTaking()
     parts.driver.fail(reason)
@@ -187,13 +187,13 @@ function closeInReverse(parts: NodeParts, closing: Shutdown): void {
   closing.add(() => parts.invitations.close())
   closing.add(() => parts.polls.close())
   closing.add(() => nymchat.close())
-  // After the driver, which may still send something, and may wait for the verification.
+  // The overlay and the verification close after the driver, which may still send messages or wait for a verification.
   closing.add(() => late.close())
   closing.add(() => verification.close())
   closing.add(() => new Promise((idle) => driver.close(() => idle())))
 }
 
-/** What is done now and then as long as the node runs. @returns how it is stopped */
+/** Starts the node's periodic maintenance, and returns a function that stops it. */
 function startUpkeep(
   { settings, loggers, clock }: NodeOptions,
   { store }: Data,
@@ -246,8 +246,9 @@ function runningNode(
 }
 
 /**
- * Waits until messages get through to the node, but not for ever: it may be reached later, and does meanwhile what
- * needs no mixnet. @throws the fault that it met first
+ * Waits until the node is reachable through the mixnet, for at most `timeoutMs`. After the timeout the node starts
+ * anyway: it may become reachable later, and meanwhile does the work that needs no mixnet.
+ * @throws The first fault raised while waiting
  */
 async function untilReached(
   { current }: MixnetAddresses,
@@ -262,7 +263,7 @@ async function untilReached(
   if (fault !== undefined) throw fault.reason
 }
 
-/** Whether the operator may inject faults. */
+/** Whether the operator may inject faults (`--fault-injection`). */
 function isInjured({ overlay }: NodeOptions): boolean {
   return overlay?.faultInjection ?? false
 }
@@ -309,7 +310,7 @@ function membershipOf(parts: NodeParts): Membership {
   })
 }
 
-/** Opens the overlay, if there is to be one. */
+/** Opens the libp2p overlay to the other nodes, if this node needs one. */
 async function joinOthers(
   { overlay: choice, loggers }: NodeOptions,
   { federation, nodeSeed }: Data,
@@ -346,7 +347,7 @@ async function joinOthers(
   })
 }
 
-/** @returns whether every accepted request was answered in time */
+/** Stops accepting requests, and returns whether all accepted ones were answered in time. */
 async function answerTheRest(
   { frameHandler, undecided, wayBack }: Pick<NodeParts, 'frameHandler' | 'undecided' | 'wayBack'>,
   stopMs: number,
@@ -354,7 +355,7 @@ async function answerTheRest(
   frameHandler.stopTaking()
   const answered = frameHandler.settled().then(() => wayBack.settled())
   if (await within(stopMs, answered)) return true
-  // Claims that the others have yet to decide: their owners can ask any node.
+  // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
   undecided.stopWaiting()
   return within(lastAnswersMs, answered)
 }
@@ -363,7 +364,9 @@ function inviteOf(federationId: Uint8Array, address: string | undefined): string
   return address && formatInvite({ federationId, addresses: [address] })
 }
 
-/** Reads through a connection of its own, so that a slow receiver delays nobody. */
+/**
+ * Yields a snapshot of all names. It uses a separate database connection, so a slow receiver does not block the node.
+ */
 function* snapshotOf(paths: DataPaths): Generator<Uint8Array> {
   const store = openStore(paths.store, { readonly: true })
   try {

@@ -1,4 +1,4 @@
-/** A promise of the first fault. */
+/** Creates a promise, `raised`, that resolves with the first fault passed to `raise`. */
 export function faultSignal() {
   let raise: (fault: unknown) => void = () => undefined
   const raised = new Promise<unknown>((resolve) => {

@@ -1,4 +1,7 @@
-/** The entry `rookery/node`: runs a discovery node inside a program. `rookery-node` is the same as a command. */
+/**
+ * The entry point `rookery/node`, which runs a discovery node inside a program. The `rookery-node` command runs the
+ * same node.
+ */
 import { existsSync } from 'node:fs'
 import {
   type CarrierConfiguration,
@@ -32,39 +35,46 @@ export type { LogLevel } from './log-levels.js'
 export type { NodeSettings } from './settings.js'
 export type { NodeStatus } from './status/status.js'
 
-/** Where a node keeps what it knows, and how others reach it. */
+/** The options of `openNode`: where the node stores its data, and how clients and other nodes reach it. */
 export interface DiscoveryNodeOptions {
   /**
-   * The node's folder, `--data` of the command, for one process at a time. Where there is no node yet, one is made that is a
-   * federation of its own. For a member or a mirror of another one make the folder with `rookery-node init`.
+   * The node's data directory, like `--data` of the command. Only one process can use it at a time. If it holds no node
+   * yet, a new federation with this node as its only member is created. To be a member or mirror of another federation,
+   * create the directory with `rookery-node init`.
    */
   readonly data: string
-  /** The way into the mixnet: the public Nym network when absent. */
+  /** The mixnet to connect to. The default is the public Nym network. */
   readonly mixnet?: CarrierConfiguration
-  /** Protects the private keys in the folder. */
+  /** The passphrase that encrypts the private keys in the data directory. */
   readonly passphrase?: string
-  /** Of a federation that is made now; it cannot be changed alone later. */
+  /**
+   * The policy of the new federation, if this call creates one. Later, the policy changes only through a proposal that
+   * the members approve.
+   */
   readonly founding?: {
-    /** How much work a new name costs: 18 when absent, some tenths of a second; 0 to 40. */
+    /** The proof of work for a new name, from 0 to 40 bits. The default is 18, which takes a few tenths of a second. */
     readonly admissionBits?: number
-    /** For how long a name that was given up is nobody's: 30 days when absent. */
+    /** How long a retired name is reserved before others can register it. The default is 30 days. */
     readonly quarantineMs?: number
   }
-  /** Where other nodes reach this one, for instance `/ip4/0.0.0.0/tcp/7470`. A federation of one needs none. */
+  /**
+   * The multiaddrs on which to listen for other nodes, for instance `/ip4/0.0.0.0/tcp/7470`. A federation of one needs
+   * none.
+   */
   readonly listen?: readonly string[]
-  /** The same as others should dial it, where that differs. */
+  /** The multiaddrs that other nodes should dial, if they differ from `listen`. */
   readonly announce?: readonly string[]
-  /** Nodes to dial besides the members: `/ip4/…/tcp/…/p2p/…`. */
+  /** The nodes to dial in addition to the members, as `/ip4/…/tcp/…/p2p/…`. */
   readonly peers?: readonly string[]
-  /** What differs from the defaults of node/settings.ts. */
+  /** Overrides for the default settings in node/settings.ts. */
   readonly settings?: Partial<NodeSettings>
-  /** Gets each line of the log, which is JSON; nobody when absent. */
+  /** Receives each line of the log, as JSON. Without it, nothing is logged. */
   readonly onLog?: (line: string) => void
-  /** `info` when absent. */
+  /** The log level. The default is `info`. */
   readonly logLevel?: LogLevel
 }
 
-/** A node that runs. */
+/** A running node. */
 export interface DiscoveryNode
   extends Pick<RunningNode, 'address' | 'invite' | 'multiaddrs' | 'faulted' | 'status' | 'close'> {
   [Symbol.asyncDispose](): Promise<void>
@@ -88,10 +98,11 @@ const optionKinds = optionsOf({
 })
 
 /**
- * Starts a node. Resolves when clients can reach it; where the mixnet lets nothing through, after half a minute all the same,
- * and `status().mixnetReason` says why.
- * @throws InputError (an option), CarrierError `configuration` (the mixnet), InitialiseError, KeyFileError (a wrong passphrase), LockedError (it runs in
- *   another process), MultiaddrError, OperatorError (the folder's path is too long)
+ * Starts a node, and resolves when clients can reach it. If no message gets through the mixnet, it resolves after half
+ * a minute anyway, and `status().mixnetReason` gives the reason.
+ * @throws InputError (an invalid option), CarrierError `configuration` (invalid mixnet options), InitialiseError,
+ *   KeyFileError (a wrong passphrase), LockedError (the node runs in another process), MultiaddrError, OperatorError
+ *   (the path of the data directory is too long)
  */
 export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNode> {
   const options = optionKinds.take(given, 'openNode()') as DiscoveryNodeOptions
@@ -123,7 +134,7 @@ export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNo
     passphrase,
     overlay,
     clock: Date.now,
-    // As the command does: everybody knows a node's address, and dummy packets would hide nothing.
+    // As in the command, cover traffic is off by default: a node's address is public, so it would hide nothing.
     ...mixnetOf(mixnet.kind === 'nym-client' ? mixnet : { coverTraffic: false, ...mixnet }),
     settings: { ...defaultSettings, ...settings },
     loggers: createLoggers(onLog ? logLevel : 'silent', {

@@ -1,17 +1,17 @@
 /**
- * Every logger of a node, declared in one place. Context is an object; what may never be in it: sender
- * tags, reply blocks, keys, payloads, or who asked for whom (docs/protocol/peer-wire.md, "What nodes never share").
+ * Declares all loggers of a node. The context of a log line is an object. It must never contain sender tags, reply
+ * blocks, keys, payloads, or who looked up whom (docs/protocol/peer-wire.md, "What nodes never share").
  */
 import { pino } from 'pino'
 import type { LogLevel } from './log-levels.js'
 
-/** Writes a line: what there is to know, if anything, and what it means. */
+/** Writes one log line, with an optional context object and a message. */
 interface Say {
   (context: object, text: string): void
   (text: string): void
 }
 
-/** Declared here, so that programs which run a node need no types of the package behind it. */
+/** A logger. The interface is declared here so that programs that embed a node do not need pino's types. */
 export interface Logger {
   readonly error: Say
   readonly warn: Say
@@ -20,19 +20,22 @@ export interface Logger {
 }
 
 export interface Loggers {
-  /** Starting, stopping, faults. */
+  /** Logs startup, shutdown and faults. */
   readonly node: Logger
-  /** The mixnet's state, and answers that could not leave. */
+  /** Logs the state of the mixnet connection, and replies that could not be sent. */
   readonly mixnet: Logger
-  /** Other nodes, and what is known of them. */
+  /** Logs events that concern other nodes. */
   readonly peers: Logger
-  /** Requests, counted and never shown. */
+  /** Logs counts of client requests, never their content. `door` is the name of this part in log lines. */
   readonly door: Logger
-  /** What operators ask for. */
+  /** Logs the operator's requests. */
   readonly operator: Logger
 }
 
-/** @param destination where lines of JSON go; a program's notices go to stderr */
+/**
+ * Creates the loggers of a node.
+ * @param destination Receives the lines of JSON. The command sends them to stderr, like its notices.
+ */
 export function createLoggers(
   level: LogLevel,
   destination: { write(line: string): void },

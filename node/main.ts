@@ -1,5 +1,5 @@
 #!/usr/bin/env -S node --no-parallel-scavenge --min-semi-space-size=16 --max-semi-space-size=16
-/** rookery-node: the program around cli/program.ts. */
+/** The executable rookery-node, which runs cli/program.ts. */
 import { processTerminal } from './cli/process-terminal.js'
 import { run } from './cli/program.js'
 import { heedReaders } from './cli/readers.js'

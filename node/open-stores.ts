@@ -1,4 +1,4 @@
-/** Opens what a data directory holds, and checks that it belongs together. */
+/** Opens the keys and databases of a data directory, and checks that they belong together. */
 import { existsSync } from 'node:fs'
 import { isThere } from '../client/platform/files/folders.js'
 import type { NymNodeList } from '../proto/members/nym-node-list.js'
@@ -27,39 +27,40 @@ import { openStore, type Store } from './store/store.js'
 
 export interface Data {
   readonly store: Store
-  /** Made when it is not there: a node of an earlier version has none. */
+  /** The database of messages. It is created if missing, as in the directory of an earlier version. */
   readonly mailboxDatabase: MailboxDatabase
-  /** Likewise. */
+  /** The database of the blob store. It is created if missing. */
   readonly shelfDatabase: MailboxDatabase
-  /** Likewise. */
+  /** The database of push addresses and push tokens. It is created if missing. */
   readonly ringDatabase: MailboxDatabase
   readonly federation: Federation
   readonly votingKeys: VotingKeyFiles
-  /** Signs replies to clients of nymCHAT. */
+  /** The key that signs replies to nymCHAT clients. */
   readonly nymchatKey: Signer
-  /** Undefined: it rings nobody. */
+  /** The key for Web Push. Undefined if this node sends no push notifications. */
   readonly pushKey: PushKey | undefined
-  /** Of the node key, which is also the overlay's identity. */
+  /** The secret seed of the node key, which is also the node's identity in the overlay. */
   readonly nodeSeed: Uint8Array
-  /** Whether the node is a mirror for good. */
+  /** Whether the node is a permanent mirror. */
   readonly isMirror: boolean
-  /** Where it is in the mixnet. */
+  /** The node's saved mixnet addresses. */
   readonly addresses: KeptAddresses
-  /** Of the federation's own mixnet. */
+  /** The members' lists of nodes for the federation's own mixnet. */
   readonly nymNodeLists: readonly NymNodeList[]
 }
 
 export interface DataOptions {
   readonly passphrase?: Uint8Array | undefined
   readonly cachedNamesMax: number
-  /** Whether it rings sleeping pages. */
+  /** Whether this node sends push notifications. */
   readonly isRinging?: boolean
-  /** Called with how many there are, before messages of an earlier version are taken over, which may take seconds. */
+  /** Called with the number of messages before those of an earlier version are migrated, which may take seconds. */
   readonly onTakeover?: (messages: number) => void
 }
 
 /**
- * @param closing is told how the lock and the store are given back
+ * Locks a data directory and opens everything in it.
+ * @param shutdown Receives the steps that close the databases and release the lock.
  * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
  *   (a damaged list of mixnet addresses)
  */

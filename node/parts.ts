@@ -1,4 +1,6 @@
-/** What a node is made of between its store and its mixnet clients, built in order. compose.ts brings it to life. */
+/**
+ * Builds, in order, the services between a node's store and its mixnet clients. start-node.ts starts and stops them.
+ */
 import type { SenderTag } from '../client/mixnet/carrier.js'
 import { createDriver } from '../cluster/driver.js'
 import type { Driver, Timers } from '../cluster/ports.js'
@@ -50,22 +52,24 @@ import { type Life, stateOf } from './status/status.js'
 import { realTimers } from './timers.js'
 import { createVerification } from './verification/verification.js'
 
-/** How long before its end a session's holder is told. */
+/** How long before a session expires its client is notified. */
 const noticeSeconds = 600
 
 export interface PartsOptions {
-  /** Made by `initialise`. */
+  /** The data directory, as created by `initialise`. */
   readonly dataDirectory: string
   readonly settings: NodeSettings
   readonly loggers: Loggers
-  /** Milliseconds since 1970. */
+  /** The system clock, in milliseconds since 1970. */
   readonly clock: () => number
-  /** Milliseconds since some moment, which no clock that is set changes; otherwise the process's own. */
+  /** A monotonic clock in milliseconds. The default is `performance.now`. */
   readonly elapsedMs?: (() => number) | undefined
   readonly openCarrier: OpenCarrier
-  /** Undefined: the mixnet identity is another program's, and this node cannot go to another gateway. */
+  /**
+   * Chooses a new gateway. Undefined if an external program owns the mixnet identity, so that this node cannot move.
+   */
   readonly chooseGateway?: ChooseGateway | undefined
-  /** How it rings sleeping pages; undefined: not at all. */
+  /** The Web Push configuration. If undefined, this node sends no push notifications. */
   readonly push?: PushChoice | undefined
 }
 
@@ -73,7 +77,7 @@ export type NodeParts = ReturnType<typeof buildParts>
 
 type OnFault = (fault: unknown) => void
 
-/** What every part may need. */
+/** The dependencies that all services share. */
 interface Ground {
   readonly options: PartsOptions
   readonly data: Data
@@ -108,7 +112,7 @@ export function buildParts(options: PartsOptions, data: Data, life: Life, onFaul
   return { ...names, ...messaging, ...requests, invitations, polls, ownMixnet, timers, wayBack }
 }
 
-/** How names are decided, and what is known of the other nodes. */
+/** Builds the consensus driver that decides names, and the services that track the other nodes. */
 function buildNames(
   { options, data, timers, onFault }: Ground,
   onCertified: (certificate: Certificate) => void,
@@ -157,7 +161,9 @@ function buildNames(
 
 type Names = ReturnType<typeof buildNames>
 
-/** Codes that are good at this member, where names are by invitation. */
+/**
+ * Builds the store of invitation codes that are valid at this member, for federations whose names are by invitation.
+ */
 function buildInvitations({ options, data }: Ground, { federation, driver }: Names): Invitations {
   return new Invitations({
     path: dataPaths(options.dataDirectory).invitations,
@@ -169,7 +175,7 @@ function buildInvitations({ options, data }: Ground, { federation, driver }: Nam
   })
 }
 
-/** Sessions of devices, and messages of Rookery's and of nymCHAT's clients. */
+/** Builds the services for device sessions, messages, files, push notifications and nymCHAT clients. */
 function buildMessaging(
   { options, data, life, timers, elapsedMs, wayBack, onFault }: Ground,
   { federation, driver, late, presences }: Names,
@@ -232,7 +238,7 @@ function buildMessaging(
 
 type Messaging = ReturnType<typeof buildMessaging>
 
-/** What members do for votes that nobody can link to names. */
+/** Builds the service for polls, whose ballots cannot be linked to names. */
 function buildPolls(
   { options, data, timers, onFault }: Ground,
   { federation, ages }: Names,
@@ -254,7 +260,7 @@ function buildPolls(
   })
 }
 
-/** The mixnet that members name the nodes of. */
+/** Builds the service for the federation's own mixnet, whose nodes the members list. */
 function buildOwnMixnet(
   { options, data, timers, elapsedMs, onFault }: Ground,
   { federation, late: overlay }: Names,
@@ -272,14 +278,15 @@ function buildOwnMixnet(
     epochMs,
     rotationEpochs,
     signatures: nodeSignatures,
-    // A clock that is set wrong by a day would tell keys that nobody has.
+    // Use the steady clock. With a system clock that is wrong by a day, the node would publish keys that no mix node
+    // has.
     clock: messages.date,
     kept: data.nymNodeLists,
     keep: (lists) => faulting(() => writeNymNodeLists(path, lists), onFault),
   })
 }
 
-/** How requests are answered, and the mixnet addresses by which they come. */
+/** Builds the request handlers, and the mixnet addresses at which requests arrive. */
 function buildRequests(
   ground: Ground,
   names: Names & Pick<HandlerParts, 'invitations' | 'polls'>,
@@ -341,7 +348,10 @@ function buildRequests(
   }
 }
 
-/** A node that is alone has its messages to itself, and a mirror takes no part. */
+/**
+ * Returns the members to probe through the mixnet. There are none for a sole member, which has its loop probes, or for
+ * a mirror, which does not take part.
+ */
 function probedMembers({ federation, presences }: Names, life: Life): readonly ProbedMember[] {
   const { members } = federation.current
   if (members.length === 1 || selfIn(federation) === undefined) return []
@@ -396,7 +406,7 @@ function createFrameHandler(
   return new FrameHandler(parts, clock)
 }
 
-/** What this node says of itself. */
+/** Returns the sources of the content of this node's presence. */
 function presenceContentOf(
   { options, data, life, wayBack }: Ground,
   names: Names,
@@ -415,14 +425,14 @@ function presenceContentOf(
 }
 
 /**
- * Whether a client can use what a node says of itself. It cannot ask a node without a mixnet address; and of a later
- * epoch than ours we could not give it the manifests.
+ * Whether a presence is of use to clients. They cannot contact a node without a mixnet address, and this node could not
+ * give them the manifests for an epoch later than its own.
  */
 function isOfUse({ mixnetAddress, epoch }: Presence, chain: ManifestChain): boolean {
   return mixnetAddress !== '' && epoch < chain.length
 }
 
-/** Runs something that may meet a fault, and tells of it. */
+/** Runs a function, and passes anything that it throws to `onFault`. */
 export function faulting(run: () => void, onFault: OnFault): void {
   try {
     run()

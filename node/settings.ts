@@ -1,4 +1,4 @@
-/** What an operator may set about a running node, with safe defaults. */
+/** The settings of a running node, with safe defaults. */
 
 import type { DriverSettings } from '../cluster/ports.js'
 import { defaultTimeouts } from '../cluster/rules/round-timeouts.js'
@@ -6,75 +6,81 @@ import { defaultShelfSettings, type ShelfSettings } from './blobs/settings.js'
 import { defaultMailboxSettings, type MailboxSettings } from './mailboxes/settings.js'
 import { defaultRingSettings, type RingSettings } from './push/settings.js'
 
-/** Multiaddr of a node in a federation of several. */
+/** The default multiaddr on which a node listens in a federation of several members. */
 export const defaultListen = '/ip4/0.0.0.0/tcp/7470'
 
 export interface AddressSettings {
-  /** How long the gateway may be out of reach before the node goes to another one. */
+  /** How long the gateway may be unreachable before the node moves to another one. */
   readonly gatewayPatienceMs: number
-  /** The same for one that works, while nym-api does not list it: only clients that know it reach the node. */
+  /**
+   * How long a working gateway may be missing from nym-api's list before the node moves. Meanwhile, only clients that
+   * already know the gateway can reach the node.
+   */
   readonly unlistedPatienceMs: number
-  /** How long another gateway may take to let the node in, and then to bring a message back. */
+  /** The timeout for connecting to a new gateway, and then again for a loop probe to come back through it. */
   readonly newGatewayMs: number
 }
 
 export interface ReachabilitySettings {
-  /** From one probe to the next while they come back. */
+  /** The interval between loop probes (messages from the node to itself) while they keep coming back. */
   readonly loopProbeMs: number
-  /** How long one may take: a busy machine is slow, and not out of reach. */
+  /** The timeout for a loop probe. It is generous, so that a busy machine is not mistaken for an unreachable one. */
   readonly loopProbePatienceMs: number
 }
 
-/** Of the federation's own mixnet: the same at every member. */
+/** The epochs of the federation's own mixnet. These settings must be the same at every member. */
 export interface EpochSettings {
   readonly epochMs: number
-  /** Epochs for which the keys of its nodes serve. */
+  /** The number of epochs for which the keys of the mixnet's nodes are valid. */
   readonly rotationEpochs: number
 }
 
-/** Limits and times of a node. The defaults suit one that serves a community. */
+/** The limits and timeouts of a node. The defaults suit a node that serves a community. */
 export interface NodeSettings extends ReachabilitySettings, AddressSettings, EpochSettings {
-  /** Of one sender tag. Told to clients in Hello. */
+  /** The rate limit for each sender tag. Clients learn it from Hello. */
   readonly requestsPerMinute: number
   readonly requestBurst: number
-  /** Of all senders together. */
+  /** The rate limit for all senders together. */
   readonly nodeRequestsPerSecond: number
   readonly nodeRequestBurst: number
-  /** How long a challenge may take to come back. */
+  /** How long a client has to answer a challenge. */
   readonly challengeMs: number
-  /** How far the time of a registration may be behind or ahead of this node's clock. */
+  /**
+   * How far a registration's timestamp may be behind this node's clock. `issuedAtAheadMs` is how far it may be ahead.
+   */
   readonly issuedAtAgeMs: number
   readonly issuedAtAheadMs: number
   readonly sessionSeconds: number
   readonly routesMax: number
-  /** How often sessions that are over are forgotten. */
+  /** The interval at which expired sessions are removed. */
   readonly sweepMs: number
-  /** How often the names root is brought up to date. */
+  /** The interval at which the names root, the hash of all names, is updated. */
   readonly namesRootMs: number
-  /** Answers kept for repeated requests. */
+  /** The size of the cache of responses for repeated requests. `answeredMs` is how long a response stays in it. */
   readonly answeredBytesMax: number
   readonly answeredMs: number
-  /** How long a registration is waited for before it is answered as pending. */
+  /** How long the node waits for a registration to be decided before it answers that it is pending. */
   readonly pendingMs: number
-  /** How names are decided; `slotsMax` also bounds the registrations that wait for a decision. */
+  /** The consensus settings. `slotsMax` also limits the number of registrations that wait for a decision. */
   readonly deciding: DriverSettings
   readonly cachedNamesMax: number
   readonly mailboxes: MailboxSettings
   readonly shelf: ShelfSettings
   readonly rings: RingSettings
-  /** How long a stopping node waits for what it has accepted. */
+  /** How long a stopping node waits to finish the requests that it has accepted. */
   readonly stopMs: number
 }
 
 export const defaultSettings: NodeSettings = {
-  // A busy program may ask 200 times a second; a person never will.
+  // A busy program may send 200 requests a second. A person never will.
   requestsPerMinute: 12_000,
   requestBurst: 400,
-  // About a fifth of what two cores answer, so that a flood leaves room for the carrier.
+  // About a fifth of what two cores can answer, so that a flood leaves processor time for the transport.
   nodeRequestsPerSecond: 4_000,
   nodeRequestBurst: 8_000,
   challengeMs: 120_000,
-  // An owner may have signed it before a long outage. A time in the future comes from a wrong clock.
+  // An owner may have signed a registration before a long outage, whereas a time in the future comes from a wrong
+  // clock.
   issuedAtAgeMs: 24 * 3_600_000,
   issuedAtAheadMs: 10 * 60_000,
   sessionSeconds: 24 * 3_600,
@@ -101,10 +107,10 @@ export const defaultSettings: NodeSettings = {
   loopProbePatienceMs: 30_000,
   // A gateway that nym-api could not reach once is missing from its list for up to 75 minutes.
   gatewayPatienceMs: 90 * 60_000,
-  // The node sees the list twelve times an hour.
+  // The node fetches nym-api's list twelve times an hour.
   unlistedPatienceMs: 10 * 60_000,
   newGatewayMs: 60_000,
-  // As on the public network: an hour, and a day.
+  // As on the public network, an epoch lasts an hour and keys rotate daily.
   epochMs: 3_600_000,
   rotationEpochs: 24,
   stopMs: 5_000,

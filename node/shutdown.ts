@@ -1,13 +1,16 @@
-/** Takes parts apart in the reverse of the order in which they were built. */
+/** Closes a node's services in the reverse of the order in which they were built. */
 export class Shutdown {
   readonly #steps: (() => Promise<void> | void)[] = []
 
-  /** Notes how the part that was just built is closed. */
+  /** Registers the step that closes the service that was just built. */
   add(step: () => Promise<void> | void): void {
     this.#steps.push(step)
   }
 
-  /** Closes every part, also when one of them fails. @throws the first failure */
+  /**
+   * Runs all steps in reverse order, even if some fail.
+   * @throws The first failure
+   */
   async run(): Promise<void> {
     const failures: unknown[] = []
     for (const step of this.#steps.splice(0).reverse()) {
@@ -21,7 +24,7 @@ export class Shutdown {
   }
 }
 
-/** Waits for a promise, but not for longer than a bound. @returns whether it was settled in time */
+/** Waits for a promise for at most `ms`, and returns whether it settled in time. */
 export async function within(ms: number, promise: Promise<unknown>): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined
   const bound = new Promise<boolean>((resolve) => {

@@ -1,19 +1,19 @@
-/** What is removed from a database in time, in small steps. */
+/** Periodically removes expired rows from a database, in small steps. */
 import type { Timers } from '../cluster/ports.js'
 
-/** Between two steps, so that requests are answered meanwhile. */
+/** The pause between two steps, which lets the node answer requests meanwhile. */
 const betweenStepsMs = 5
 
 export interface Sweeping {
   readonly timers: Pick<Timers, 'after'>
-  /** From one sweep to the next. */
+  /** The interval between sweeps. */
   readonly sweepMs: number
-  /** Does a little of it. @returns whether there is more to do */
+  /** Does one small step of the sweep, and returns whether there is more to do. */
   readonly sweep: () => Promise<boolean>
   readonly onFault: (fault: unknown) => void
 }
 
-/** @returns how it is stopped, which resolves when nothing is being removed any more */
+/** Starts the periodic sweeps. Returns a function that stops them, and resolves when the current step has finished. */
 export function startSweeping({ timers, sweepMs, sweep, onFault }: Sweeping): () => Promise<void> {
   let isStopped = false
   let step = Promise.resolve()

@@ -1,7 +1,10 @@
-/** The driver's time on the real clock; none of its timers keeps a process alive. */
+/** Implements the consensus driver's `Timers` with real time. Its timeouts do not keep the process alive. */
 import type { Timers } from '../cluster/ports.js'
 
-/** @param now milliseconds since 1970 */
+/**
+ * Creates the timers.
+ * @param now The clock, in milliseconds since 1970.
+ */
 export function realTimers(now: () => number): Timers {
   return {
     now,

@@ -1,8 +1,10 @@
 /**
- * Options of V8 that rookery-node runs with: the first lines of main.ts and of tools/bin/rookery-node.mjs have
- * them, and whoever starts it as a child gives them. What a node allocates for a message is dead before the next: a young generation that starts at 16 MiB, and
- * stays there, is collected a sixteenth as often as one of 1 MiB, and so little of it
- * survives that threads which collect it together cost more than they help. The size can only be set before a program starts.
+ * The V8 options with which rookery-node runs. The first lines of main.ts and tools/bin/rookery-node.mjs repeat them,
+ * and code that starts a node as a child process passes them.
+ *
+ * The objects that a node allocates for one message are garbage before the next. A young generation fixed at 16 MiB is
+ * collected a sixteenth as often as one of 1 MiB, and so little survives that parallel scavenging costs more than it
+ * saves. The size can only be set before the process starts.
  */
 export const v8Options = [
   '--no-parallel-scavenge',

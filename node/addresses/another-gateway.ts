@@ -1,16 +1,16 @@
 /**
- * Finds this node a way into the mixnet through another gateway. It counts only when a message of the node to itself has
- * come back by it, and until then nobody hears of it.
+ * Connects this node to the mixnet through another gateway. The new address is used only after a loop probe (a message
+ * from the node to itself) has come back through it. Until then it is not announced.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bestGateway } from '../../client/mixnet/gateway-choice.js'
 import type { MixnetAddress } from './mixnet-address.js'
 
 /**
- * Chooses the gateway that is wished for: the key of one, or `best` for any reliable one.
- * @param known where the node has addresses by now, the current one last: `best` is none of them, if there are others,
- *   and never the last
- * @throws Error when waiting does not help
+ * Resolves the requested gateway to a gateway key. The request is a key, or `best` for any reliable gateway.
+ * @param known The gateways at which the node already has addresses, the current one last. `best` avoids them if there
+ *   are others, and never picks the current one.
+ * @throws Error if waiting would not help
  */
 export type ChooseGateway = (
   wish: string,
@@ -20,18 +20,18 @@ export type ChooseGateway = (
 
 export interface AnotherGatewayParts {
   readonly chooseGateway: ChooseGateway
-  /** The address that the node already has at a gateway, or a new one. */
+  /** Returns the node's existing address at this gateway, or creates a new one. */
   readonly addressAt: (gateway: string) => MixnetAddress
-  /** How long each step may take. */
+  /** The timeout for each step: choosing a gateway, connecting to it, and testing it. */
   readonly stepMs: number
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** A monotonic clock in milliseconds, unaffected by changes to the system time. */
   readonly elapsedMs: () => number
 }
 
-/** What a move is doing, in words for the operator. */
+/** The current step of a move to another gateway, as text for the operator. */
 export interface MoveProgress {
   readonly doing: string
-  /** What it waits for, if known. */
+  /** The reason why this step is waiting, if known. */
   readonly reason: string | undefined
 }
 
@@ -39,17 +39,21 @@ export interface GatewayWish {
   readonly gateway: string
   readonly known: readonly string[]
   readonly signal: AbortSignal
-  /** Called with a function that tells the progress from then on. */
+  /** Called at the start of each step, with a function that returns the current progress. */
   readonly onStep: (progress: () => MoveProgress) => void
 }
 
-/** How many gateways are tried: a reliable one may still refuse this client, or accept paid credentials only. */
+/**
+ * The maximum number of gateways to try. Even a reliable gateway may refuse this client, or accept only paid
+ * credentials.
+ */
 const gatewaysMax = 5
 const lookMs = 100
 
 /**
- * @returns an address by which messages come back
- * @throws the signal's reason, or why it did not work
+ * Connects to the requested gateway and tests it. For `best`, tries several gateways in turn.
+ * @returns An address at which a loop probe has come back.
+ * @throws The signal's reason, or the error of the last attempt
  */
 export async function findWay(
   parts: AnotherGatewayParts,
@@ -88,12 +92,15 @@ async function tryGateway(parts: AnotherGatewayParts, wish: GatewayWish): Promis
   }
 }
 
-/** Another gateway may be better. */
+/** The gateway did not return the loop probe. The code `disconnected` lets the caller try another gateway. */
 class NoWayError extends Error {
   readonly code = 'disconnected'
 }
 
-/** What cannot be ended is left alone. @throws the signal's reason */
+/**
+ * Waits for `work`, but rejects as soon as the signal aborts. The work itself cannot be cancelled and keeps running.
+ * @throws The signal's reason
+ */
 function orAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason)
@@ -103,7 +110,10 @@ function orAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<
   })
 }
 
-/** Waits until something holds, but not for longer than a bound. @throws the signal's reason */
+/**
+ * Polls a condition for at most `timeoutMs`, and returns whether it became true.
+ * @throws The signal's reason
+ */
 export async function comesTrue(
   holds: () => boolean,
   msMax: number,

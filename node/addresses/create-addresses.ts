@@ -1,4 +1,4 @@
-/** Puts the mixnet addresses of a node together: the presence that each announces, and where they are kept. */
+/** Sets up the node's mixnet addresses: the presence that each one announces, and the files in which they are saved. */
 import type { Timers } from '../../cluster/ports.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
@@ -17,12 +17,12 @@ import { type KeptAddresses, writeAddresses } from './kept-addresses.js'
 import type { MixnetAddress, OpenCarrier } from './mixnet-address.js'
 import { MixnetAddresses } from './mixnet-addresses.js'
 
-/** What a presence says besides the address and its probes. */
+/** The sources of a presence's content, except for the mixnet address and its loop probes, which differ per address. */
 export type PresenceContent = Omit<OwnPresenceParts, 'mixnetAddress' | 'loopProbes'>
 
 export interface CreateAddressesParts extends Pick<RequestLoopParts, 'takeAnswer'> {
   readonly paths: DataPaths
-  /** As they were read from there. */
+  /** The saved addresses, as read from the data directory. */
   readonly kept: KeptAddresses
   readonly openCarrier: OpenCarrier
   readonly chooseGateway: ChooseGateway | undefined
@@ -39,8 +39,8 @@ export interface CreateAddressesParts extends Pick<RequestLoopParts, 'takeAnswer
 }
 
 /**
- * A client that is asked for the way to this node goes by the latest statement, and takes one as old as this for a sign
- * that the node has left that address.
+ * How far the presence of a former address is backdated. A client that looks for this node's address uses the newest
+ * presence, and treats one of this age as a sign that the node has left that address.
  */
 const leftStatementAgeMs = 60_000
 
@@ -73,7 +73,10 @@ export function createAddresses(parts: CreateAddressesParts): MixnetAddresses {
   return addresses
 }
 
-/** Clients distrust a node that names another address than the one they asked, so each address tells its own. */
+/**
+ * Creates the presence for one address. Each address needs its own, because clients distrust a node whose presence
+ * names a different address from the one they contacted.
+ */
 function presenceAt(address: MixnetAddress, presenceContent: PresenceContent): OwnPresence {
   return createOwnPresence({
     ...presenceContent,
@@ -89,7 +92,10 @@ function presenceAt(address: MixnetAddress, presenceContent: PresenceContent): O
   })
 }
 
-/** The presence for other nodes. They hand it to clients, unless it has no address. */
+/**
+ * Creates the presence that is sent to other nodes, which pass it on to clients. While clients cannot reach this node,
+ * the presence has no address, and other nodes do not pass it on.
+ */
 export function presenceToNodes(
   addresses: () => MixnetAddresses,
   presenceContent: PresenceContent,

@@ -1,22 +1,22 @@
-/** What is told of an address that the node has left and still serves. */
+/** The status of a former mixnet address, which the node has left but still serves. */
 import type { CarrierState } from '../../client/mixnet/carrier.js'
 import type { MixnetAddress } from './mixnet-address.js'
 
 export interface FormerAddressStatus {
   readonly mixnetAddress: string
   readonly gateway: string
-  /** `connected` while clients reach the node there. */
+  /** The connection state: `connected` while clients can reach the node at this address. */
   readonly mixnet: CarrierState
-  /** What is known to keep them from it; undefined while they do. */
+  /** The reason why clients cannot reach the node at this address, if known. Undefined while they can. */
   readonly mixnetReason: string | undefined
-  /** As ISO 8601, and so is the next. */
+  /** The time when the node left this address. This and `servedUntil` are in ISO 8601. */
   readonly leftAt: string
   readonly servedUntil: string
-  /** What kept the node from its gateway when it left by itself; undefined: its operator moved it. */
+  /** The gateway failure that made the node move automatically. Undefined if the operator requested the move. */
   readonly lostBecause: string | undefined
 }
 
-/** @param former addresses that were left */
+/** Returns the status of each former address. */
 export function formerStatuses(former: readonly MixnetAddress[]): FormerAddressStatus[] {
   return former.flatMap(({ address, gateway, side, leaving }) => {
     if (address === undefined || gateway === undefined || leaving === undefined) return []

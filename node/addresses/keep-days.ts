@@ -1,6 +1,6 @@
-/** How long a node is served at a mixnet address that it has left. */
+/** Limits on how long a node keeps serving a former mixnet address. */
 
-/** A client that asks at least once in this time learns the new address. */
+/** The default number of days. A client that connects at least once in this period learns the new address. */
 export const keepDaysDefault = 30
 export const keepDaysMax = 365
 export const dayMs = 86_400_000

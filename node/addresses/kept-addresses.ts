@@ -1,6 +1,6 @@
 /**
- * The mixnet addresses of a node as they lie in its data directory. One that has never moved has a single identity and
- * no list. The list is replaced as a whole, so that a crash leaves a move done or not begun.
+ * Reads and writes the node's list of mixnet addresses in its data directory. A node that has never moved has a single
+ * identity and no list. The list is replaced atomically, so after a crash a move is either complete or not begun.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,18 +9,18 @@ import { type DataPaths, lastMixnetAddress } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 
 export interface KeptAddress {
-  /** Name of the file with its identity. */
+  /** The name of the file that holds the mixnet identity of this address. */
   readonly identity: string
-  /** Undefined until it was connected once. */
+  /** The mixnet address. Undefined until the identity has connected once. */
   readonly address: string | undefined
 }
 
-/** How a node left an address; times are milliseconds since 1970. */
+/** A record of when and why the node left an address. Times are milliseconds since 1970. */
 export interface Leaving {
   readonly leftAtMs: number
-  /** From then on nobody is answered there. */
+  /** The time when the node stops answering at this address. */
   readonly servedUntilMs: number
-  /** What kept it from its gateway when it left by itself; undefined: its operator wished it. */
+  /** The gateway failure that made the node move automatically. Undefined if the operator requested the move. */
   readonly lostBecause?: string | undefined
 }
 
@@ -35,12 +35,15 @@ export interface KeptAddresses {
 
 const firstIdentity = 'mixnet-identity'
 
-/** @throws CarrierError `identity` for a list that is damaged */
+/**
+ * Reads the saved addresses.
+ * @throws CarrierError `identity` if the list is damaged
+ */
 export function readAddresses(paths: DataPaths): KeptAddresses {
   const { current, former } = existsSync(paths.mixnetAddresses)
     ? parseAddresses(paths.mixnetAddresses)
     : { current: { identity: firstIdentity, address: lastMixnetAddress(paths) }, former: [] }
-  // Without its identity file the address is lost, and the next start makes another one.
+  // Without its identity file the address is lost, and the node gets a new one when it starts.
   const isThere = existsSync(join(paths.directory, current.identity))
   return { current: isThere ? current : { ...current, address: undefined }, former }
 }
@@ -50,7 +53,7 @@ export function writeAddresses(paths: DataPaths, { current, former }: KeptAddres
   writeDurably(paths.mixnetAddresses, `${text}\n`, { replace: true })
 }
 
-/** @returns a name for another identity */
+/** Returns an unused file name for a new identity. */
 export function nextIdentity(known: readonly Pick<KeptAddress, 'identity'>[]): string {
   const numbers = known.map(({ identity }) => numberOf(identity))
   return `${firstIdentity}-${Math.max(...numbers) + 1}`

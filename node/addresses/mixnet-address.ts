@@ -1,4 +1,4 @@
-/** One mixnet address of this node: an identity on disk, and a carrier while there is a way into the mixnet. */
+/** One mixnet address of this node. It consists of an identity on disk and, while connected, a mixnet transport. */
 
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,12 +14,14 @@ import type { RequestLoop } from '../mixnet/request-loop.js'
 import type { KeptAddress, Leaving } from './kept-addresses.js'
 
 export interface CarrierWish {
-  /** Of a new identity: the key of its gateway; undefined: as the operator chose at the start. */
+  /**
+   * The key of the gateway for a new identity. If undefined, the gateway that the operator chose at startup is used.
+   */
   readonly gateway?: string
   readonly connectTimeoutMs: number
 }
 
-/** Opens the way to the mixnet. A carrier with an identity of another kind may ignore the store, and the wish. */
+/** Opens a mixnet transport. A transport that manages its own identity may ignore `identity` and the options. */
 export type OpenCarrier = (
   events: CarrierEvents,
   identity: IdentityStore,
@@ -30,20 +32,22 @@ export interface MixnetAddressParts {
   /** The data directory. */
   readonly directory: string
   readonly openCarrier: OpenCarrier
-  /** What lies between its carrier and the frame handler. */
+  /** Creates the request loop, which passes frames between this address's transport and the frame handler. */
   readonly createSide: (address: MixnetAddress) => RequestLoop
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** A monotonic clock in milliseconds, unaffected by changes to the system time. */
   readonly elapsedMs: () => number
 }
 
 export class MixnetAddress {
   readonly identity: string
-  /** Before the sender tags that come by it, to tell them from those that come by the node's other addresses. */
+  /**
+   * The prefix added to sender tags that arrive at this address, to tell them from those of the node's other addresses.
+   */
   readonly tagPrefix: string
   readonly side: RequestLoop
-  /** Undefined while it is the one that the operator hands out. */
+  /** The record of when and why the node left this address. Undefined while it is the current address. */
   leaving: Leaving | undefined
-  /** Until when others were told of it, milliseconds since 1970; undefined while they are. */
+  /** The time when the node stopped announcing this address, in milliseconds since 1970. Undefined until then. */
   announcedUntilMs: number | undefined
   readonly #parts: MixnetAddressParts
   readonly #identityFile: string
@@ -67,7 +71,7 @@ export class MixnetAddress {
     this.side = parts.createSide(this)
   }
 
-  /** Undefined until it was connected once. */
+  /** The mixnet address. Undefined until this identity has connected once. */
   get address(): string | undefined {
     return this.#address
   }
@@ -85,27 +89,32 @@ export class MixnetAddress {
     return this.#opening !== undefined
   }
 
-  /** Milliseconds since 1970; the current one has no end. */
+  /**
+   * The time when the node stops serving this address, in milliseconds since 1970. Infinite for the current address.
+   */
   get servedUntilMs(): number {
     return this.leaving?.servedUntilMs ?? Number.POSITIVE_INFINITY
   }
 
-  /** For how long no message of the node to itself has come back, as far as `note` has seen. */
+  /** The time since this address was last seen to be reachable, as sampled by `sampleReachability`. */
   get awayMs(): number {
     return this.#parts.elapsedMs() - this.#reachedMs
   }
 
-  /** For how long the node has deliberately not tried it. */
+  /** The time since `suspend` was last called. */
   get restingMs(): number {
     return this.#parts.elapsedMs() - this.#restingFromMs
   }
 
-  /** Looks whether messages get through just now. */
+  /** Records the current time if loop probes are getting through at this address. */
   note(): void {
     if (this.side.reachability.isReachable) this.#reachedMs = this.#parts.elapsedMs()
   }
 
-  /** Connects it, unless it is. @throws CarrierError */
+  /**
+   * Connects this address, unless it is already connected.
+   * @throws CarrierError
+   */
   open(wish: CarrierWish): Promise<void> {
     this.#opening ??= this.#open(wish).finally(() => {
       this.#opening = undefined
@@ -118,7 +127,8 @@ export class MixnetAddress {
     const events: CarrierEvents = {
       onFrame: (frame) => this.side.events.onFrame(frame),
       onState: (state, reason) => {
-        // A client that was given up reports `closed`; until another one opens, the last reason still holds.
+        // A suspended mixnet client reports `closed`. Ignore that, so that the last reason for the outage stays visible
+        // until a new client opens.
         if (state !== 'closed' || this.#isClosed) this.side.events.onState?.(state, reason)
       },
       onListing: (isListed) => this.side.reachability.heedListing(isListed),
@@ -143,12 +153,12 @@ export class MixnetAddress {
     return this.#closing.signal.aborted
   }
 
-  /** Whether there is an identity; without one, opening makes another address. */
+  /** Whether the identity file exists. Without it, `open` creates a different address. */
   get hasIdentity(): boolean {
     return existsSync(this.#identityFile)
   }
 
-  /** Stops its mixnet client until it is opened again. */
+  /** Stops the mixnet client until `open` is called again. */
   async rest(): Promise<void> {
     const carrier = this.#carrier
     this.#carrier = undefined
@@ -157,23 +167,23 @@ export class MixnetAddress {
     await carrier?.close()
   }
 
-  /** Stops it for good, but keeps its identity. */
+  /** Stops the mixnet client for good, but keeps the identity file. */
   async close(): Promise<void> {
     this.#closing.abort()
     await this.rest()
   }
 
-  /** Nobody can be reached by it any more. */
+  /** Closes this address and deletes its identity, so that it can never be used again. */
   async end(): Promise<void> {
     const forget = () => rmSync(this.#identityFile, { force: true })
     forget()
-    // A client that is still being started saves it when it is connected.
+    // A mixnet client that is still starting saves the identity once it connects, so delete the file again then.
     this.#opening?.then(forget, forget)
     await this.close()
   }
 }
 
-/** The prefix of a tag, as `tagPrefix` gives it. */
+/** Returns the `tagPrefix` of the address at which a sender tag arrived. */
 export function tagPrefixOf(senderTag: SenderTag): string {
   return senderTag.slice(0, senderTag.indexOf('/') + 1)
 }

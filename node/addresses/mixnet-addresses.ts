@@ -1,6 +1,6 @@
 /**
- * The mixnet addresses of this node: the current one, which its operator hands out, and those that it has left and still
- * serves. When the gateway of the current one is gone for good, the node takes another one by itself.
+ * Manages this node's mixnet addresses: the current one, which the operator publishes, and former ones that the node
+ * still serves. If the current gateway stays unreachable, the node moves to another gateway automatically.
  */
 
 import { rmSync } from 'node:fs'
@@ -23,34 +23,38 @@ import { MixnetAddress, type MixnetAddressParts } from './mixnet-address.js'
 
 export interface MixnetAddressesParts extends MixnetAddressParts {
   readonly kept: KeptAddresses
-  /** Returns when it is durable. */
+  /** Saves the addresses, and returns once they are on disk. */
   readonly save: (kept: KeptAddresses) => void
-  /** Undefined: the identity is another program's, and so is its gateway. */
+  /** Chooses a new gateway. Undefined if an external program (nym-client) owns the identity, and so the gateway. */
   readonly chooseGateway: ChooseGateway | undefined
   readonly settings: AddressSettings
-  /** This machine's clock, milliseconds since 1970. */
+  /** The system clock, in milliseconds since 1970. */
   readonly clock: () => number
-  /** The same, but unaffected when somebody sets the clock. */
+  /** A clock in milliseconds since 1970 that ignores large jumps of the system clock. */
   readonly steadyMs: () => number
   readonly log: Loggers['mixnet']
-  /** Told of the current address, whenever it is another one. */
+  /** Called with the current address when it first connects, and whenever it changes. */
   readonly onCurrent: (address: string) => void
   readonly onFault: (fault: unknown) => void
 }
 
 export interface MoveWish {
-  /** The key of a gateway, or `best`. */
+  /** The key of the gateway to move to, or `best` for any reliable one. */
   readonly gateway: string
-  /** How long the address that is left goes on. */
+  /** How long the node keeps serving the old address. */
   readonly keepMs: number
 }
 
-/** Each takes a mixnet client of its own, and its memory. */
+/** The maximum number of addresses. Each needs its own mixnet client, which costs memory. */
 const addressesMax = 4
-/** Between attempts while no other gateway works either: then the mixnet is down, or this machine's network. */
+/**
+ * The backoff between automatic moves while no other gateway works either, which means that the mixnet or this
+ * machine's network is down.
+ */
 const moveDelays = { firstMs: 600_000, longestMs: 12 * 3_600_000 }
 /**
- * After an outage of this machine's network its own gateway comes back about as soon as any other: it gets this time.
+ * How long the node waits for its old gateway once a new one works. After an outage of this machine's network, the old
+ * gateway comes back about as soon as any other.
  */
 const graceMs = 120_000
 
@@ -59,12 +63,12 @@ export class MixnetAddresses {
   readonly #closing = new AbortController()
   #current: MixnetAddress
   #announced: MixnetAddress
-  /** Oldest first. */
+  /** The former addresses, oldest first. */
   #former: readonly MixnetAddress[]
-  /** At another gateway, while it is not known to work. */
+  /** The candidate address at another gateway, while a move is testing it. */
   #next: MixnetAddress | undefined
   #moving: Promise<void> | undefined
-  /** Failed attempts to move since the last move, and when the next attempt may begin. */
+  /** The number of automatic attempts since the last successful move, and the earliest time for the next attempt. */
   #triedMoves = 0
   #nextMoveMs = Number.NEGATIVE_INFINITY
   #onServing: () => void = () => undefined
@@ -77,7 +81,7 @@ export class MixnetAddresses {
     this.#former = parts.kept.former.map((one) => new MixnetAddress(one, parts, one))
   }
 
-  /** The one that the operator hands out. */
+  /** The address that the operator publishes. */
   get current(): MixnetAddress {
     return this.#current
   }
@@ -91,8 +95,8 @@ export class MixnetAddresses {
   }
 
   /**
-   * The one that others are told of: the current one, or, while that is out of reach, the newest former one that works.
-   * Others use the address that they were told last.
+   * The address announced to clients and other nodes, which use the one they received last. It is the current address
+   * or, while that is unreachable, the newest former address that works.
    */
   get announced(): MixnetAddress {
     const { isLost } = this.#current.side.reachability
@@ -106,8 +110,8 @@ export class MixnetAddresses {
   }
 
   /**
-   * Connects all of them. Resolves when the current one is, or one that took its place meanwhile.
-   * @throws CarrierError when waiting for its gateway makes no sense
+   * Connects all addresses. Resolves when the current address is connected, or one that has replaced it meanwhile.
+   * @throws CarrierError if waiting for the gateway would not help
    */
   open(): Promise<void> {
     return new Promise((resolve, reject) => {
@@ -117,7 +121,10 @@ export class MixnetAddresses {
     })
   }
 
-  /** Does what is due. To be called every half minute or so. */
+  /**
+   * Drops expired addresses, reconnects the others, and starts an automatic move if one is due. Call this about every
+   * 30 seconds.
+   */
   look(): void {
     if (this.#closing.signal.aborted) return
     for (const one of this.all) one.note()
@@ -129,8 +136,8 @@ export class MixnetAddresses {
   }
 
   /**
-   * Takes an address at another gateway, and leaves the current one.
-   * @throws OperatorError when that is not possible, or does not work; then nothing has changed
+   * Moves the node to an address at another gateway. The current address becomes a former one.
+   * @throws OperatorError if the move is not possible or fails. Nothing has changed in that case.
    */
   async move(
     { gateway, keepMs }: MoveWish,
@@ -154,7 +161,7 @@ export class MixnetAddresses {
     }
   }
 
-  /** Called when a carrier has given up for good. */
+  /** Handles a transport that has failed for good. This is fatal only for the current address. */
   failed(address: MixnetAddress, fault: Error): void {
     if (address === this.#current) this.#parts.onFault(fault)
     else void address.rest()
@@ -171,7 +178,8 @@ export class MixnetAddresses {
   }
 
   async #connect(current: MixnetAddress): Promise<void> {
-    // Without an address yet there is nothing to lose: the operator may choose another gateway.
+    // A node that has no address yet has nothing to lose. It fails instead of waiting, so that the operator can choose
+    // another gateway.
     const mayWait = this.#parts.chooseGateway !== undefined && current.address !== undefined
     try {
       await current.open({ connectTimeoutMs: this.#patienceMs })
@@ -189,7 +197,10 @@ export class MixnetAddresses {
     this.#onServing()
   }
 
-  /** Tries a lost former address only now and then: a mixnet client that never stops trying costs too much. */
+  /**
+   * Retries an unreachable former address only at intervals, because a mixnet client that retries nonstop costs too
+   * much.
+   */
   #keepTrying(one: MixnetAddress): void {
     const isConnected = one.side.reachability.isGatewayConnected
     if (one.isOpen && !isConnected && one.awayMs >= this.#patienceMs) void one.rest()
@@ -209,9 +220,12 @@ export class MixnetAddresses {
     this.#save(this.#current, keptOf(this.#former))
   }
 
-  // ------------------------------------------------------------ to another gateway
+  // ------------------------------------------------------------ moving to another gateway
 
-  /** @throws OperatorError */
+  /**
+   * Checks that the node can move to this gateway now.
+   * @throws OperatorError
+   */
   #expectMovable(gateway: string): void {
     const { address, gateway: own } = this.#current
     if (this.#parts.chooseGateway === undefined) {
@@ -233,7 +247,7 @@ export class MixnetAddresses {
 
   async #whileMoving(work: () => Promise<void>): Promise<void> {
     const moving = work()
-    // The caller gets the error; here only the end matters.
+    // The caller gets the error. `#moving` only signals that the move has ended.
     this.#moving = moving.catch(() => undefined)
     try {
       await moving
@@ -264,7 +278,7 @@ export class MixnetAddresses {
     return new MixnetAddress({ identity, address: undefined }, this.#parts)
   }
 
-  /** Makes an address the current one. */
+  /** Makes `next` the current address, and keeps the old one as a former address for `keepMs`. */
   #take(next: MixnetAddress, keepMs: number, lostBecause?: string): void {
     const { clock, steadyMs } = this.#parts
     const left = this.#current
@@ -284,7 +298,10 @@ export class MixnetAddresses {
     this.#parts.save({ current: { identity, address }, former })
   }
 
-  /** Sooner when clients that start now would find the node nowhere. */
+  /**
+   * Whether the current address has been unreachable long enough for an automatic move. The timeout is shorter if newly
+   * started clients could not find the node at any address.
+   */
   #isTimeToLeave(): boolean {
     const { awayMs, side } = this.#current
     const isFound = side.reachability.isListed || this.#former.some(isForClients)
@@ -312,14 +329,18 @@ export class MixnetAddresses {
     log.warn({ gateway, reason }, 'the gateway has not worked for a long time: trying another one')
     const next = await this.#findWayFrom(left)
     if (next === undefined) return
-    // It may work again. One that only left nym-api's list is well, and old invites should lead there for long.
+    // The old gateway may work again. One that has only dropped out of nym-api's list still works, so its address is
+    // kept as long as possible for old invites.
     const keepDays = left.side.reachability.isListed ? keepDaysDefault : keepDaysMax
     this.#take(next, keepDays * dayMs, reason)
     const facts = { left: gateway, gateway: next.gateway, reason }
     log.warn(facts, 'this node has a new mixnet address at another gateway: publish its new invite')
   }
 
-  /** @returns undefined when no other gateway works either, or the own one is back */
+  /**
+   * Finds a working address to replace `left`. Returns undefined if no other gateway works either, or if the old
+   * gateway recovers within the grace period.
+   */
   async #findWayFrom(left: MixnetAddress): Promise<MixnetAddress | undefined> {
     const { log, elapsedMs } = this.#parts
     const { signal } = this.#closing

@@ -1,4 +1,4 @@
-/** Answers an operator who wants the node to move to another gateway. */
+/** Handles the operator's request to move the node to another gateway. */
 import { isGatewayName } from '../../client/mixnet/open-carrier.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { Given } from '../operator/server.js'
@@ -8,13 +8,16 @@ import { formerStatuses } from './former-status.js'
 import { dayMs, keepDaysMax } from './keep-days.js'
 import type { MixnetAddresses, MoveWish } from './mixnet-addresses.js'
 
-/** Progress is sent this often, also without news: only a write shows that the operator has left. */
+/**
+ * The interval between progress lines. They are sent even if nothing has changed, because only a failed write reveals
+ * that the operator has disconnected.
+ */
 const tellMs = 1_000
 
 /**
- * Moves the node. An operator who leaves before the end cancels the move.
- * @param invite with the address that the node has then
- * @yields `{ progress }` each second, and what came of it last
+ * Moves the node. The move is cancelled if the operator disconnects before it ends.
+ * @param invite Returns the invite for the node's address at the time of the call.
+ * @yields `{ progress }` every second, and finally the result
  */
 export async function* answerMove(
   addresses: MixnetAddresses,
@@ -46,7 +49,10 @@ export async function* answerMove(
   }
 }
 
-/** @throws OperatorError for what is no wish */
+/**
+ * Validates the arguments of a move request.
+ * @throws OperatorError if they are invalid
+ */
 function moveWish({ gateway, keepDays }: Given): MoveWish {
   if (typeof gateway !== 'string' || !isGatewayName(gateway)) {
     throw new OperatorError('Missing gateway. Give its key, or best.')

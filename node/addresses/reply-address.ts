@@ -1,4 +1,6 @@
-/** Answers go out by the address that the request came to, since its reply blocks work only there. */
+/**
+ * Sends each reply from the address at which its request arrived, because the request's reply blocks work only there.
+ */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
 import type { RequestLoop } from '../mixnet/request-loop.js'
@@ -7,7 +9,7 @@ import type { MixnetAddresses } from './mixnet-addresses.js'
 
 export interface WayBack extends Pick<RequestLoop, 'push' | 'send' | 'packets' | 'settled'> {
   readonly replyBlocksEndMs: ReplyBlocksEnd
-  /** Answers that no carrier could take. */
+  /** The number of replies that no transport could accept. */
   readonly unanswered: number
 }
 
@@ -32,7 +34,7 @@ export function createWayBack(addresses: () => MixnetAddresses): WayBack {
     settled: async () => {
       await Promise.all(sides().map((side) => side.settled()))
     },
-    // All are in the same network, whose mixes change their keys at once.
+    // Any address will do: all are in the same network, whose mixes rotate their keys at the same time.
     replyBlocksEndMs: (cameMs) => addresses().announced.side.replyBlocksEndMs(cameMs),
     get unanswered() {
       return sides().reduce((all, { unanswered }) => all + unanswered, 0)

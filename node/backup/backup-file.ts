@@ -1,10 +1,17 @@
 /**
- * A backup as a file, format 1: `rookery node backup 1\n`, whether it is under a passphrase (a byte), the cost of scrypt
- * (three bytes: log2 of N, r, p), a salt (16), a probe by which a wrong passphrase is told from damage (16), and pieces of
- * 1 MiB, the last one shorter. Each is sealed with AES-256-GCM under what scrypt makes of the passphrase, by a nonce
- * that says which one it is and whether it is the last, and with all bytes before the pieces as associated data: so
- * whatever is changed, left out or cut off is noticed. Without a passphrase it is sealed under an empty one, and shows
- * damage only.
+ * Encrypts and decrypts backup files. Format 1 consists of:
+ *
+ * - the line `rookery node backup 1\n`
+ * - whether a passphrase was used (1 byte)
+ * - the scrypt cost (3 bytes: log2 of N, r, p)
+ * - a salt (16 bytes)
+ * - a key check value, which distinguishes a wrong passphrase from damage (16 bytes)
+ * - chunks of 1 MiB, the last one shorter
+ *
+ * Each chunk is encrypted with AES-256-GCM under the key that scrypt derives from the passphrase. The nonce encodes the
+ * chunk's index and whether it is the last, and the header (everything before the key check value) is the associated
+ * data. Any modified, missing or truncated chunk is therefore detected. Without a passphrase the empty one is used,
+ * which only detects damage.
  */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto'
 import type { FileHandle } from 'node:fs/promises'
@@ -16,17 +23,17 @@ const cipherName = 'aes-256-gcm'
 const saltBytes = 16
 const tagBytes = 16
 const headBytes = magic.length + 1 + 3 + saltBytes
-/** The largest piece of content that is sealed at once. */
+/** The size of a plaintext chunk. Only the last chunk is shorter. */
 export const pieceBytes = 2 ** 20
 
-/** 128 MiB and a third of a second for each guess. */
+/** The default scrypt cost (log2 of N): 128 MiB and a third of a second per guess. */
 const costLog2Default = 17
-/** A changed file could demand any amount of memory and time: these are the limits. */
+/** The highest scrypt cost accepted. Without limits, a modified file could demand any amount of memory and time. */
 const costLog2Max = costLog2Default + 1
 const blockSize = 8
 const parallelism = 1
 
-/** The file cannot be used, or not made; in words for the operator. */
+/** A backup cannot be read or created. The message is meant for the operator. */
 export class BackupError extends PlacedError {
   override readonly name: string = 'BackupError'
 }
@@ -37,9 +44,9 @@ export class WrongPassphraseError extends BackupError {
 }
 
 /**
- * The bytes of a backup.
- * @param content in pieces of any size
- * @param costLog2 of each guess at the passphrase; less is for tests
+ * Encrypts a backup's content, and yields the bytes of the file.
+ * @param content The plaintext, in slices of any size.
+ * @param costLog2 The scrypt cost of each passphrase guess. Lower values are for tests.
  */
 export async function* sealBackup(
   content: AsyncIterable<Uint8Array>,
@@ -54,7 +61,7 @@ export async function* sealBackup(
   let held = Buffer.alloc(0)
   for await (const part of content) {
     held = Buffer.concat([held, part])
-    // These pieces are never the last one, which may be empty.
+    // A full chunk is never the last one. The last chunk may be empty.
     while (held.length >= pieceBytes) {
       yield sealPiece(key, head, { number, isLast: false }, held.subarray(0, pieceBytes))
       number += 1
@@ -65,9 +72,10 @@ export async function* sealBackup(
 }
 
 /**
- * The content of a backup, each piece verified.
- * @param what how to call the file in sentences
- * @throws BackupError for what is no backup, of another format, changed or cut off, or under another passphrase
+ * Decrypts a backup file, and yields each chunk once it is authenticated.
+ * @param label The name of the file in error messages.
+ * @throws BackupError if the file is not a backup, has another format, was modified or truncated, or needs another
+ *   passphrase
  */
 export async function* openBackup(
   file: FileHandle,
@@ -102,7 +110,10 @@ export async function* openBackup(
   }
 }
 
-/** @throws BackupError */
+/**
+ * Reads and validates the file header.
+ * @throws BackupError
+ */
 async function readHead(file: FileHandle, what: string): Promise<Buffer> {
   const head = await readBytes(file, headBytes)
   const version = magicAnyVersion.exec(head.toString('latin1'))?.[1]
@@ -120,7 +131,7 @@ async function readHead(file: FileHandle, what: string): Promise<Buffer> {
   return head
 }
 
-/** Reads on from where the last reading ended. At the end of the file there may be fewer bytes. */
+/** Reads `length` bytes from the current position. Returns fewer at the end of the file. */
 async function readBytes(file: FileHandle, length: number): Promise<Buffer> {
   const bytes = Buffer.alloc(length)
   let filled = 0
@@ -149,7 +160,7 @@ interface Place {
   readonly isLast: boolean
 }
 
-/** 12 bytes: which piece it is, and whether it is the last. */
+/** Returns the 12-byte nonce of a chunk, which encodes its index and whether it is the last. */
 function nonceOf({ number, isLast }: Place): Buffer {
   const nonce = Buffer.alloc(12)
   nonce.writeUIntBE(number, 5, 6)
@@ -157,7 +168,7 @@ function nonceOf({ number, isLast }: Place): Buffer {
   return nonce
 }
 
-/** An empty text, sealed with a nonce that no piece has. */
+/** Returns the key check value: the GCM tag of an empty plaintext, under a nonce that no chunk uses. */
 function probeOf(key: Uint8Array, head: Uint8Array): Buffer {
   const cipher = createCipheriv(cipherName, key, Buffer.alloc(12, 0xff)).setAAD(head)
   cipher.final()

@@ -1,39 +1,40 @@
 /**
- * What a backup of a node holds: its first four bytes say how long a JSON object is that lists the files, whose bytes
- * follow it one after the other.
+ * The plaintext of a node's backup. It starts with the length (four bytes) of a JSON object that lists the files. That
+ * object follows, and then the bytes of each file in order.
  *
- * No voting key is among them: a member that voted from an old copy would contradict what it has signed since, and a key
- * that is erased with its epoch must not live on elsewhere. So a restored member follows, and votes again with a key that
- * it makes itself. Only who is alone in its federation has its key in the backup: nobody else could ever give it another.
+ * A backup has no voting keys. A member that voted from an old copy would contradict what it has signed since, and a
+ * key that is erased with its epoch must not survive elsewhere. A restored member therefore only follows, until it can
+ * vote with a new key of its own. The exception is the only member of a federation: its voting key is backed up,
+ * because no other member could ever give it a new one.
  */
 import { BackupError } from './backup-file.js'
 
 export interface BackupFacts {
-  /** Milliseconds since 1970. */
+  /** The time of the backup, in milliseconds since 1970. */
   readonly madeAtMs: number
-  /** Of the program that made it. */
+  /** The version of the program that made the backup. */
   readonly program: string
-  /** Hex digits. */
+  /** The federation id. This and `nodeKey` are in hex. */
   readonly federationId: string
   readonly nodeKey: string
   readonly epoch: number
   readonly names: number
-  /** Whether the node was the only member, so that its voting key is here. */
+  /** Whether the node was the only member, in which case the backup includes its voting key. */
   readonly isOnlyMember: boolean
   readonly files: readonly BackedUpFile[]
 }
 
 export interface BackedUpFile {
-  /** As in the data directory. */
+  /** The file's name in the data directory. */
   readonly name: string
   readonly bytes: number
 }
 
 export const storeName = 'names.sqlite'
 export const mailboxesName = 'messages.sqlite'
-/** Only where names are by invitation. */
+/** The database of invitations, which exists only where names are by invitation. */
 export const invitationsName = 'invitations.sqlite'
-/** Only where there was a poll. */
+/** The database of polls, which exists only once there has been a poll. */
 export const pollsName = 'polls.sqlite'
 export const databaseNames: readonly string[] = [
   invitationsName,
@@ -42,7 +43,7 @@ export const databaseNames: readonly string[] = [
   storeName,
 ]
 
-/** Files of a backup beside the databases and, in a federation of one, the voting key. */
+/** Matches the files that are backed up in addition to the databases and, in a federation of one, the voting key. */
 export const smallFile =
   /^(node\.key|nymchat\.key|mirror|mixnet-address|mixnet-addresses\.json|nym-nodes\.json|mixnet-identity(-[1-9]\d{0,8})?)$/
 const votingKeyFile = /^voting-\d{1,9}\.key$/
@@ -57,19 +58,22 @@ export function encodeFacts(facts: BackupFacts): Buffer {
   return Buffer.concat([length, text])
 }
 
-/** Reads a backup's content piece by piece: its facts first, then as many bytes as each file has. */
+/** Reads the decrypted content of a backup as a stream: first the metadata, then the bytes of each file. */
 export class ContentReader {
   readonly #pieces: AsyncIterator<Uint8Array>
   readonly #what: string
   #held: Uint8Array = new Uint8Array()
 
-  /** @param what how to call the file in sentences */
+  /** @param label The name of the backup file in error messages. */
   constructor(pieces: AsyncIterable<Uint8Array>, what: string) {
     this.#pieces = pieces[Symbol.asyncIterator]()
     this.#what = what
   }
 
-  /** @throws BackupError */
+  /**
+   * Reads and validates the metadata at the start of the backup.
+   * @throws BackupError
+   */
   async facts(): Promise<BackupFacts> {
     const length = Buffer.from(await this.#take(lengthBytes)).readUInt32BE()
     if (length > factsBytesMax) throw this.#foreign()
@@ -78,7 +82,10 @@ export class ContentReader {
     return facts
   }
 
-  /** The next so many bytes. @throws BackupError when there are fewer */
+  /**
+   * Yields the next `length` bytes.
+   * @throws BackupError if the backup has fewer
+   */
   async *next(length: number): AsyncGenerator<Uint8Array> {
     for (let left = length; left > 0; ) {
       if (this.#held.length === 0) await this.#more()
@@ -89,7 +96,10 @@ export class ContentReader {
     }
   }
 
-  /** @throws BackupError unless all was read: then the last piece was verified, too */
+  /**
+   * Checks that no content remains, which also ensures that the last chunk was authenticated.
+   * @throws BackupError
+   */
   async end(): Promise<void> {
     while (this.#held.length === 0) {
       const { done, value } = await this.#pieces.next()
@@ -127,7 +137,10 @@ function isFacts(value: unknown): value is BackupFacts {
   return Array.isArray(files) && files.every(isBackedUpFile)
 }
 
-/** Nothing else is ever written into a data directory. */
+/**
+ * Whether this is a valid entry of the file list. Only known names pass, so a restore writes no other file into a data
+ * directory.
+ */
 function isBackedUpFile(value: unknown): value is BackedUpFile {
   if (typeof value !== 'object' || value === null) return false
   const { name, bytes } = value as Partial<Record<keyof BackedUpFile, unknown>>

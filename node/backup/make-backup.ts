@@ -1,6 +1,6 @@
 /**
- * Makes a backup of a data directory, whether its node runs or not: databases are read through connections of their own,
- * which see one moment of them and keep nobody waiting.
+ * Backs up a data directory, whether or not its node is running. Each database is read through a separate connection,
+ * which sees a consistent snapshot and does not block the node.
  */
 import { createReadStream, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { lstat, mkdtemp, open, rename } from 'node:fs/promises'
@@ -29,21 +29,21 @@ import {
 } from './content.js'
 import { type OnProgress, progressOf } from './progress.js'
 
-/** Pages of 4 KiB that are copied before it looks whether to stop. */
+/** The number of 4 KiB database pages to copy between checks of the abort signal. */
 const pagesAtOnce = 4_096
 
 export interface MakeBackupOptions {
   readonly paths: DataPaths
   readonly file: string
-  /** Of the node; its keys, and the whole file, are under it. */
+  /** The node's passphrase. It protects the node's keys, and also encrypts the backup. */
   readonly passphrase: Uint8Array | undefined
-  /** Whether the file may take the place of another. */
+  /** Whether an existing file may be overwritten. */
   readonly replace: boolean
   readonly nowMs: number
   readonly onProgress: OnProgress
-  /** Of the file's passphrase; less is for tests. */
+  /** The scrypt cost for the backup's passphrase. Lower values are for tests. */
   readonly costLog2?: number | undefined
-  /** Ends it; nothing is left then. */
+  /** Cancels the backup, leaving no files behind. */
   readonly signal: AbortSignal
 }
 
@@ -52,8 +52,8 @@ export interface MadeBackup extends BackupFacts {
 }
 
 /**
- * The file is there whole or not at all.
- * @throws BackupError, KeyFileError for a passphrase that is missing or wrong, StoreFault, the signal's reason
+ * Writes a backup file atomically.
+ * @throws BackupError, KeyFileError if the passphrase is missing or wrong, StoreFault, or the signal's reason
  */
 export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup> {
   const { paths, file, passphrase } = options
@@ -76,7 +76,10 @@ export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup
   }
 }
 
-/** @throws BackupError */
+/**
+ * Checks that the target does not exist, or is a regular file that may be replaced.
+ * @throws BackupError
+ */
 async function expectPlace({ file, replace }: MakeBackupOptions): Promise<void> {
   const there = await lstat(file).catch(() => undefined)
   if (there === undefined) return
@@ -86,7 +89,7 @@ async function expectPlace({ file, replace }: MakeBackupOptions): Promise<void> 
   }
 }
 
-/** What the system says of the place where the backup should go, in a sentence. */
+/** Runs `write`, and turns a system error into a BackupError that names the backup file. */
 async function writing<Result>(file: string, write: () => Promise<Result>): Promise<Result> {
   try {
     return await write()
@@ -97,7 +100,7 @@ async function writing<Result>(file: string, write: () => Promise<Result>): Prom
   }
 }
 
-/** Names last: they may know more than the mailboxes, never less. */
+/** Copies the databases. The names database comes last, because it may be newer than the mailboxes but never older. */
 async function copyDatabases(options: MakeBackupOptions, place: string): Promise<void> {
   const { paths, file } = options
   const databases = [
@@ -121,7 +124,7 @@ async function copyDatabase(
   const tell = progressOf(`${name}: copied`, onProgress)
   const database = openSqlite(from, { readonly: true, fileMustExist: true })
   try {
-    // In one read transaction: otherwise each write of the node would restart the copy.
+    // Copy within one read transaction. Otherwise each write by the node would restart the copy.
     database.exec('BEGIN')
     database.prepare('SELECT count(*) FROM sqlite_schema').get()
     const pageBytes = Number(database.pragma('page_size', { simple: true }))
@@ -133,7 +136,7 @@ async function copyDatabase(
       },
     })
   } catch (cause) {
-    // Of the two, only the copy is written to.
+    // Only the copy is written to, so these errors concern the copy and not the source.
     const isOfCopy = /^SQLITE_(FULL|IOERR|CANTOPEN|READONLY)/.test(codeOf(cause))
     if (isOfCopy || !codeOf(cause).startsWith('SQLITE_')) throw cause
     const reason = (cause as Error).message
@@ -147,7 +150,7 @@ function codeOf(error: unknown): string {
   return String((error as { code?: unknown }).code)
 }
 
-/** Read from the copy, so that they match it. */
+/** Returns the backup's metadata. It is read from the copied database, so that it matches the copy. */
 function factsOf(
   { paths, nowMs }: MakeBackupOptions,
   place: string,
@@ -178,10 +181,11 @@ interface Part extends BackedUpFile {
   readonly content: () => Iterable<Uint8Array> | AsyncIterable<Uint8Array>
 }
 
-/** The small ones are read at once, so that they are of one moment too. */
+/** Lists the files to back up. The small files are read right away, so that they too are from a single moment. */
 function partsOf({ directory }: DataPaths, place: string, votingKeys: readonly string[]): Part[] {
   const names = readdirSync(directory).filter((name) => smallFile.test(name))
-  // The list of mixnet addresses before their identities: a node that moves adds the identity first.
+  // Sorting reads the list of mixnet addresses before their identities. A moving node writes the identity first, so
+  // every listed identity exists.
   const small = [...names.sort(), ...votingKeys].map((name): Part => {
     const content = readFileSync(join(directory, name))
     return { name, bytes: content.length, content: () => [content] }
@@ -195,7 +199,7 @@ function partsOf({ directory }: DataPaths, place: string, votingKeys: readonly s
   return [...small, ...databases]
 }
 
-/** @returns how long it is */
+/** Encrypts and writes the backup file, and returns its size in bytes. */
 async function writeBackup(
   { passphrase, costLog2, onProgress, signal }: MakeBackupOptions,
   facts: BackupFacts,

@@ -1,11 +1,14 @@
-/** Told of work that takes long, now and then. */
+/** A callback that receives occasional progress messages during long operations. */
 export type OnProgress = (text: string) => void
 
 const mebibyte = 2 ** 20
-/** Progress is told only of work that takes some seconds. */
+/** The number of bytes between progress messages, so that only work that takes several seconds reports any. */
 const stepBytes = 256 * mebibyte
 
-/** @param what before the figures @returns to be told how far it is, in bytes */
+/**
+ * Creates a function that takes the bytes done and the total, and calls `onProgress` once per `stepBytes`.
+ * @param label The text that precedes the numbers.
+ */
 export function progressOf(
   what: string,
   onProgress: OnProgress,

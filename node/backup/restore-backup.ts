@@ -1,4 +1,4 @@
-/** Makes a data directory of a backup: all that was in it comes back, but for what must not be done twice. */
+/** Restores a data directory from a backup. Everything comes back, except for state that must not be used twice. */
 
 import { existsSync, renameSync, rmSync } from 'node:fs'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
@@ -29,17 +29,20 @@ export interface RestoreOptions {
   readonly file: string
   readonly directory: string
   readonly passphrase: Uint8Array | undefined
-  /** The operator says that the node was, and is, the only member of its federation, and runs nowhere else. */
+  /**
+   * The operator's confirmation that the node was, and still is, the only member of its federation, and runs nowhere
+   * else.
+   */
   readonly onlyMember: boolean
   readonly onProgress: OnProgress
-  /** Ends it; nothing is left then. */
+  /** Cancels the restore, leaving no files behind. */
   readonly signal: AbortSignal
 }
 
 /**
- * The node is there whole or not at all.
- * @throws BackupError, InitialiseError for a directory that holds a node already, KeyFileError, StoreFault, the
- *   signal's reason
+ * Restores a backup. The directory ends up with a complete node or with none.
+ * @throws BackupError, InitialiseError if the directory already holds a node, KeyFileError, StoreFault, or the signal's
+ *   reason
  */
 export async function restoreBackup(options: RestoreOptions): Promise<BackupFacts> {
   const { file: path, directory, passphrase } = options
@@ -51,7 +54,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupFact
     const isNew = !existsSync(directory)
     emptyDirectory(directory, facts.epoch)
     const place = join(directory, 'restoring')
-    // What an interrupted attempt has left is nobody's.
+    // Remove the leftovers of an interrupted restore.
     rmSync(place, { recursive: true, force: true })
     try {
       await writing(directory, () => unpack(facts, content, place, options))
@@ -76,7 +79,10 @@ async function opened(path: string): Promise<FileHandle> {
   }
 }
 
-/** @throws BackupError */
+/**
+ * Requires the operator's confirmation to restore a federation's only member.
+ * @throws BackupError
+ */
 function expectMeant(
   { isOnlyMember, madeAtMs }: BackupFacts,
   { onlyMember }: RestoreOptions,
@@ -130,7 +136,10 @@ async function unpack(
   await content.end()
 }
 
-/** Opens all of it once, so that what does not fit this program is refused before anything is a node. */
+/**
+ * Opens the restored key and databases once, so that incompatible data is refused before the directory becomes a node.
+ * Also invalidates the key packages, voucher numbers and polls that may have been used since the backup.
+ */
 function prepare(place: string, { passphrase }: RestoreOptions): void {
   const paths = dataPaths(place)
   openKeyFile(paths.nodeKey, 'node key', passphrase)
@@ -142,8 +151,8 @@ function prepare(place: string, { passphrase }: RestoreOptions): void {
   }
   const mailboxes = openMailboxDatabase(paths.mailboxes)
   try {
-    // These packages may have been given out since the backup, and each opens only one invitation. Devices publish new
-    // ones when they log in; until then the last resorts serve.
+    // These key packages may have been handed out since the backup, and each is good for only one invitation to a
+    // conversation. Devices publish new ones when they log in. Until then, the last-resort key packages are used.
     mailboxes.sql.exec('DELETE FROM key_packages WHERE position > 0')
   } finally {
     mailboxes.close()
@@ -153,7 +162,10 @@ function prepare(place: string, { passphrase }: RestoreOptions): void {
   forgoOpenPolls(paths.polls, today)
 }
 
-/** The store comes last: only a directory with a store is a node's. */
+/**
+ * Moves the restored files into the data directory. The store comes last, because a directory counts as a node's only
+ * once it has a store.
+ */
 function putInPlace({ files }: BackupFacts, place: string, directory: string): void {
   const names = new Set([
     ...files.map(({ name }) => name),

@@ -1,17 +1,22 @@
-/** The database of files, apart from that of messages: however much is in it, texts have their own room. */
+/**
+ * The database of the blob store. It is separate from the mailbox database, so that files never use up the space for
+ * messages.
+ */
 import { type MailboxDatabase, openDatabase } from '../mailboxes/database.js'
 import { faulting } from '../store/fault.js'
 import { migrate } from '../store/migrations.js'
 
-/** "Rshf": no other database of a node is taken for it. */
+/** The SQLite application id, "Rshf". It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52736866
 
 /**
- * Steps are never edited once released, only added to.
- * - files: those of which some piece is there. What stands for ids and names is in shelf-keys.ts; bytes: of the pieces
- *   that are there, `there` of them; expires_at_ms: a whole hour, by the clock of mailboxes/steady-clock.ts.
- * - pieces: as their senders encrypted them.
- * - owners: what the files of a name take, in one row for its contacts and one for strangers.
+ * The schema migrations. Released steps are never edited, only appended to. `pieces` is the stored name for chunks.
+ *
+ * - `files`: the files that have at least one chunk stored. The keys for file ids and names come from blob-keys.ts.
+ *   `there` is the number of stored chunks, and `bytes` their size. `expires_at_ms` is a whole hour on the clock of
+ *   mailboxes/steady-clock.ts.
+ * - `pieces`: the chunks, as their senders encrypted them.
+ * - `owners`: the space used by the files for a name, with one row for its contacts and one for strangers.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE files (
@@ -37,7 +42,10 @@ const migrations: readonly string[] = [
    ) STRICT, WITHOUT ROWID;`,
 ]
 
-/** @throws StoreFault for a foreign, newer or broken database */
+/**
+ * Opens and migrates the blob database, `shelf.sqlite`.
+ * @throws StoreFault if the database is of another kind, newer, or broken
+ */
 export function openShelfDatabase(path: string): MailboxDatabase {
   return faulting('The file storage cannot be opened', () =>
     openDatabase(path, (sql) => migrate(sql, migrations, applicationId)),

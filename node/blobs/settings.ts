@@ -1,28 +1,31 @@
-/** What a shelf may hold: every one of these is a bound on what others can make this node keep. */
+/** The limits of the blob store. Each one bounds how much data others can make this node keep. */
 export interface ShelfSettings {
-  /** Of files for one name. */
+  /** The maximum total size of the files for one name. */
   readonly bytesPerName: number
-  /** The part of that, and of the rate below, that all strangers share once the name has a contact token. */
+  /** The fraction of a name's quota and upload rate that all strangers share, once the name has a contact token. */
   readonly strangersPart: number
-  /** Of all files. The last quarter is for names that have little: mailboxes/shared-room.ts. */
+  /**
+   * The maximum total size of all files. The last quarter is reserved for names that use little: see
+   * mailboxes/fair-share.ts.
+   */
   readonly bytesMax: number
-  /** Of pieces for one name, whoever sends them. */
+  /** The maximum upload rate for one name, counted over all senders. */
   readonly nameBytesPerSecond: number
   readonly nameBytesBurst: number
-  /** How often it is looked whether files have expired. */
+  /** The interval between checks for expired files. */
   readonly sweepMs: number
 }
 
 export const defaultShelfSettings: ShelfSettings = {
-  // Two weeks of ninety pictures a day, or ten of the largest files.
+  // Enough for two weeks of ninety pictures a day, or ten of the largest files.
   bytesPerName: 128 * 2 ** 20,
-  // As in mailboxes. The largest file still fits into the strangers' burst.
+  // The same share as in mailboxes. The largest file still fits into the strangers' burst.
   strangersPart: 1 / 2,
-  // As much as mailboxes have, beside them.
+  // Files get as much space as the mailboxes, in addition to theirs.
   bytesMax: 4_096 * 2 ** 20,
-  // As fast as one sender is on the public mixnet: a sender needs a quarter of an hour to fill what a name has.
+  // The speed of one sender on the public mixnet. At this rate, filling a name's quota takes a quarter of an hour.
   nameBytesPerSecond: 128 * 2 ** 10,
-  // Two of the largest files, or one for each of eighty members of a group who show a picture at once.
+  // Enough for two of the largest files, or for eighty group members who each send a picture at the same time.
   nameBytesBurst: 24 * 2 ** 20,
   sweepMs: 10_000,
 }

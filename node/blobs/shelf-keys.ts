@@ -1,6 +1,6 @@
 /**
- * What stands for files and names on disk. Whoever has a file's id finds the file again, and whoever only has the disk
- * learns neither the id nor for whom it is.
+ * Derives the database keys that replace file ids and names on disk. A client with a file's id can find the file, but
+ * the disk alone reveals neither the id nor the recipient.
  */
 import { createHmac } from 'node:crypto'
 import { asciiBytes } from '../../proto/basics/bytes.js'
@@ -10,14 +10,14 @@ const keyBytes = 16
 const fileLabel = asciiBytes('rookery file on a shelf\n')
 const ownerLabel = 'rookery owner of files\n'
 
-/** Ids are random, so nobody can find one by trying. */
+/** Returns the database key for a file id. A plain hash is enough, because ids are random and cannot be guessed. */
 export function fileKey(fileId: Uint8Array): Uint8Array {
   return sha256OfParts(fileLabel, fileId).slice(0, keyBytes)
 }
 
 /**
- * Names can be tried, so a secret of the node goes with them: its key, which may be under a passphrase.
- * @returns 16 bytes for a name, the same after each start
+ * Creates a function that maps a name to a 16-byte database key, which is the same after every restart. Names can be
+ * guessed, so the hash includes a secret derived from the node key, which may be protected by a passphrase.
  */
 export function ownerKeys(nodeSeed: Uint8Array): (name: string) => Uint8Array {
   const secret = createHmac('sha256', nodeSeed).update(ownerLabel).digest()

@@ -1,4 +1,4 @@
-/** The shelf of a running node: how fast it fills, and what is removed from it in time. */
+/** Runs the blob store of a node: limits the upload rate for each name, and removes expired files. */
 import type { Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { FileOnShelf } from '../../proto/requests/files.js'
@@ -13,9 +13,9 @@ import { ownerKeys } from './shelf-keys.js'
 export interface ShelfServiceParts {
   readonly database: MailboxDatabase
   readonly settings: ShelfSettings
-  /** Of the node key. */
+  /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
-  /** The time by which files expire, and how far dates are ahead of it. */
+  /** The steady clock by which files expire (`now`), and how far calendar time is ahead of it (`lead`). */
   readonly clock: Pick<MessageService, 'now' | 'lead'>
   readonly retentionMs: () => number
   readonly timers: Pick<Timers, 'after'>
@@ -24,21 +24,24 @@ export interface ShelfServiceParts {
 
 export interface ShelfService {
   /**
-   * @returns until when the file is kept, as a date, once the piece is on disk
-   * @throws RefusedError `rate-limited`, and as Shelf.put
+   * Stores a chunk. Once it is on disk, resolves with the file's expiry in calendar time.
+   * @throws RefusedError `rate-limited`, and the errors of `BlobStore.put`
    */
   put(piece: NewPiece): Promise<number>
-  /** @throws RefusedError as Shelf.take */
+  /**
+   * Returns a chunk of a file, or undefined if it has not been uploaded yet.
+   * @throws RefusedError `stale` if no file has this id, `malformed` if the file has fewer chunks
+   */
   take(fileId: Uint8Array, number: number): Uint8Array | undefined
   state(fileId: Uint8Array): FileOnShelf | undefined
-  /** See Shelf.isFullOfContacts. */
+  /** Whether files from the name's contacts exceed the part of its quota that is reserved for them. */
   isFullOfContacts(name: string): boolean
   counts(): ShelfCounts
-  /** Resolves when nothing is being stored or removed any more. */
+  /** Stops removing expired files, and resolves when all pending writes have finished. */
   close(): Promise<void>
 }
 
-/** Names whose rates are known at once. */
+/** The maximum number of names whose upload rates are tracked at once. */
 const namesMax = 100_000
 
 export function createShelfService(parts: ShelfServiceParts): ShelfService {

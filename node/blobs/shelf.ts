@@ -1,4 +1,7 @@
-/** Files that wait here in pieces, each until its time is over: nobody says who has taken one. */
+/**
+ * Stores encrypted files in chunks until they expire. The node does not record who has fetched a file. On the wire and
+ * on disk, the blob store is called `shelf` and a chunk `piece`.
+ */
 import type Database from 'better-sqlite3'
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -12,39 +15,42 @@ import type { ShelfSettings } from './settings.js'
 import { fileKey } from './shelf-keys.js'
 
 export interface NewPiece extends Omit<ShelveBody, 'kind'> {
-  /** Whether the file takes the strangers' share of the name's quota. The first piece decides that for the whole file. */
+  /**
+   * Whether the file counts against the strangers' share of the name's quota. The first chunk decides this for the
+   * whole file.
+   */
   readonly isByStranger: boolean
 }
 
 export interface ShelfCounts {
-  /** Of which some piece is there. */
+  /** The number of files that have at least one chunk stored. */
   readonly files: number
   readonly bytes: number
-  /** Of the room that the node has for them. */
+  /** The percentage of the node's space for files that is in use. */
   readonly percentFull: number
 }
 
 export interface ShelfParts {
   readonly database: MailboxDatabase
   readonly settings: Pick<ShelfSettings, 'bytesPerName' | 'strangersPart' | 'bytesMax'>
-  /** What stands for a name: shelf-keys.ts. */
+  /** Returns the database key for a name. See blob-keys.ts. */
   readonly ownerKey: (name: string) => Uint8Array
 }
 
-/** What a piece takes on disk beside its bytes. For short ones that is most of it. */
+/** The disk overhead of a chunk in addition to its content. For short chunks, this is most of their size. */
 export const pieceRowBytes = 512
-/** Room comes when files expire, some each hour. */
+/** The retry delay suggested when the store is full. Files expire on the hour, which frees space. */
 const fullRetryMs = 3_600_000
-/** A file that has expired is removed within some seconds. */
+/** The retry delay suggested for the id of an expired file, which is removed within seconds. */
 const expiredRetryMs = 10_000
-/** Removed in one transaction: each may have 65 KB that are written over. */
+/** The maximum number of chunks removed in one transaction. Each may have 65 KB that must be overwritten. */
 const removedMax = 32
 
 interface FileRow {
   readonly file: number
   readonly ownerKey: Uint8Array
   readonly pieces: number
-  /** Pieces that are there, and their bytes. */
+  /** The number of chunks stored so far. `bytes` is their total size. */
   readonly there: number
   readonly bytes: number
   readonly untilMs: number
@@ -53,7 +59,9 @@ interface FileRow {
 const takenBy = ({ there, bytes }: Pick<FileRow, 'there' | 'bytes'>) =>
   bytes + there * pieceRowBytes
 
-/** Every method may throw or reject with a StoreFault, after which the shelf must not be used. */
+/**
+ * The store of file chunks. Every method may throw or reject with a StoreFault, after which the store must not be used.
+ */
 export class Shelf {
   readonly #parts: ShelfParts
   readonly #statements: ReturnType<typeof prepare>
@@ -66,8 +74,8 @@ export class Shelf {
   }
 
   /**
-   * @returns until when the file is kept, if this very piece is there already
-   * @throws RefusedError `malformed` for another piece, or another file, under its number and id; `busy`
+   * Returns the file's expiry if exactly this chunk is already stored, and undefined if the chunk is new.
+   * @throws RefusedError `malformed` if a different chunk or file has this number or id, `busy` if the file has expired
    */
   earlier(piece: NewPiece, nowMs: number): number | undefined {
     return reading(() => {
@@ -77,8 +85,8 @@ export class Shelf {
   }
 
   /**
-   * @returns until when the file is kept, once the piece is on disk
-   * @throws RefusedError as `earlier`, and `oversized`, `mailbox-full`, having changed nothing
+   * Stores a chunk. Once it is on disk, resolves with the file's expiry.
+   * @throws RefusedError `malformed`, `busy`, `oversized` or `mailbox-full`. Nothing has changed in these cases.
    */
   async put(piece: NewPiece, nowMs: number, retentionMs: number): Promise<number> {
     const { database } = this.#parts
@@ -87,8 +95,8 @@ export class Shelf {
   }
 
   /**
-   * @returns undefined: it is not there yet, but others of the file are
-   * @throws RefusedError `stale` when no file has this id, `malformed` when it has fewer pieces
+   * Returns a chunk of a file, or undefined if the file exists but this chunk has not been uploaded yet.
+   * @throws RefusedError `stale` if no file has this id, `malformed` if the file has fewer chunks
    */
   take(fileId: Uint8Array, number: number, nowMs: number): Uint8Array | undefined {
     return reading(() => {
@@ -103,7 +111,7 @@ export class Shelf {
     })
   }
 
-  /** Undefined when no file has this id. */
+  /** Returns which chunks of a file are stored and when it expires, or undefined if no unexpired file has this id. */
   state(fileId: Uint8Array, nowMs: number): FileOnShelf | undefined {
     return reading(() => {
       const file = this.#find(fileId)
@@ -114,7 +122,10 @@ export class Shelf {
     })
   }
 
-  /** Removes some of what has expired, or gives space back to the disk. @returns whether there is more to do */
+  /**
+   * Removes some chunks of an expired file or, if there is none, returns free space to the file system.
+   * @returns Whether there is more to do.
+   */
   async sweep(nowMs: number): Promise<boolean> {
     const { database } = this.#parts
     const due = reading(() => this.#statements.due.get(nowMs))
@@ -123,7 +134,7 @@ export class Shelf {
     return true
   }
 
-  /** Whether the files of contacts take more than the part of the quota that strangers cannot use. */
+  /** Whether files from the name's contacts exceed the part of its quota that strangers cannot use. */
   isFullOfContacts(name: string): boolean {
     const { bytesPerName, strangersPart } = this.#parts.settings
     return (
@@ -141,7 +152,7 @@ export class Shelf {
     return this.#statements.file.get(fileKey(fileId))
   }
 
-  /** The file that a piece says it is of; undefined when it is the first. */
+  /** Returns the stored file that a chunk belongs to, or undefined if this is the file's first chunk. */
   #fileOf({ name, fileId, pieces }: NewPiece, nowMs: number): FileRow | undefined {
     const file = this.#find(fileId)
     if (file === undefined) return undefined
@@ -165,7 +176,7 @@ export class Shelf {
     )
   }
 
-  /** Part of a transaction: checks everything before it writes. */
+  /** Stores a chunk within a transaction. All checks come before the first write. */
   #put(one: NewPiece, nowMs: number, retentionMs: number): number {
     const { length } = one.piece
     const before = this.#fileOf(one, nowMs)
@@ -191,7 +202,10 @@ export class Shelf {
     return untilMs
   }
 
-  /** Of a new file the other pieces need room as well: better no upload than half of one. */
+  /**
+   * Checks the quotas of the name and the node. A new file needs space for all its chunks, because refusing an upload
+   * is better than storing half of it.
+   */
   #expectRoom({ name, pieces, piece, isByStranger }: NewPiece, isNewFile: boolean): void {
     const { bytesPerName, strangersPart, bytesMax } = this.#parts.settings
     const ofOne = piece.length + pieceRowBytes
@@ -205,7 +219,7 @@ export class Shelf {
     if (isShareFull || own + more > bytesPerName) {
       throw new RefusedError('mailbox-full', 'The file storage of this name is full.', fullRetryMs)
     }
-    // A nearly full node has a small share for each name, and strangers must not use that up either.
+    // A nearly full node keeps a small share for each name, and strangers must not use up that share either.
     const room = { max: bytesMax, taken, own, more }
     const hasRoom = isByStranger
       ? leavesRoom({ ...room, part: strangersPart })
@@ -215,7 +229,7 @@ export class Shelf {
     }
   }
 
-  /** Part of a transaction. The file goes with its last pieces. */
+  /** Removes a batch of a file's chunks within a transaction. The file's row is removed with the last batch. */
   #removeSome({ file, ownerKey, there, bytes }: FileRow): void {
     const { removePieces, removeFile, addToOwner, removeOwner } = this.#statements
     const { changes } = removePieces.run(file, removedMax)
@@ -233,7 +247,10 @@ export class Shelf {
     this.#all.bytes += bytes
   }
 
-  /** The files of strangers are counted under a second owner, which no name can spell. */
+  /**
+   * Returns the two owner keys of a name. Files from strangers count under a second owner, whose label is not a valid
+   * name.
+   */
   #owners(name: string): Record<'contacts' | 'strangers', Uint8Array> {
     const { ownerKey } = this.#parts
     return { contacts: ownerKey(name), strangers: ownerKey(`${name}/strangers`) }
@@ -244,12 +261,15 @@ export class Shelf {
   }
 }
 
-/** @throws StoreFault */
+/**
+ * Opens the blob store.
+ * @throws StoreFault
+ */
 export function openShelf(parts: ShelfParts): Shelf {
   return reading(() => new Shelf(parts))
 }
 
-/** Turns errors into faults, but passes refusals on. */
+/** Runs a database read. Turns any error into a StoreFault, except for a RefusedError, which is rethrown. */
 function reading<Result>(read: () => Result): Result {
   try {
     return read()

@@ -1,4 +1,4 @@
-/** A backup of a node, running or not, and a node from a backup. */
+/** The `backup` and `restore` commands. A backup works whether or not the node is running. */
 import { existsSync } from 'node:fs'
 import { readFileOrStdin, writeFileOrStdout } from '../../client/platform/files/piped-file.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
@@ -19,7 +19,10 @@ import {
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 import { reportWrittenFile } from './written-file.js'
 
-/** @param file `-` is stdout */
+/**
+ * Writes a backup of the node.
+ * @param file The file to write, or `-` for stdout.
+ */
 export async function backup(
   chosen: Chosen,
   file: string,
@@ -58,7 +61,10 @@ export async function backup(
   return exitCodes.done
 }
 
-/** @param file `-` is stdin */
+/**
+ * Restores a data directory from a backup.
+ * @param file The file to read, or `-` for stdin.
+ */
 export async function restore(
   chosen: Chosen,
   file: string,
@@ -93,7 +99,10 @@ export async function restore(
   return exitCodes.done
 }
 
-/** @throws as `restoreBackup` */
+/**
+ * Restores the backup with each candidate passphrase in turn, until one fits.
+ * @throws The errors of `restoreBackup`
+ */
 async function restoreWithOneOf(
   [passphrase, ...others]: readonly Uint8Array[],
   options: Omit<RestoreOptions, 'passphrase'>,
@@ -110,7 +119,7 @@ function shown({ files: _, madeAtMs, ...facts }: BackupFacts) {
   return { ...facts, madeAt: new Date(madeAtMs).toISOString() }
 }
 
-/** At the first signal what was begun is taken away again. */
+/** Returns a signal that aborts on the first stop signal to the process, so that partial files are cleaned up. */
 function interruption(terminal: Terminal): AbortSignal {
   const interrupted = new AbortController()
   terminal.stopRequested().then(() => {

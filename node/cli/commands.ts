@@ -1,4 +1,4 @@
-/** The commands of rookery-node: their options, and what each one runs. */
+/** Declares the commands of rookery-node, with their options and handlers. */
 import type { Argv } from 'yargs'
 import { expandedPath } from '../../client/platform/files/folders.js'
 import {
@@ -62,7 +62,7 @@ export type Command = (chosen: Chosen, json: boolean) => Promise<ExitCode>
 
 type Flags = Readonly<Record<string, unknown>>
 
-/** Told by the parser which command was asked for. */
+/** The command selected on the command line. The parser fills this in. */
 export interface Choice {
   command?: { readonly run: Command; readonly flags: Flags }
   isHealthCheck: boolean
@@ -70,16 +70,16 @@ export interface Choice {
 
 interface CommandParts {
   readonly terminal: Terminal
-  /** Changes how a node is started. */
+  /** An optional hook that adjusts the options with which the node starts. */
   readonly wrap: WrapNode | undefined
-  /** What yargs calls for a command. */
+  /** Creates the yargs handler that selects a command. */
   readonly choose: (command: Command) => (flags: Flags) => void
-  /** The same for a command on a file. */
+  /** Creates the yargs handler that selects a command with a file argument. */
   readonly onFile: (command: (file: string) => Command) => (flags: Flags) => void
   readonly onHealthCheck: () => void
 }
 
-/** Only what runs is loaded: whoever asks how a running node is should not wait for libp2p. */
+/** Commands are loaded lazily, so that a quick one such as `status` does not wait for libp2p to load. */
 const backup = () => import('./backup.js')
 const init = () => import('./init.js')
 const invitations = () => import('./invitations.js')
@@ -118,7 +118,7 @@ export function addCommands(
   return groups.reduce((all, addGroup) => addGroup(all, parts), parser)
 }
 
-/** To make a node, run it and look at it. */
+/** Adds the commands that create, run and inspect a node. */
 function lifeCommands(parser: Argv, { terminal, wrap, choose, onHealthCheck }: CommandParts): Argv {
   return parser
     .command(
@@ -150,7 +150,7 @@ function lifeCommands(parser: Argv, { terminal, wrap, choose, onHealthCheck }: C
     )
 }
 
-/** How clients find the node. */
+/** Adds the commands that show and change the node's mixnet address. */
 function addressCommands(parser: Argv, { terminal, choose }: CommandParts): Argv {
   return parser
     .command(
@@ -167,7 +167,7 @@ function addressCommands(parser: Argv, { terminal, choose }: CommandParts): Argv
     )
 }
 
-/** Who comes in, where names are by invitation. */
+/** Adds the commands that manage invitations and reserved names. */
 function invitationCommands(parser: Argv, { terminal, choose }: CommandParts): Argv {
   const wordsOf = (given: unknown) => (Array.isArray(given) ? given.map(String) : [])
   return parser
@@ -197,7 +197,7 @@ function invitationCommands(parser: Argv, { terminal, choose }: CommandParts): A
     )
 }
 
-/** The names that it keeps. */
+/** Adds the commands that verify, export and import the stored names. */
 function nameCommands(parser: Argv, { terminal, choose, onFile }: CommandParts): Argv {
   return parser
     .command(
@@ -224,7 +224,7 @@ function nameCommands(parser: Argv, { terminal, choose, onFile }: CommandParts):
     )
 }
 
-/** Copies of its data directory. */
+/** Adds the commands that back up and restore the data directory. */
 function backupCommands(parser: Argv, { terminal, onFile }: CommandParts): Argv {
   return parser
     .command(
@@ -245,7 +245,7 @@ function backupCommands(parser: Argv, { terminal, onFile }: CommandParts): Argv 
     )
 }
 
-/** The members of its federation. */
+/** Adds the commands that manage the members of the federation. */
 function membershipCommands(parser: Argv, { terminal, choose, onFile }: CommandParts): Argv {
   return parser
     .command(
@@ -294,7 +294,7 @@ function membershipCommands(parser: Argv, { terminal, choose, onFile }: CommandP
     )
 }
 
-/** The mixnet that the members run themselves. */
+/** Adds the command that manages the federation's own mixnet. */
 function mixnetCommands(parser: Argv, { terminal, choose }: CommandParts): Argv {
   return parser.command(
     'mixnet <change> [node..]',
@@ -333,6 +333,6 @@ function withFile(names: readonly OptionName[]) {
   return (command: Argv) =>
     withOptions(names)(command)
       .positional('file', { type: 'string', demandOption: true })
-      // So that it may be `-`.
+      // Without this, yargs would not accept `-` as the file.
       .requiresArg('file')
 }

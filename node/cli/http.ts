@@ -1,4 +1,4 @@
-/** From options to where the node answers over HTTP, and whom. */
+/** Turns the `--http…` options into the address and access rules of the HTTP server. */
 
 import { createSecureContext } from 'node:tls'
 import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
@@ -10,12 +10,15 @@ import type { HttpChoice, TlsChoice } from '../http/choice.js'
 import { type Chosen, contentOf, type OptionName, UsageError } from './options.js'
 
 const ownHost = '127.0.0.1'
-/** Shorter ones can be guessed. */
+/** The minimum length of the access token. Shorter tokens can be guessed. */
 const tokenLengthMin = 16
 const pemBytesMax = 1_048_576
 const howToMake = 'To create a token, run: openssl rand -hex 24'
 
-/** @returns undefined: nowhere. @throws UsageError */
+/**
+ * Returns the configuration of the HTTP server, or undefined without `--http`.
+ * @throws UsageError
+ */
 export function httpChoice(chosen: Chosen): HttpChoice | undefined {
   const place = chosen.text('http')
   if (place === undefined) {
@@ -36,7 +39,7 @@ export function httpChoice(chosen: Chosen): HttpChoice | undefined {
   return { host, port, token, tls, lookups, countersUrl: countersUrlOf(chosen) }
 }
 
-/** A local network has them beside its nym-api. */
+/** Returns the URL of a local mixnet's packet counters, which are served next to its nym-api. */
 function countersUrlOf(chosen: Chosen): string | undefined {
   const [apiUrl] = chosen.list('mixnet-api') ?? []
   const isLocal = chosen.get('mixnet') === 'local' && apiUrl !== undefined
@@ -48,7 +51,10 @@ const httpOptions = [
   'http-lookups',
 ] as const
 
-/** @throws UsageError */
+/**
+ * Parses `PORT` or `HOST:PORT`. The host defaults to 127.0.0.1.
+ * @throws UsageError
+ */
 export function placeOf(option: OptionName, text: string): ServedPlace {
   const [, bracketed, plain, digits = ''] =
     /^(?:(?:\[([\da-f:.]+)\]|([^:[\]\s/]+)):)?(\d{1,5})$/i.exec(text.trim()) ?? []

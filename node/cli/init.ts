@@ -1,4 +1,4 @@
-/** Makes a node: a federation of its own, or one that follows another. */
+/** The `init` command. It creates a node that founds its own federation or follows an existing one. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { dataPaths } from '../keys/data-directory.js'
@@ -84,7 +84,10 @@ function mirror(chosen: Chosen, file: string, json: boolean, terminal: Terminal)
   return exitCodes.done
 }
 
-/** With a genesis it follows a federation and asks to be added; without, it is to found one. */
+/**
+ * Creates a future member and prints its card. With a genesis file, the node follows that federation until it is added.
+ * Without one, it becomes a founder of a new federation.
+ */
 function memberToBe(
   chosen: Chosen,
   file: string | undefined,

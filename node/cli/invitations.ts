@@ -1,4 +1,4 @@
-/** Invitations of a federation whose names are by invitation, and names that its operators keep. */
+/** The `invitations` command, for federations whose names are by invitation, and the `reserve` command. */
 import { entropyToMnemonic } from '@scure/bip39'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { qrCodeSvg } from '../../client/platform/files/qr-code.js'
@@ -12,7 +12,10 @@ import { askRunning, initialisedPaths } from './node-directory.js'
 import { type Chosen, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-/** @param words a number of new codes; `stop` or `allow` with codes, names or `all`; nothing: how many there are */
+/**
+ * Creates, cancels or counts invitations. The arguments are a number of codes to create, or `stop` or `allow` followed
+ * by codes, names or `all`. Without arguments, it prints the counts.
+ */
 export async function invitations(
   chosen: Chosen,
   words: readonly string[],
@@ -62,7 +65,7 @@ async function print(
 ): Promise<ExitCode> {
   const out = chosen.text('out')
   const paths = initialisedPaths(chosen)
-  // Before there are codes that nobody would see.
+  // Fetch the invite first. If that failed later, there would be valid codes that the operator never saw.
   const invite = String((await askRunning(paths, 'invite')).invite)
   const { codes, areNeeded } = await askRunning(paths, 'invitations', { make: count })
   const cards = (Array.isArray(codes) ? codes.map(String) : []).map((code) => {
@@ -73,7 +76,7 @@ async function print(
       writeDurably(out, sheetOf(cards, chosen.text('page')), { replace: false })
     }
   } catch (error) {
-    // Nobody has seen them.
+    // Cancel the codes, since the operator has not seen them.
     await askRunning(paths, 'invitations', { stop: codes })
     throw error
   }
@@ -93,13 +96,16 @@ async function print(
 
 interface Card {
   readonly code: string
-  /** What is sent to a friend. */
+  /** The link to send to the invited person. */
   readonly link: string
-  /** What a camera sees. */
+  /** The text encoded in the QR code. */
   readonly shown: string
 }
 
-/** @param page the address of a chat page, which opens with the invitation */
+/**
+ * Builds the link and the QR code text for an invitation code.
+ * @param page The URL of a chat page that the link should open, if any.
+ */
 function cardOf(invite: string, code: string, page: string | undefined): Card {
   const long = withInvitationCode(invite, code)
   if (page !== undefined) {
@@ -110,7 +116,7 @@ function cardOf(invite: string, code: string, page: string | undefined): Card {
   return { code, link: long, shown: short ? withInvitationCode(short, code) : long }
 }
 
-/** A page to print and cut up. */
+/** Returns an HTML page of invitation cards to print and cut up. */
 function sheetOf(cards: readonly Card[], page: string | undefined): string {
   const advice =
     page === undefined
@@ -139,7 +145,10 @@ ${shown.join('\n')}
 `
 }
 
-/** Registers names for the community. Whoever writes the words down can give a name to somebody later. */
+/**
+ * Registers names for the community, and prints a recovery phrase for each. With the phrase, the operator can hand the
+ * name to a user later.
+ */
 export async function reserve(
   chosen: Chosen,
   names: readonly string[],

@@ -1,4 +1,7 @@
-/** What a client needs to begin: printed, shown to a camera, or written where a web site has it. */
+/**
+ * The `invite` command. It prints the invite that clients need to connect, shows it as a QR code, or writes it into a
+ * website's folder.
+ */
 import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { FileError } from '../../client/platform/files/errors.js'
@@ -37,7 +40,7 @@ export async function invite(chosen: Chosen, json: boolean, terminal: Terminal):
   return exitCodes.done
 }
 
-/** For a person at a terminal only: others take the line of data. */
+/** Shows the short invite and its QR code, but only on a terminal. Scripts read the full invite from stdout. */
 async function showShort(short: string, { width, notice }: Terminal): Promise<void> {
   if (width === undefined) return
   notice(`Short version:\n${short}`)
@@ -48,9 +51,9 @@ async function showShort(short: string, { width, notice }: Terminal): Promise<vo
 const otherFileBytesMax = 65_536
 
 /**
- * @param out a file, or the folder of a web site
- * @returns the file
- * @throws UsageError rather than replace what is no invite
+ * Writes the invite to a file, and returns the file's path.
+ * @param out A file, or the root folder of a website.
+ * @throws UsageError if the file exists and is not an invite
  */
 function publish(out: string, text: string): string {
   const isFolder = statSync(out, { throwIfNoEntry: false })?.isDirectory() ?? false
@@ -59,7 +62,7 @@ function publish(out: string, text: string): string {
     throw new UsageError(`${file} already exists and is not an invite. Nothing was changed.`)
   }
   mkdirSync(dirname(file), { recursive: true })
-  // The web server may be somebody else.
+  // The file is world-readable, because the web server may run as another user.
   writeDurably(file, `${text}\n`, { replace: true, mode: 0o644 })
   return file
 }

@@ -1,4 +1,4 @@
-/** Who is a member: cards, proposals, approvals, manifests. docs/protocol/epochs.md. */
+/** The membership commands: `card`, `propose`, `approve`, `join` and `manifest`. See docs/protocol/epochs.md. */
 import { existsSync } from 'node:fs'
 import { shellWord } from '../../client/platform/command-line/shell-words.js'
 import { dataPaths } from '../keys/data-directory.js'
@@ -26,7 +26,10 @@ export async function card(chosen: Chosen, json: boolean, terminal: Terminal): P
   return exitCodes.done
 }
 
-/** Proposes the next manifest with this node's approval, to a file for the other operators. */
+/**
+ * Proposes the next manifest with this node's approval. If more approvals are needed, writes it to a file for the other
+ * operators.
+ */
 export async function propose(
   chosen: Chosen,
   change: string,
@@ -42,7 +45,10 @@ export async function propose(
   return finish(answer, file, json, terminal)
 }
 
-/** Where the answer goes, if it was said. @throws UsageError when there is a file already */
+/**
+ * Returns the path given with `--out`, if any.
+ * @throws UsageError if that file already exists
+ */
 function newFileOf(chosen: Chosen): string | undefined {
   const out = chosen.text('out')
   if (out !== undefined && existsSync(out)) throw new UsageError(`${out} already exists.`)
@@ -78,7 +84,7 @@ function policyOf(chosen: Chosen): object {
   throw new UsageError('Missing policy change. Use --names, --admission-bits or --quarantine-days.')
 }
 
-/** Adds this node's approval to a proposal, or to a genesis that is being founded. */
+/** Adds this node's approval to a proposal, or to the genesis of a federation that is being founded. */
 export async function approve(
   chosen: Chosen,
   file: string,
@@ -147,7 +153,7 @@ function approveFounding(
   return exitCodes.done
 }
 
-/** Puts the genesis that all have approved into this member's store. */
+/** Installs a genesis that all founders have approved in this member's store. */
 export function join(chosen: Chosen, file: string, json: boolean, terminal: Terminal): ExitCode {
   const directory = dataDirectoryOf(chosen)
   const { nodeKey } = dataPaths(directory)
@@ -165,7 +171,7 @@ export function join(chosen: Chosen, file: string, json: boolean, terminal: Term
   return exitCodes.done
 }
 
-/** The chain of manifests, as a file that a node or a client can begin with. */
+/** Exports the chain of manifests as a genesis file, from which a new node or client can start. */
 export async function manifest(
   chosen: Chosen,
   json: boolean,

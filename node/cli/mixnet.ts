@@ -1,4 +1,4 @@
-/** Which carrier the options ask for, and which gateways it may take. */
+/** Turns the mixnet options into a transport configuration, and chooses gateways accordingly. */
 
 import { awaitGateway, bestGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
@@ -14,12 +14,15 @@ import type { NodeOptions } from '../compose.js'
 import { placeOf } from './http.js'
 import { type Chosen, type OptionName, UsageError } from './options.js'
 
-/** Attempts after which a client that may move leaves the gateway that it has. */
+/** An attempt count high enough that `awaitGateway` gives up the node's current gateway and picks another. */
 const ownAttemptsOver = Number.POSITIVE_INFINITY
-/** The best one is drawn by lot. In a network of few gateways it may be none but one that is known. */
+/**
+ * The maximum number of tries to pick a new gateway. `best` picks at random, and a small network may have only gateways
+ * that the node already uses.
+ */
 const drawsMax = 10
 
-/** How a node comes into the mixnet that a configuration names. */
+/** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
 export function mixnetOf(
   configuration: CarrierConfiguration,
 ): Pick<NodeOptions, 'openCarrier' | 'chooseGateway'> {
@@ -53,14 +56,17 @@ export function mixnetOf(
   }
 }
 
-/** @throws UsageError for options that do not go together */
+/**
+ * Returns the transport configuration that the options describe.
+ * @throws UsageError for options that conflict
+ */
 export function carrierConfiguration(chosen: Chosen): CarrierConfiguration {
   const kind = chosen.get('mixnet')
   const apiUrl = chosen.list('mixnet-api') ?? ownApiOf(chosen)
   const toGateway = {
     preferredGateway: gatewayOf(chosen),
     forceTls: chosen.flag('tls'),
-    // Everybody knows a node's address: an even flow of packets would hide nothing, and leave few answers.
+    // A node's address is public, so cover traffic would hide nothing, and would leave little capacity for replies.
     coverTraffic: false,
   }
   switch (kind) {
@@ -90,20 +96,28 @@ export function carrierConfiguration(chosen: Chosen): CarrierConfiguration {
   }
 }
 
-/** Where this node answers as nym-api. @returns undefined: nowhere. @throws UsageError */
+/**
+ * Returns the address at which this node serves nym-api, or undefined if it serves none.
+ * @throws UsageError
+ */
 export function nymApiChoice(chosen: Chosen): ServedPlace | undefined {
   const place = chosen.text('serve-nym-api')
   return place === undefined ? undefined : placeOf('serve-nym-api', place)
 }
 
-/** In a mixnet of its own a node asks itself, as long as nobody else is named. */
+/**
+ * Returns the URL of the nym-api that this node serves itself. It is the default for `--mixnet-api` on a local mixnet.
+ */
 function ownApiOf(chosen: Chosen): readonly string[] | undefined {
   const place = nymApiChoice(chosen)
   if (place === undefined || place.port === 0 || chosen.get('mixnet') !== 'local') return undefined
   return [`${urlOf(place)}api`]
 }
 
-/** @throws UsageError */
+/**
+ * Returns the validated value of `--gateway`.
+ * @throws UsageError
+ */
 export function gatewayOf(chosen: Chosen): string {
   const gateway = chosen.get('gateway')
   if (isGatewayName(gateway)) return gateway

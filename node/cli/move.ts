@@ -1,4 +1,4 @@
-/** To another gateway, with a mixnet address that is new. */
+/** The `move` command. It moves the node to another gateway, which gives it a new mixnet address. */
 import type { MoveProgress } from '../addresses/another-gateway.js'
 import type { FormerAddressStatus } from '../addresses/former-status.js'
 import { gatewayOf } from './mixnet.js'
@@ -22,7 +22,7 @@ export async function move(chosen: Chosen, json: boolean, terminal: Terminal): P
   return exitCodes.done
 }
 
-/** The node repeats itself, so that nobody takes it for gone. */
+/** Returns a callback that prints progress when it changes. The node repeats its progress as a keep-alive. */
 function showProgress(terminal: Terminal): (progress: unknown) => void {
   let last = ''
   return (progress) => {

@@ -1,4 +1,4 @@
-/** What is stored of names: written to a file, taken from one, and checked. */
+/** The `export`, `import` and `verify` commands for the stored names. */
 
 import { createReadStream, existsSync } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
@@ -23,7 +23,10 @@ import { type Chosen, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 import { reportWrittenFile } from './written-file.js'
 
-/** The file is there whole and verified to its hash, or not at all. @param file `-` is stdout */
+/**
+ * Exports all names as a snapshot. The file appears only once it is complete and verified, including its hash.
+ * @param file The file to write, or `-` for stdout.
+ */
 export async function exportNames(
   chosen: Chosen,
   file: string,
@@ -73,7 +76,10 @@ async function writeChunks(
   })
 }
 
-/** Takes a snapshot into the store of a stopped node, after all of it was verified. @param file `-` is stdin */
+/**
+ * Verifies a whole snapshot, and then imports it into the store of a stopped node.
+ * @param file The file to read, or `-` for stdin.
+ */
 export async function importNames(
   chosen: Chosen,
   file: string,
@@ -108,7 +114,10 @@ export async function importNames(
   return exitCodes.done
 }
 
-/** @throws LockedError while a node runs there */
+/**
+ * Locks the data directory and runs `use` on its store.
+ * @throws LockedError while a node runs there
+ */
 async function withStoppedStore<Result>(
   paths: DataPaths,
   use: (store: Store) => Promise<Result>,
@@ -126,7 +135,7 @@ async function withStoppedStore<Result>(
   }
 }
 
-/** Through a connection of its own that only reads, whether a node runs there or not. */
+/** Verifies all stored certificates. It uses a separate read-only connection, so the node may be running. */
 export function verify(chosen: Chosen, json: boolean, terminal: Terminal): ExitCode {
   const paths = initialisedPaths(chosen)
   const findings = withStore(paths, (store) =>

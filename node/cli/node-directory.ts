@@ -1,4 +1,4 @@
-/** What commands do with a data directory that has, or had, a node. */
+/** Helpers for commands that work on the data directory of an existing node, running or not. */
 
 import { shellWord } from '../../client/platform/command-line/shell-words.js'
 import { isThere } from '../../client/platform/files/folders.js'
@@ -9,7 +9,9 @@ import { OperatorError } from '../operator/protocol.js'
 import { openStore, type Store } from '../store/store.js'
 import { type Chosen, dataDirectoryOf, UsageError } from './options.js'
 
-/** For a command that a sentence proposes: so it finds the node that this one is about. */
+/**
+ * Returns the `--data` or `--config` argument for a command suggested in a message, so that it addresses the same node.
+ */
 export function typedPlace(chosen: Chosen): string {
   const file = chosen.text('config')
   return file === undefined
@@ -17,14 +19,17 @@ export function typedPlace(chosen: Chosen): string {
     : `--config ${shellWord(file)}`
 }
 
-/** @throws UsageError where there is no node */
+/**
+ * Returns the paths in the selected data directory.
+ * @throws UsageError if the directory holds no node
+ */
 export function initialisedPaths(chosen: Chosen): DataPaths {
   const paths = dataPaths(dataDirectoryOf(chosen))
   if (isThere(paths.store, '--data')) return paths
   throw new UsageError(noNodeSentence(paths))
 }
 
-/** Reads a node's store, also while it runs. */
+/** Runs `read` on a read-only connection to the node's store. The node may be running. */
 export function withStore<Result>(paths: DataPaths, read: (store: Store) => Result): Result {
   const store = openStore(paths.store, { readonly: true })
   try {
@@ -34,7 +39,10 @@ export function withStore<Result>(paths: DataPaths, read: (store: Store) => Resu
   }
 }
 
-/** @throws NotRunningError, OperatorError with the node's own words */
+/**
+ * Sends a request to the running node over its operator socket, and returns the answer.
+ * @throws NotRunningError, or OperatorError with the node's error message
+ */
 export async function askRunning(
   paths: DataPaths,
   ask: string,
@@ -48,7 +56,7 @@ export async function askRunning(
   )
 }
 
-/** Exit code 3. */
+/** The command needs a running node, and there is none. The program exits with code 3. */
 export class NotRunningError extends OperatorError {
   override readonly name = 'NotRunningError'
 }

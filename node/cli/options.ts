@@ -1,6 +1,7 @@
 /**
- * Every option of the program, once: its flag, ROOKERY_NODE_… and the configuration file's key are the
- * same word. A flag wins over the environment, the environment over the file. Secrets are named by file.
+ * Declares and parses every option of the program. An option has the same name as a flag, as a ROOKERY_NODE_… variable,
+ * and as a key in the configuration file. Flags override the environment, which overrides the file. Secrets are passed
+ * as paths to files.
  */
 
 import { existsSync } from 'node:fs'
@@ -19,7 +20,7 @@ import { logLevels } from '../log-levels.js'
 import { defaultPolicy } from '../membership/default-policy.js'
 import { defaultListen, defaultSettings } from '../settings.js'
 
-/** What was asked for is wrong; nothing was done. Exit code 2. */
+/** The command or its options are invalid, and nothing was done. The program exits with code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
   constructor(sentence = '', options?: ErrorOptions) {
@@ -31,19 +32,19 @@ type Kind =
   | { readonly kind: 'text'; readonly is: string }
   | { readonly kind: 'place'; readonly is: string }
   | { readonly kind: 'url'; readonly is: string; readonly protocols: readonly string[] }
-  /** Given several times, or with commas between. */
+  /** A list of URLs, given by repeating the option or separated by commas. */
   | { readonly kind: 'urls'; readonly is: string; readonly protocols: readonly string[] }
   | { readonly kind: 'choice'; readonly of: readonly string[] }
   | { readonly kind: 'whole'; readonly min: number; readonly max: number }
-  /** Given without a value. */
+  /** A boolean option, given without a value. */
   | { readonly kind: 'flag' }
-  /** Given several times, or with commas between. */
+  /** A list of strings, given by repeating the option or separated by commas. */
   | { readonly kind: 'list'; readonly is: string }
 
 export interface OptionFacts {
   readonly describe: string
   readonly value: Kind
-  /** What it is when it is not given; undefined: nothing. */
+  /** The default value, if the option has one. */
   readonly otherwise?: string | number
 }
 
@@ -265,7 +266,9 @@ export const optionNames = Object.keys(optionFacts) as OptionName[]
 
 const factsOf = (name: OptionName): OptionFacts => optionFacts[name]
 
-/** The value of an option that is a number, or has a default. */
+/**
+ * The type of an option's value: one of its choices, or the type of its default. Without a default it may be undefined.
+ */
 type ValueOf<Name extends OptionName> = (typeof optionFacts)[Name] extends {
   readonly value: { readonly kind: 'choice'; readonly of: readonly (infer Choice)[] }
 }
@@ -282,7 +285,7 @@ export function environmentName(name: OptionName): string {
   return environmentPrefix + name.replaceAll('-', '_').toUpperCase()
 }
 
-/** What an option may be, for the help text. */
+/** Returns the placeholder for an option's value in the help text. */
 export function placeholder(name: OptionName): string {
   const { value } = factsOf(name)
   if (value.kind === 'choice') return value.of.join('|')
@@ -296,15 +299,18 @@ export interface Chosen {
   get<Name extends OptionName>(name: Name): ValueOf<Name>
   text(name: OptionName): string | undefined
   flag(name: OptionName): boolean
-  /** Undefined when it is not given; given as nothing (`--listen ''`), it is empty. */
+  /**
+   * Returns the values of a list option: undefined if the option is absent, and empty for an empty value
+   * (`--listen ''`).
+   */
   list(name: OptionName): readonly string[] | undefined
   has(name: OptionName): boolean
 }
 
 /**
- * Reads every option once, from wherever it is given.
- * @param flags as they stand on the command line
- * @throws UsageError, naming where the wrong value stands and what it may be
+ * Reads and validates all options from the flags, the environment and the configuration file.
+ * @param flags The flags as parsed from the command line.
+ * @throws UsageError that says where the invalid value was given and which values are allowed
  */
 export function chooseOptions(
   flags: Readonly<Record<string, unknown>>,
@@ -332,7 +338,7 @@ export function chooseOptions(
     }
   }
   return {
-    // The table gives each name its type; a map cannot say so.
+    // The cast is needed because `optionSpecs` gives each option its own type, which a Map cannot express.
     get: <Name extends OptionName>(name: Name) =>
       (given.get(name) ?? factsOf(name).otherwise) as ValueOf<Name>,
     text: (name) => given.get(name)?.toString(),
@@ -345,7 +351,9 @@ export function chooseOptions(
   }
 }
 
-/** All settings take a few kilobytes: whatever is larger is another file. */
+/**
+ * The size limit for the configuration file. All settings take only a few kilobytes, so a larger file is the wrong one.
+ */
 const configurationBytesMax = 1_048_576
 
 function readConfiguration(path: string): Record<string, unknown> {
@@ -357,7 +365,10 @@ function readConfiguration(path: string): Record<string, unknown> {
   return parsed as Record<string, unknown>
 }
 
-/** @throws UsageError for a file that cannot be used */
+/**
+ * Runs `read`, and turns a FileError into a UsageError.
+ * @throws UsageError if the file cannot be used
+ */
 export function contentOf<Content>(read: () => Content): Content {
   try {
     return read()
@@ -414,14 +425,20 @@ function checkedList(value: unknown, where: string): readonly string[] {
   })
 }
 
-/** @throws UsageError when no data directory is named */
+/**
+ * Returns the data directory given with `--data`.
+ * @throws UsageError if there is none
+ */
 export function dataDirectoryOf(chosen: Chosen): string {
   const directory = chosen.text('data')
   if (directory !== undefined) return directory
   throw new UsageError(`Missing data directory. Use --data DIR or ${environmentName('data')}.`)
 }
 
-/** The passphrase for new keys, if one is set. @throws UsageError for a file that is empty, or cannot be used */
+/**
+ * Returns the passphrase for new keys, if one is set.
+ * @throws UsageError if its file is empty or cannot be used
+ */
 export function passphraseOf(chosen: Chosen): Uint8Array | undefined {
   const path = chosen.text('passphrase-file')
   if (path === undefined) return undefined
@@ -434,9 +451,9 @@ export function passphraseOf(chosen: Chosen): Uint8Array | undefined {
 }
 
 /**
- * The passphrase for the keys in the data directory, if one is set: as it is, or as an earlier version read the same file when it
- * made them.
- * @throws UsageError as `passphraseOf`
+ * Returns the passphrase for the existing keys in the data directory, if one is set. Earlier versions read the
+ * passphrase file differently, so this picks the reading that opens the node key.
+ * @throws UsageError if the passphrase file is empty or cannot be used
  */
 export function openingPassphraseOf(chosen: Chosen): Uint8Array | undefined {
   const path = chosen.text('passphrase-file')
@@ -448,14 +465,15 @@ export function openingPassphraseOf(chosen: Chosen): Uint8Array | undefined {
 }
 
 /**
- * The passphrase as it is, and as earlier versions read the same file; none if none is set.
- * @throws UsageError as `passphraseOf`
+ * Returns the passphrase as this version reads its file, followed by the readings of earlier versions. The list is
+ * empty if no passphrase is set.
+ * @throws UsageError if the passphrase file is empty or cannot be used
  */
 export function possiblePassphrasesOf(chosen: Chosen): readonly Uint8Array[] {
   const path = chosen.text('passphrase-file')
   if (path === undefined) return []
   const { text, earlier } = contentOf(() => readPassphraseFile(path))
-  // It says what is wrong with the file.
+  // Called only for its error, which explains what is wrong with the file.
   if (earlier.length === 0) passphraseOf(chosen)
   return [text ?? '', ...earlier].map(passphraseBytes)
 }
@@ -470,7 +488,7 @@ function isOpenedBy(nodeKey: string, passphrase: Uint8Array): boolean {
   }
 }
 
-/** As keyboards agree on it. */
+/** Encodes a passphrase in Unicode NFC, so that it gives the same bytes whichever keyboard it was typed on. */
 function passphraseBytes(text: string): Uint8Array {
   return Buffer.from(text.normalize('NFC'))
 }

@@ -1,11 +1,14 @@
-/** How the options let a node reach others. */
+/** Turns `--listen`, `--announce` and `--peer` into the configuration of the libp2p overlay between nodes. */
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import { expectTcpMultiaddr, MultiaddrError } from '../peers/multiaddrs.js'
 import { nodeOfMultiaddr } from '../peers/peer-address.js'
 import type { OverlayChoice } from '../peers/peering.js'
 import { type Chosen, type OptionName, UsageError } from './options.js'
 
-/** @throws UsageError for what is no address */
+/**
+ * Returns the configuration of the overlay.
+ * @throws UsageError for an invalid multiaddr
+ */
 export function overlayChoice(chosen: Chosen): OverlayChoice {
   return {
     open: openOverlay,
@@ -16,7 +19,10 @@ export function overlayChoice(chosen: Chosen): OverlayChoice {
   }
 }
 
-/** @throws UsageError for what is no address */
+/**
+ * Returns the multiaddrs given with `--announce`, if any.
+ * @throws UsageError for an invalid multiaddr
+ */
 export function announcedAddresses(chosen: Chosen): readonly string[] | undefined {
   return addresses(chosen, 'announce', expectTcpMultiaddr)
 }

@@ -1,4 +1,4 @@
-/** The mix nodes and gateways of the federation's own mixnet. */
+/** The `mixnet` command. It lists, adds and removes the mix nodes and gateways of the federation's own mixnet. */
 import type { MixnetAnswer, NymNodeLine } from '../nym-api/operator-answers.js'
 import { askRunning, initialisedPaths } from './node-directory.js'
 import { type Chosen, UsageError } from './options.js'

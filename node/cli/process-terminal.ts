@@ -1,7 +1,7 @@
 import { outliveReaders } from './readers.js'
 import type { Terminal } from './terminal.js'
 
-/** The terminal of this process. */
+/** Implements `Terminal` with the standard streams and signals of this process. */
 export const processTerminal: Terminal = {
   data: (line) => process.stdout.write(`${line}\n`),
   notice: (line) => process.stderr.write(`${line}\n`),
@@ -14,9 +14,9 @@ export const processTerminal: Terminal = {
 function stopRequested(): Promise<string> {
   outliveReaders()
   return new Promise((resolve) => {
-    // Once: whoever asks a second time does not want to wait any longer.
+    // Listen only once, so that a second signal ends the process immediately.
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, resolve)
-    // A terminal that is closed says so twice, by its shell and by the system, and is in no hurry.
+    // Closing a terminal sends SIGHUP twice, from the shell and from the system. The second must not force an exit.
     process.on('SIGHUP', resolve)
   })
 }

@@ -20,10 +20,9 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 const name = 'rookery-node'
 
 /**
- * Runs one command.
- * @param args without the program's own name
- * @param wrap changes how a node is started, for a program that watches one
- * @returns the exit code; every error has been told
+ * Runs one command, prints any error, and returns the exit code.
+ * @param args The arguments, without the program's name.
+ * @param wrap Adjusts the options with which the node starts, for a program that observes the node.
  */
 export async function run(
   args: readonly string[],
@@ -52,10 +51,10 @@ export async function run(
     .strict()
     .help()
     .alias('help', 'h')
-    // What each may be stands in its description.
+    // Each option's description already states its allowed values.
     .usageConfiguration({ 'hide-types': true })
     .exitProcess(false)
-    // An option given twice is seen as such by chooseOptions, and refused by name.
+    // Keep repeated options as arrays, so that `parseCliOptions` can detect them and name them in its error.
     .parserConfiguration({ 'camel-case-expansion': false, 'duplicate-arguments-array': true })
     .epilogue(
       `You can also set each option in the environment as ROOKERY_NODE_…, or in the --config file.
@@ -73,17 +72,20 @@ ${completionAdvice(name)}`,
     try {
       return await command(chosen, flags.json === true)
     } catch (cause) {
-      // It names the file, which may lie on another disk than the data directory.
+      // A BackupError already names its file, which may be on a different disk from the data directory.
       if (cause instanceof BackupError) throw cause
       const sentence = diskFault(cause, chosen.text('data') ?? 'the data directory')
       throw sentence === undefined ? cause : new Error(sentence, { cause })
     }
   })
-  // Docker knows a health check that ends with 0, or with 1, and reserves what else there is.
+  // Docker accepts only 0 and 1 from a health check, and reserves the other exit codes.
   return choice.isHealthCheck && code !== exitCodes.done ? exitCodes.failed : code
 }
 
-/** @returns the help or version text, if that was asked for. @throws UsageError */
+/**
+ * Parses the arguments, and returns the help or version text if that was requested.
+ * @throws UsageError
+ */
 function parse(parser: Argv, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     parser.fail((message, error, command) => {
@@ -100,7 +102,9 @@ function parse(parser: Argv, args: readonly string[]): Promise<string> {
   })
 }
 
-/** Errors in one line; a stack only where the program itself is wrong. */
+/**
+ * Runs a command, and maps its error to an exit code. Errors are printed in one line, and only bugs get a stack trace.
+ */
 async function told(terminal: Terminal, run: () => Promise<ExitCode>): Promise<ExitCode> {
   try {
     return await run()

@@ -1,9 +1,12 @@
-/** From options to how a node rings sleeping pages. */
+/** Turns `--push` and `--push-service` into the node's Web Push configuration. */
 import { quoted } from '../../proto/basics/brief.js'
 import type { PushChoice } from '../push/push-request.js'
 import { type Chosen, UsageError } from './options.js'
 
-/** @returns undefined: it rings nobody @throws UsageError */
+/**
+ * Returns the Web Push configuration, or undefined if this node sends no push notifications.
+ * @throws UsageError
+ */
 export function pushChoice(chosen: Chosen): PushChoice | undefined {
   const contact = chosen.text('push')
   const services = chosen.list('push-service') ?? []
@@ -14,7 +17,10 @@ export function pushChoice(chosen: Chosen): PushChoice | undefined {
   throw new UsageError('--push-service needs --push.')
 }
 
-/** As RFC 8292 has it: some makers of browsers refuse what is neither. */
+/**
+ * Returns the operator's contact as a `mailto:` or `https:` URI, as RFC 8292 specifies. Some push services refuse
+ * anything else.
+ */
 function contactOf(text: string): string {
   if (/^[^\s@:/?#]+@[^\s@:/?#]+\.[^\s@:/?#]+$/.test(text)) return `mailto:${text}`
   if (URL.canParse(text) && new URL(text).protocol === 'https:') return text

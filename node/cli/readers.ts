@@ -1,18 +1,17 @@
 /**
- * What a program does when nobody reads its words any more (`| head`, a log's reader that ends, a terminal that is
- * closed), or when they cannot be written, as on a full disk.
+ * Handles write errors on stdout and stderr: the reader has gone (`| head`, a log collector that exits, a closed
+ * terminal), or the output cannot be written, as on a full disk.
  */
 import process from 'node:process'
 
 let isForOthers = false
 
 /**
- * For a command: once its reader has gone it ends without a word, since nobody hears the rest. What cannot be written
- * for another reason is told.
- * @param program its name, before what it tells
+ * Makes the process exit when stdout fails. It exits silently if the reader has gone, and reports any other error.
+ * @param program The program's name, as the prefix of the error message.
  */
 export function heedReaders(program: string): void {
-  // Notices may be lost.
+  // Ignore errors on stderr: losing notices is acceptable.
   process.stderr.on('error', () => {})
   process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
     if (isForOthers) return
@@ -23,7 +22,10 @@ export function heedReaders(program: string): void {
   })
 }
 
-/** From here on the process works for others than its reader: it goes on without one, and ends when it is told to. */
+/**
+ * Keeps the process running from here on even if stdout fails. This is for work that does not depend on a reader, such
+ * as running a node, and that ends on a signal.
+ */
 export function outliveReaders(): void {
   isForOthers = true
 }

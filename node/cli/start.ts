@@ -13,8 +13,8 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 export type WrapNode = (options: NodeOptions) => NodeOptions
 
 /**
- * Runs a node until it is asked to stop, or cannot go on. Then the process ends at once: a mixnet client that is still
- * being started would keep it for minutes.
+ * Runs a node until it gets a stop signal or hits a fatal error. The process then exits immediately, because a mixnet
+ * client that is still starting would keep it alive for minutes.
  */
 export async function start(
   chosen: Chosen,
@@ -43,7 +43,7 @@ export async function start(
       push,
     }),
   )
-  // Connecting may take long, and whoever stops the node meanwhile need not wait for it.
+  // Connecting may take a long time, and a stop signal should not have to wait for it.
   const stoppedEarly = stopRequested.then(() => undefined)
   const node = await Promise.race([starting, stoppedEarly])
   if (node === undefined) {
@@ -90,7 +90,7 @@ function settingsOf(chosen: Chosen): NodeSettings {
     ...defaultSettings,
     requestsPerMinute,
     nodeRequestsPerSecond,
-    // A burst is never shorter than a second's worth, so that what is allowed can be used.
+    // A burst covers at least one second of requests, so that the configured rate can be reached.
     requestBurst: Math.max(requestBurst, Math.ceil(requestsPerMinute / 60)),
     nodeRequestBurst: Math.max(nodeRequestBurst, nodeRequestsPerSecond),
     sessionSeconds: chosen.get('session-hours') * 3_600,

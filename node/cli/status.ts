@@ -1,4 +1,4 @@
-/** How a node is, for people and programs. */
+/** The `status` and `health` commands, with output for people or as JSON. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { FormerAddressStatus } from '../addresses/former-status.js'
 import type { DataPaths } from '../keys/data-directory.js'
@@ -28,7 +28,10 @@ export async function status(chosen: Chosen, json: boolean, terminal: Terminal):
   return running ? exitCodes.done : exitCodes.notRunning
 }
 
-/** From the moment on that a node answers its operator, it says itself what it is doing. */
+/**
+ * The message for a locked data directory whose operator socket does not answer. Once the socket is up, the node
+ * reports its own state.
+ */
 const inUseSentence =
   'Another process uses this data directory and does not answer yet: a node that is just starting or stopping, or ' +
   'an import.'
@@ -41,7 +44,7 @@ function storedFacts(store: Store) {
   return { federationId, epoch: later.length, ...store.counts(), namesRoot }
 }
 
-/** Facts first, then the other nodes as a table, and what needs somebody's attention last. */
+/** Prints the status: first the plain fields, then a table of the other nodes, and the warnings last. */
 function show(facts: object, terminal: Terminal): void {
   const {
     peers = [],
@@ -55,7 +58,7 @@ function show(facts: object, terminal: Terminal): void {
     warnings?: readonly string[]
     formerAddresses?: readonly FormerAddressStatus[]
   }
-  // A prefix of no digits is that of every slot.
+  // An empty prefix matches every slot.
   const differs = 'divergingRange' in plain && plain.divergingRange === ''
   const shown = differs ? { ...plain, divergingRange: 'all' } : plain
   for (const line of linesOf(shown)) terminal.data(line)
@@ -100,7 +103,7 @@ const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | nu
   ['last heard', ({ lagMs }) => (lagMs === null ? null : `${Math.round(lagMs / 1_000)} s ago`)],
 ]
 
-/** Less than a container's health check may take. */
+/** The timeout for the node's answer. It is shorter than the timeout of a container's health check. */
 const healthPatienceMs = 10_000
 
 export async function health(chosen: Chosen, json: boolean, terminal: Terminal): Promise<ExitCode> {

@@ -1,4 +1,4 @@
-/** Rows under headings, in columns as wide as they need. */
+/** Formats rows as a text table with headings. Each column is as wide as its longest cell. */
 
 type Column<Row> = readonly [heading: string, cell: (row: Row) => string | number | null]
 

@@ -1,22 +1,21 @@
-/** Where a command writes: data to stdout, notices for people to stderr. */
+/** The interface between a command and its process. Data goes to stdout, and notices for people go to stderr. */
 export interface Terminal {
-  /** One line of data. */
+  /** Writes one line of data to stdout. */
   data(line: string): void
-  /** One line for people. */
+  /** Writes one line for people to stderr. */
   notice(line: string): void
-  /** Characters in a line, where a person reads; undefined elsewhere. */
+  /** The terminal's width in characters. Undefined if the output does not go to a terminal. */
   readonly width?: number | undefined
   readonly environment: Readonly<Record<string, string | undefined>>
   /**
-   * From here on the first signal to stop ends nothing by itself, but resolves this with its name, and a reader that
-   * goes away ends nothing at all. For a command that has something to finish; every other one ends at once, as
-   * programs do.
+   * Resolves with the name of the first stop signal. After this call, neither that signal nor a closed stdout ends the
+   * process. It is for commands that must clean up. All other commands end immediately on a signal, as usual.
    */
   stopRequested(): Promise<string>
-  /** Ends the process although something is under way, as a crash would: nothing durable is hurt. */
+  /** Exits the process without waiting for pending work. As in a crash, no durable data is harmed. */
   abandon(code: ExitCode): never
 }
 
-/** Done; a failure of this node; wrong input; no node runs there. */
+/** The exit codes: success, a failure of this node, invalid input, and no node running in the data directory. */
 export const exitCodes = { done: 0, failed: 1, usage: 2, notRunning: 3 } as const
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]

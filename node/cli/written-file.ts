@@ -1,7 +1,11 @@
-/** What is told of a file that was written. */
+/** Reports that a command has written a file. */
 import type { Terminal } from './terminal.js'
 
-/** Facts are data, unless stdout has the file itself. @param file `-` is stdout */
+/**
+ * Prints a summary of the file. A JSON summary goes to stdout, unless the file itself went there. Otherwise the summary
+ * goes to stderr.
+ * @param file The path of the file, or `-` for stdout.
+ */
 export function reportWrittenFile(
   { data, notice }: Terminal,
   file: string,

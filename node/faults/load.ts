@@ -1,6 +1,6 @@
 /**
- * Synthetic owners who register names at this node's driver, at a rate: how a federation behaves under load,
- * without a mixnet before it. For tests only, with --fault-injection.
+ * A load generator. Synthetic owners register names directly with this node's consensus driver at a given rate, to show
+ * how a federation behaves under load without a mixnet in front. For tests only, with --fault-injection.
  */
 import { createHash, randomBytes } from 'node:crypto'
 import type { Answer, Driver } from '../../cluster/ports.js'
@@ -17,14 +17,14 @@ import { OperatorError } from '../operator/protocol.js'
 
 const rateMax = 20_000
 const secondsMax = 86_400
-/** Each owner registers many names, since making a key costs more than a signature. */
+/** The number of synthetic owners. Each registers many names, because generating a key costs more than signing. */
 const ownersCount = 64
-/** How often registrations are submitted. When a timer is late, the missing ones follow. */
+/** The interval at which registrations are submitted. If a timer fires late, the missed ones are made up. */
 const tickMs = 5
 const progressMs = 1_000
-/** More proof of work for each name would use up this node's time. */
+/** The highest proof-of-work difficulty supported. More work per name would use up this node's processor time. */
 const admissionBitsMax = 12
-/** How long the last claims may take after the load has ended. */
+/** How long to wait for the outstanding claims after the last one was submitted. */
 const patienceMs = 30_000
 
 export interface LoadParts {
@@ -34,14 +34,17 @@ export interface LoadParts {
 }
 
 export interface LoadOptions {
-  /** Claims a second. */
+  /** The number of claims per second. */
   readonly rate: number
   readonly seconds: number
-  /** The same seed claims the same names again. */
+  /** The seed for names and owners. The same seed claims the same names again. */
   readonly seed: string
 }
 
-/** @throws OperatorError for what is no load */
+/**
+ * Validates the arguments of a load request.
+ * @throws OperatorError if they are invalid
+ */
 export function loadOptions(given: Readonly<Record<string, unknown>>): LoadOptions {
   const { rate, seconds, seed } = given
   return {
@@ -62,7 +65,7 @@ function seedOf(value: unknown): string {
   throw new OperatorError('The seed must have 1 to 16 characters of a-z and 0-9.')
 }
 
-/** Milliseconds to a tenth. */
+/** Latency percentiles in milliseconds, rounded to a tenth. */
 interface Latency {
   readonly p50: number
   readonly p99: number
@@ -74,13 +77,13 @@ export interface LoadCounts {
   certified: number
   taken: number
   refused: number
-  /** Not answered, within the patience of this. */
+  /** The number of claims still unanswered after `drainTimeoutMs`. */
   unanswered: number
 }
 
 /**
- * Makes the load. Ends early when whoever asked leaves.
- * @yields `{ progress }` each second, and what came of it last
+ * Generates the load. It ends early if the operator disconnects.
+ * @yields `{ progress }` every second, and finally the result
  */
 export async function* makeLoad(parts: LoadParts, options: LoadOptions): AsyncGenerator<object> {
   const { rate, seconds, seed } = options
@@ -98,7 +101,7 @@ export async function* makeLoad(parts: LoadParts, options: LoadOptions): AsyncGe
   let toldMs = startedMs
   while (counts.submitted < total) {
     const due = Math.min(total, Math.ceil(((performance.now() - startedMs) * rate) / 1_000))
-    // At most 50 ms' worth at once, so that the node answers others meanwhile.
+    // Submit at most 50 ms' worth at once, so that the node can answer other requests in between.
     const upTo = Math.min(due, counts.submitted + Math.ceil(rate / 20) + 1)
     while (counts.submitted < upTo) {
       submit(parts, nameOf(seed, counts.submitted), owners, counts, latencies)
@@ -114,7 +117,7 @@ export async function* makeLoad(parts: LoadParts, options: LoadOptions): AsyncGe
     await pause(tickMs)
     if (performance.now() - toldMs < progressMs) continue
     toldMs = performance.now()
-    // Without progress lines the connection would time out, just when nothing is decided.
+    // Keep sending progress. Otherwise the operator's connection would time out exactly when nothing is being decided.
     yield { progress: { ...counts, seconds: madeIn } }
   }
   counts.unanswered = unanswered(counts)
@@ -146,7 +149,7 @@ function submit(
     if (answer.outcome === 'certified' || answer.outcome === 'taken') counts[answer.outcome] += 1
     else counts.refused += 1
   }
-  // Signed here just now, with work that was found for it.
+  // The claim needs no verification: this function has just signed it and computed its proof of work.
   driver.submit(verified({ kind: 'registration', registration } as const), onAnswer)
 }
 
@@ -180,13 +183,13 @@ function nameOf(seed: string, index: number): string {
   return `load-${seed}-${index}`
 }
 
-/** The same for the same label, so that a load that is made again comes from the same owners. */
+/** Derives an owner's key from a label, so that a repeated load comes from the same owners. */
 function ownerOf(label: string): Signer {
   for (let attempt = 0; ; attempt++) {
     try {
       return nodeP256Signer(createHash('sha256').update(`${label} ${attempt}`).digest())
     } catch {
-      // One in 2^32 hashes is no P-256 key.
+      // About one in 2^32 hashes is not a valid P-256 key. Try the next one.
     }
   }
 }

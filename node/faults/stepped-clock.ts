@@ -1,10 +1,13 @@
-/** A clock that can be set wrong, as an operator or a time server may do it. For tests only, with --fault-injection. */
+/**
+ * A clock with an adjustable offset, to simulate an operator or time server that sets the wrong time. For tests only,
+ * with --fault-injection.
+ */
 import { OperatorError } from '../operator/protocol.js'
 
 export interface SteppedClock {
-  /** Milliseconds since 1970. */
+  /** Returns the shifted time, in milliseconds since 1970. */
   readonly now: () => number
-  /** @param aheadMs of the clock that it is made from; negative: behind */
+  /** Sets how far this clock is ahead of the underlying one. A negative value puts it behind. */
   set(aheadMs: number): void
 }
 
@@ -20,7 +23,10 @@ export function createSteppedClock(clock: () => number): SteppedClock {
   }
 }
 
-/** @throws OperatorError */
+/**
+ * Handles the operator's request to shift the clock.
+ * @throws OperatorError if the offset is invalid
+ */
 export function setClock(clock: SteppedClock, { aheadMs }: Readonly<Record<string, unknown>>) {
   if (typeof aheadMs !== 'number' || !(Math.abs(aheadMs) <= aheadMsMax)) {
     throw new OperatorError('aheadMs must be a number of milliseconds, at most 400 days.')

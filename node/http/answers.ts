@@ -1,4 +1,4 @@
-/** Makes the answers of the HTTP interface from what the node knows of itself. */
+/** Builds the response bodies of the HTTP API from the node's state. */
 import type { Known, NameContest } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
@@ -10,23 +10,25 @@ import { agreement } from '../status/summary.js'
 import type * as schemas from './schemas.js'
 import type { Answer } from './schemas.js'
 
-/** What is asked of the node. Nothing of it says who asked the node, or what. */
+/**
+ * The node state that the HTTP API can read. None of it reveals who has sent requests to the node, or what they asked.
+ */
 export interface HttpFacts {
   readonly status: () => NodeStatus
   readonly health: () => Health
-  /** The newest. */
+  /** Returns the newest manifest. */
   readonly manifest: () => Manifest
   readonly contests: (countMax: number) => readonly NameContest[]
-  /** To and from the mixnet in the last second. */
+  /** Returns the number of packets sent to and received from the mixnet in the last second. */
   readonly packets: () => { readonly sent: number; readonly received: number }
-  /** Between members, through the mixnet. */
+  /** Returns the measured quality of the mixnet paths between members. */
   readonly ways: () => readonly MeasuredWay[]
   readonly look: (name: string) => Known
-  /** The federation's own mixnet; undefined where this node does not look after it. */
+  /** Returns the state of the federation's own mixnet, or undefined if this node does not monitor it. */
   readonly ownMixnet: () => MixnetAnswer | undefined
 }
 
-/** As it is called in answers, with what it is made of. */
+/** A snapshot of the node's state, from which most responses are built. */
 export interface Seen {
   readonly status: NodeStatus
   readonly health: Health
@@ -172,7 +174,10 @@ export function qualityAnswer(ways: readonly MeasuredWay[]): Answer<typeof schem
   return { nodes: qualityOfNodes(ways).map(told), ways: ways.map(told) }
 }
 
-/** @param name in normal form */
+/**
+ * Builds the response to a name lookup.
+ * @param name The name in normal form.
+ */
 export function nameAnswer(name: string, known: Known): Answer<typeof schemas.Name> {
   if (known.kind !== 'certificate') {
     return { name, status: known.kind === 'unsettled' ? 'unknown' : known.kind }

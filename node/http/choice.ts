@@ -1,20 +1,23 @@
-/** Where a node answers over HTTP, and whom. */
+/** The configuration of the node's HTTP server: where it listens, and who has access. */
 export interface HttpChoice {
   readonly host: string
-  /** 0: any that is free. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number
-  /** Whoever asks must know it; undefined: only this machine is answered, or those whom `tls` knows. */
+  /**
+   * The token that every request must carry. Without one, only this machine has access, or clients with a certificate
+   * that `tls` accepts.
+   */
   readonly token?: string | undefined
   readonly tls?: TlsChoice | undefined
-  /** Whether names are looked up, too: who reads the connection learns who looks for whom. */
+  /** Whether the API also offers name lookups. An observer of the connection then learns who looks up whom. */
   readonly lookups: boolean
-  /** Of the mix nodes of a local network. */
+  /** The URL of the packet counters of a local mixnet's nodes. */
   readonly countersUrl?: string | undefined
 }
 
 export interface TlsChoice {
   readonly cert: string
   readonly key: string
-  /** Whoever asks must have a certificate of it. */
+  /** The certificate authority (PEM) from which every client must have a certificate. */
   readonly clientCa?: string | undefined
 }

@@ -1,6 +1,7 @@
 /**
- * What a node tells over HTTP while few devices are logged in. Exact counts of each second would tell whoever sees or keeps
- * them who is online, and who writes to whom. So what people do is counted in steps, late, and evenly over ten minutes.
+ * Coarsens the statistics served over HTTP while few devices are logged in. Exact counts for each second would reveal
+ * to anyone who sees or stores them who is online, and who writes to whom. Counts of user activity are therefore
+ * rounded, delayed, and spread evenly over ten minutes.
  */
 import type { NodeStatus } from '../status/status.js'
 import type { HttpFacts } from './answers.js'
@@ -10,7 +11,7 @@ const whileFewMs = 600_000
 
 type Read = (status: NodeStatus) => number
 
-/** That only grow, from 0 at the start, with their steps. */
+/** The counters that only grow, from 0 at startup, each with the step to which it is rounded. */
 const counters = {
   requests: [({ requests }) => requests.requests, 100],
   answers: [({ requests }) => requests.answers, 100],
@@ -34,7 +35,10 @@ interface Noted {
   readonly atMs: number
 }
 
-/** @param elapsedMs a clock that nobody sets */
+/**
+ * Wraps a data source so that it coarsens user activity while fewer than `exactStatsDevicesMin` devices are logged in.
+ * @param elapsedMs A monotonic clock.
+ */
 export function amongFew(facts: HttpFacts, elapsedMs = () => performance.now()): HttpFacts {
   let noted: Noted | undefined
   let before: NodeStatus | undefined
@@ -57,7 +61,7 @@ export function amongFew(facts: HttpFacts, elapsedMs = () => performance.now()):
       const [read, step] = counters[of]
       const [from, to] = [roundTo(read(earlier), step), roundTo(read(later), step)]
       const value = isFew ? Math.round(from + (to - from) * part) : read(now)
-      // No counter goes back.
+      // A counter must never decrease, even when switching between exact and rounded values.
       const most = Math.max(value, highest.get(of) ?? 0)
       highest.set(of, most)
       return most
@@ -85,7 +89,11 @@ export function amongFew(facts: HttpFacts, elapsedMs = () => performance.now()):
   }
 }
 
-/** @param shown of which time messages are told */
+/**
+ * Returns the status with its counts of user activity replaced by the values to publish.
+ * @param sample The status from which the remaining figures about messages and files are taken. It may be older than
+ *   `now`.
+ */
 function told(
   now: NodeStatus,
   shown: NodeStatus,

@@ -1,4 +1,7 @@
-/** The figures of the dashboard's plots: of the last hour, and once a second for those who look. */
+/**
+ * Samples the figures for the dashboard's plots. It keeps the last hour, and sends a sample every second to live
+ * viewers.
+ */
 import type { HttpFacts } from './answers.js'
 import type { Answer, Figures, History } from './schemas.js'
 
@@ -9,13 +12,16 @@ const hour = 3_600
 
 export interface FiguresRecorder {
   readonly history: () => Answer<typeof History>
-  /** Is called once a second until it leaves. @returns how it does */
+  /** Calls `watcher` once a second, and returns a function that unsubscribes it. */
   watch(watcher: (figures: FiguresNow) => void): () => void
   stop(): void
 }
 
 export function recordFigures(facts: HttpFacts, clock: () => number): FiguresRecorder {
-  /** Undefined when the store has failed: the node knows that already, and stops. */
+  /**
+   * Returns the current figures, or undefined if the store has failed. The node already knows of that failure and is
+   * stopping.
+   */
   const look = (): FiguresNow | undefined => {
     try {
       return figuresNow(facts, clock())

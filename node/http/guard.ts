@@ -1,4 +1,4 @@
-/** Who is answered. */
+/** Access control for the HTTP server: checks the method, host, origin and token of each request. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 import { isLoopback } from '../../proto/basics/loopback.js'
@@ -22,7 +22,7 @@ export function createGuard({ token, tls }: Pick<HttpChoice, 'token' | 'tls'>): 
       const allow = { allow: 'GET, HEAD' }
       return { status: 405, sentence: 'Only GET requests are allowed.', headers: allow }
     }
-    // A web site may lead its own name here, and would then read what is answered.
+    // Prevents DNS rebinding: a website could point its own host name at this machine and then read the responses.
     if (token === undefined && tls?.clientCa === undefined && !isLoopback(host)) {
       return {
         status: 421,
@@ -43,7 +43,10 @@ function hostOf(origin: string): string | undefined {
   return URL.canParse(origin) ? new URL(origin).host : undefined
 }
 
-/** As programs send it, and as browsers do: there it is the password of any user. */
+/**
+ * Extracts the token from an Authorization header. Programs send it as a bearer token, and browsers as the Basic
+ * password with any user name.
+ */
 function tokenIn(authorization = ''): string {
   const [, scheme = '', value = ''] = /^(\w+) +(.+)$/.exec(authorization) ?? []
   if (scheme.toLowerCase() === 'bearer') return value
@@ -52,7 +55,7 @@ function tokenIn(authorization = ''): string {
   return pair.slice(pair.indexOf(':') + 1)
 }
 
-/** In a time that tells nothing of either. */
+/** Compares two strings in constant time, so that timing reveals nothing about either. */
 function isSame(one: string, other: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(one), digest(other))

@@ -1,24 +1,29 @@
-/** What Prometheus reads. No metric has a name, a sender or a key as a label, but for the members of the federation. */
+/**
+ * The Prometheus metrics. No label contains a user name, a sender or a key, except for the keys of federation members.
+ */
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { HttpFacts } from './answers.js'
 import { fewDevices } from './few-people.js'
 
-/** One value, or one for each value of a label. */
+/** A metric's value: a single number, or one number per label value. */
 type Measured = number | Readonly<Record<string, number>> | undefined
 
 interface Metric {
   readonly help: string
   readonly label?: string
-  /** That only grow, from 0 at the start. */
+  /** Set for a counter, which only grows from 0 at startup. Other metrics are gauges. */
   readonly isCounter?: true
-  /** Of what people do: coarse and late while few are here (few-people.ts). */
+  /**
+   * Set if the metric reflects user activity, which is rounded and delayed while few devices are logged in
+   * (coarse-stats.ts).
+   */
   readonly isOfPeople?: true
   readonly measure: (facts: Facts) => Measured
 }
 
 type Facts = ReturnType<HttpFacts['status']> & { readonly healthy: boolean }
 
-/** Digits that tell the nodes of a federation apart, as `status` shows them. */
+/** Returns the first eight digits of a node key, which is how `status` shows it. */
 const shortKey = (nodeKey: string) => nodeKey.slice(0, 8)
 
 const metrics: Readonly<Record<string, Metric>> = {
@@ -234,7 +239,7 @@ function updateOf(registry: Registry, name: string, metric: Metric): (now: Facts
   const settings = { name, help, labelNames, registers: [registry] }
   const one = isCounter ? new Counter(settings) : new Gauge(settings)
   return (now) => {
-    // A member that has left, or a value that is not known, is not told any more.
+    // Reset first, so that a member that has left or a value that is unknown is no longer reported.
     one.reset()
     const measured = measure(now)
     if (measured === undefined && label === undefined) one.remove()

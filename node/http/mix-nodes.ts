@@ -1,17 +1,17 @@
 /**
- * What mix nodes and gateways carry: those of the federation's own mixnet as they tell it, those of another local network as
- * its counters say. The public network tells nobody.
+ * Reports the traffic of mix nodes and gateways. The nodes of the federation's own mixnet report it themselves, and any
+ * other local network has a counters endpoint. The public network does not publish these figures.
  */
 import type { NymNodeLine } from '../nym-api/operator-answers.js'
 import type { HttpFacts } from './answers.js'
 import { remembered } from './remembered.js'
 import type { Answer, MixNodes } from './schemas.js'
 
-/** Many who look at once ask the counters once. */
+/** How long the counters are cached, so that concurrent viewers cause only one request. */
 const freshMs = 2_000
 const patienceMs = 3_000
 
-/** Of one node, as `GET /counters` has it. docs/protocol/nym.md, "Counters". */
+/** The counters of one node, as `GET /counters` returns them. See docs/protocol/nym.md, "Counters". */
 interface Counters {
   readonly identity: string
   readonly role: 'mix' | 'gateway'
@@ -37,7 +37,10 @@ export function createMixNodes(
   }
 }
 
-/** One that has never answered has no role yet. */
+/**
+ * Converts a node of the federation's own mixnet for the API. A node that has never answered has no role yet and is
+ * omitted.
+ */
 function ownNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
   const { identity, role, layer, performance } = node
   if (role === null) return []

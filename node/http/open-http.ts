@@ -1,4 +1,4 @@
-/** Answers over HTTP what a running node knows of itself, where its operator wants that. */
+/** Connects a running node to its HTTP server, if the operator has enabled one. */
 import { mixnetAnswer } from '../nym-api/operator-answers.js'
 import type { NodeParts, PartsOptions } from '../parts.js'
 import { type NodeStatus, nodeHealth, type StatusParts } from '../status/status.js'
@@ -15,14 +15,17 @@ interface LookedAt {
   readonly status: () => NodeStatus
 }
 
-/** @returns undefined where nobody is to be answered. @throws HttpPortError */
+/**
+ * Starts the HTTP server. Returns undefined if none is configured.
+ * @throws HttpPortError
+ */
 export async function openHttp(
   { http: choice, loggers, clock }: HttpOptions,
   { driver, federation, wayBack, quality, ownMixnet }: NodeParts,
   { looked, status }: LookedAt,
 ): Promise<HttpServer | undefined> {
   if (choice === undefined) return undefined
-  // Most nodes need none of what it loads.
+  // Import the server lazily, because most nodes need none of its dependencies.
   const { serveHttp } = await import('./server.js')
   const facts: HttpFacts = {
     status,

@@ -1,11 +1,14 @@
 import { portFault, type ServedPlace } from '../../client/platform/files/ports.js'
 
-/** Nobody can be answered at this port. */
+/** A server cannot listen on its configured port. */
 export class HttpPortError extends Error {
   override readonly name = 'HttpPortError'
 }
 
-/** @param option that names the place */
+/**
+ * Turns a failure to listen into an error for the operator.
+ * @param option The command-line option that sets the address.
+ */
 export function portError(cause: unknown, option: string, place: ServedPlace): HttpPortError {
   const { code = '', message } = cause as { code?: string; message: string }
   const sentence = portFault(code, place)

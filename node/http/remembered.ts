@@ -1,4 +1,4 @@
-/** What many ask for at once is looked up once. */
+/** Caches the result of `compute` for `ttlMs`, so that many simultaneous requests cause only one call. */
 export function remembered<Value>(freshMs: number, look: () => Value): () => Value {
   let last: { readonly value: Value; readonly atMs: number } | undefined
   return () => {

@@ -1,4 +1,4 @@
-/** What can be asked over HTTP. */
+/** The routes of the HTTP API. */
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import type { Static, TSchema } from 'typebox'
 import { typedName } from '../../proto/names/names.js'
@@ -17,9 +17,9 @@ export interface RoutesParts {
   readonly choice: Pick<HttpChoice, 'lookups' | 'countersUrl'>
 }
 
-/** Many who look at once cause no more work than one. */
+/** How long the node's status is cached, so that many viewers cause no more work than one. */
 const freshMs = 1_000
-/** A watcher that reads slower than this is skipped. */
+/** The send buffer limit of a live websocket. A viewer that reads too slowly misses samples. */
 const bufferedBytesMax = 65_536
 const watchersMax = 64
 const contestsMax = 50
@@ -29,7 +29,10 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     return { status: facts.status(), health: facts.health(), manifest: facts.manifest() }
   })
 
-  /** @param answer given the reply for its status code */
+  /**
+   * Adds a GET route with its response schema.
+   * @param answer Returns the body. It receives the reply so that it can set the status code.
+   */
   function get<Schema extends TSchema & Named>(
     path: string,
     schema: Schema,
@@ -93,7 +96,7 @@ function addLookup(app: FastifyInstance, facts: answers.HttpFacts): void {
   const schema = { summary: description, operationId: $id, params: schemas.NameAsked, response }
   app.get<{ Params: Static<typeof schemas.NameAsked> }>(
     '/api/names/:name',
-    // `typedName` says better what is wrong.
+    // Ignore the schema's validation error, because parsing the name below gives a better message.
     { schema, attachValidation: true },
     async (request) => {
       const name = typedName(request.params.name)

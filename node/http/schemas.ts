@@ -1,6 +1,6 @@
 /**
- * What a node answers over HTTP. Each schema gives the type, the shape of the answer and its place in the OpenAPI
- * document: a field that is not here never leaves.
+ * The response schemas of the HTTP API. Each schema defines the TypeScript type, the serialised response and its entry
+ * in the OpenAPI document. A field that is not in the schema is never sent.
  */
 import Type, { type Static, type TObject, type TProperties, type TSchema } from 'typebox'
 import { nameLengthLimit } from '../../proto/limits.js'
@@ -14,14 +14,14 @@ const key = (description: string) =>
   Type.String({ pattern: '^[0-9a-f]{64}$', description: `${description}: 32 bytes as hex digits` })
 const time = (description: string) => Type.String({ format: 'date-time', description })
 
-/** How the document calls a schema, and what it says of it. */
+/** The id and description of a schema in the OpenAPI document. */
 export interface Named {
   readonly $id: string
   readonly description: string
 }
 
 const shared: (TSchema & Named)[] = []
-/** All that have a name. */
+/** All named schemas, which the server registers so that routes can refer to them. */
 export const sharedSchemas: readonly (TSchema & Named)[] = shared
 
 function named<Properties extends TProperties>(
@@ -253,7 +253,7 @@ export const NameAsked = Type.Object({
   }),
 })
 
-/** What a schema's answer may be made of: nothing in it is changed. */
+/** The deeply read-only type of a response with this schema. */
 export type Answer<Schema extends TSchema> = Constant<Static<Schema>>
 
 type Constant<Value> = Value extends readonly (infer Item)[]
@@ -262,5 +262,5 @@ type Constant<Value> = Value extends readonly (infer Item)[]
     ? { readonly [Key in keyof Value]: Constant<Value[Key]> | OrNothing<Value, Key> }
     : Value
 
-/** An optional field may be there with nothing in it. */
+/** Allows an optional field to be present with the value `undefined`. */
 type OrNothing<Value, Key extends keyof Value> = object extends Pick<Value, Key> ? undefined : never

@@ -1,4 +1,7 @@
-/** Answers a node's operator over HTTP: a dashboard, an API with its description, metrics, and whether the node is well. */
+/**
+ * The HTTP server for the node's operator. It serves the dashboard, the API with its OpenAPI document, metrics, and
+ * health checks.
+ */
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import files from '@fastify/static'
@@ -19,7 +22,7 @@ import { addRoutes } from './routes.js'
 import { sharedSchemas } from './schemas.js'
 
 export interface HttpServer {
-  /** Of the dashboard. */
+  /** The URL of the dashboard. */
   readonly url: string
   close(): Promise<void>
 }
@@ -42,13 +45,16 @@ const headers = {
   'cache-control': 'no-cache',
 }
 
-/** @throws HttpPortError */
+/**
+ * Starts the HTTP server.
+ * @throws HttpPortError
+ */
 export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
   const { choice, clock, log } = parts
   const facts = amongFew(parts.facts)
   const { host, port, tls } = choice
   const app = fastify({
-    // Who asks for what is nobody's business, and no file's.
+    // Requests are not logged: who asks for what is private.
     logger: false,
     bodyLimit: 1_024,
     requestTimeout: 30_000,
@@ -56,7 +62,7 @@ export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
     ajv: { customOptions: { removeAdditional: false, coerceTypes: false } },
     ...(tls && { https: httpsOf(tls) }),
   }) as FastifyInstance
-  // First: it also ends the connections of websockets that are turned away.
+  // Register this plugin first, so that it also closes websocket connections that the access guard rejects.
   await app.register(websocket, { options: { maxPayload: 1_024 } })
   turnAway(app, choice)
   answerFaults(app, log)
@@ -81,7 +87,8 @@ export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
     url,
     async close() {
       figures.stop()
-      // A sleeping computer would answer no farewell, and keep the node from ending.
+      // Terminate rather than close: a sleeping computer would never answer the close frame, and the node could not
+      // stop.
       for (const watcher of app.websocketServer.clients) watcher.terminate()
       await app.close()
     },
@@ -137,7 +144,7 @@ function answerFaults(app: FastifyInstance, log: Logger): void {
       reply.code(statusCode).send({ error: message })
       return
     }
-    // It may quote what did not fit into an answer.
+    // The message goes only to the log, because it may quote data that did not fit the response schema.
     log.error({ reason: message }, 'an answer over HTTP failed')
     reply.code(500).send({ error: 'Internal error. See the log of the node.' })
   })

@@ -1,4 +1,7 @@
-/** Which member counts a name's invitations. Members do not exchange their counts, so only one may count in a month. */
+/**
+ * Decides which member counts a name's invitations. Members do not exchange their counts, so only one of them may count
+ * in a given month.
+ */
 import { notInvited } from '../../cluster/rules/vouching.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { monthStartMs } from '../limits/months.js'
@@ -12,7 +15,8 @@ export interface CountingContext {
 }
 
 /**
- * Checks that this node is the name's first home node among the members, and that no other member has been since the month began.
+ * Checks that this node is the name's first home node among the members, and that no other member has had that role
+ * since the month began.
  * @throws RefusedError `not-invited`
  */
 export function expectCountingNode(

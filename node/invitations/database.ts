@@ -1,17 +1,18 @@
-/** What a member keeps of the invitations that are good at it, apart from names and messages. */
+/** The database of the invitations that are valid at this member. It is separate from those of names and messages. */
 import { type LateSchema, openLateDatabase } from '../store/late-tables.js'
 
-/** "Rinv": no other database of a node is taken for it. */
+/** The SQLite application id, "Rinv". It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52696e76
 
 /**
- * Steps are never edited once released, only added to.
- * - codes: by hash. of_members: left by a name, not printed by the operator; registrations: for how many it was shown; the
- *   last one of them, and when.
- * - numbers: of vouchers that were signed, each for one registration.
- * - inviters: how many codes a name has left in a month (years * 12 + months). Nothing says which.
- * - stopped: names that may leave no more; '' stands for all.
- * - settings: first_day is the first on which a voucher may be signed, after the database was restored from a backup.
+ * The schema migrations. Released steps are never edited, only appended to.
+ *
+ * - `codes`: the invitation codes, by hash. `of_members` marks a code created by a user rather than the operator.
+ *   `registrations` counts the registrations it was presented for, and `last_…` give the latest one and its time.
+ * - `numbers`: the numbers of the signed vouchers, each for one registration.
+ * - `inviters`: how many codes a name has created in a month (year * 12 + month). Which codes is not recorded.
+ * - `stopped`: the names that may not create codes. '' stands for all names.
+ * - `settings`: `first_day` is the first day for which vouchers may be signed after a restore from a backup.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE codes (
@@ -49,9 +50,8 @@ const migrations: readonly string[] = [
 export const invitationSchema: LateSchema = { what: 'Invitations', applicationId, migrations }
 
 /**
- * After a restore nobody knows which numbers the member has used since the backup, not even whether there were any: it goes on
- * with those of a day that had not begun.
- * @param day the first one
+ * Sets the first day whose voucher numbers may be used. After a restore it is unknown whether the member has used
+ * numbers since the backup, and which, so it continues with those of a day that has not begun.
  */
 export function beginAnewOn(path: string, day: number): void {
   const database = openLateDatabase(path, invitationSchema)

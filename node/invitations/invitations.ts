@@ -1,6 +1,6 @@
 /**
- * The invitations that are good at this member: who may show one, and for which registration it vouches then.
- * docs/protocol/names.md, "Codes".
+ * Manages the invitation codes that are valid at this member, and decides which registration it vouches for when a code
+ * is presented. See docs/protocol/names.md, "Codes".
  */
 
 import { randomBytes } from 'node:crypto'
@@ -19,20 +19,23 @@ import { LateTables } from '../store/late-tables.js'
 import { invitationSchema } from './database.js'
 import { VoucherNumbers } from './voucher-numbers.js'
 
-/** Registrations for which one code is good, one after the other: names that others got first. */
+/** The maximum number of registrations that one code can be tried with in turn, as when others get a name first. */
 const registrationsOfCodeMax = 8
-/** Codes that an operator prints at once. */
+/** The maximum number of codes that the operator can create in one request. */
 export const codesAtOnceMax = 1_000
 const hourMs = 3_600_000
 
 export interface InvitationsParts {
-  /** Made with the first code. */
+  /** The path of the database, which is created with the first code. */
   readonly path: string
   readonly federationId: Uint8Array
   readonly nodeKey: Signer
-  /** How old a registration may be that a node takes: one that was vouched for before cannot be handed in any more. */
+  /**
+   * The maximum age of a registration that nodes accept. One that was vouched for longer ago can no longer be
+   * submitted.
+   */
   readonly issuedAtAgeMs: number
-  /** Epoch that members take the oldest registrations of. */
+  /** Returns the oldest epoch whose registrations members still accept. */
   readonly oldestEpoch: () => number
   readonly names: {
     certificateAt(name: string, sequence: number): { readonly certificate: Certificate } | undefined
@@ -41,13 +44,13 @@ export interface InvitationsParts {
 }
 
 export interface InvitationCounts {
-  /** Printed by the operator, and left by members: those that nobody has used. */
+  /** The number of unused codes created by the operator. `openOfMembers` counts those created by users. */
   readonly open: number
   readonly openOfMembers: number
   readonly used: number
-  /** First names for which this member vouched today. */
+  /** The number of new names that this member has vouched for today. */
   readonly vouchedToday: number
-  /** Names that may leave no more codes; `all` where nobody may. */
+  /** The names that may not create codes. It includes `all` if no name may. */
   readonly stopped: readonly string[]
 }
 
@@ -70,9 +73,11 @@ export class Invitations {
   readonly #parts: InvitationsParts
   readonly #tables: LateTables
   readonly #numbers: VoucherNumbers
-  /** Registrations that this member has vouched for, and whose outcome is not known. */
+  /** The ids of registrations that this member has vouched for and whose outcome is not yet known. */
   readonly #awaited = new Set<string>()
-  /** Those from before the start: one may have been certified when nobody listened. */
+  /**
+   * The pending registrations from before this start. They may have been certified without this class being notified.
+   */
   readonly #unsure = new Set<string>()
 
   constructor(parts: InvitationsParts) {
@@ -89,9 +94,9 @@ export class Invitations {
     }
   }
 
-  // ---------------------------------------------------------------- where codes come from
+  // ---------------------------------------------------------------- creating and cancelling codes
 
-  /** Codes of the operator, as text. They are nowhere else. */
+  /** Creates codes for the operator, and returns them as text. Only their hashes are stored. */
   make(count: number): readonly string[] {
     const secrets = Array.from(
       { length: count },
@@ -111,9 +116,10 @@ export class Invitations {
   }
 
   /**
-   * Takes the hashes of codes that a name gives to friends. Nothing is kept of which are whose.
-   * @returns how many more it may leave this month
-   * @throws RefusedError `not-invited` when there are too many
+   * Stores the hashes of codes that a user has created for friends. The node does not record which codes belong to
+   * which name.
+   * @returns How many more codes the name may create this month.
+   * @throws RefusedError `not-invited` if that limit would be exceeded
    */
   leave(name: string, hashes: readonly Uint8Array[], nowMs: number): number {
     const month = monthOf(nowMs)
@@ -147,38 +153,39 @@ export class Invitations {
         fresh.length,
       )
     })
-    // Whoever has the disk must not see which codes came with which name.
+    // Empty the write-ahead log, which would show an attacker with the disk which codes arrived with which name.
     this.#tables.emptyLog()
     return room - fresh.length
   }
 
-  /** @returns how many codes were open */
+  /** Cancels these codes, and returns how many of them were still open. */
   stopCodes(secrets: readonly Uint8Array[]): number {
     const stop = `UPDATE codes SET state = 'stopped' WHERE hash = ? AND state = 'open'`
     return secrets.reduce((sum, secret) => sum + this.#tables.run(stop, invitationHash(secret)), 0)
   }
 
-  /** From now on they leave no codes; those that they have left are anybody's. */
+  /** Stops these names from creating codes. Their existing codes stay valid, because codes are not linked to names. */
   stopNames(names: readonly string[]): void {
     for (const name of names) this.#tables.run('INSERT OR IGNORE INTO stopped VALUES (?)', name)
   }
 
-  /** Every code that is open, and whatever members would leave. @returns how many codes were open */
+  /** Cancels all open codes, and stops all names from creating new ones. Returns how many codes were open. */
   stopAll(): number {
     this.stopNames([''])
     return this.#tables.run(`UPDATE codes SET state = 'stopped' WHERE state = 'open'`)
   }
 
-  /** Names may leave codes again. */
+  /** Lets these names create codes again. */
   allow(names: readonly string[] | 'all'): void {
     if (names === 'all') this.#tables.run('DELETE FROM stopped')
     else for (const name of names) this.#tables.run('DELETE FROM stopped WHERE name = ?', name)
   }
 
-  // ---------------------------------------------------------------- who shows one
+  // ---------------------------------------------------------------- redeeming codes
 
   /**
-   * The voucher for a registration by whoever shows a code: the same one as before, if it was for the same registration.
+   * Returns a voucher for the registration of a client that presents a code. A repeated request for the same
+   * registration gets the same voucher.
    * @throws RefusedError `not-invited`, `busy`
    */
   vouch({ code, registrationId, replaced }: ShownCode, nowMs: number): Voucher {
@@ -214,7 +221,10 @@ export class Invitations {
     )
   }
 
-  /** For a registration of the operator's own, without a code. @throws RefusedError `busy` */
+  /**
+   * Returns a voucher for the operator's own registration, which needs no code.
+   * @throws RefusedError `busy`
+   */
   vouchForOperator(registrationId: Uint8Array, nowMs: number): Voucher {
     return this.#numbers.vouchFor(registrationId, { nowMs, isOfMembers: false }, () => undefined)
   }
@@ -224,7 +234,11 @@ export class Invitations {
     return this.#tables.all<CodeRow>('SELECT * FROM codes WHERE hash = ?', hash)[0]
   }
 
-  /** Only one registration at a time has a chance by one code. @throws RefusedError `not-invited` */
+  /**
+   * Checks that the code's previous registration can no longer be certified. A code may back only one live registration
+   * at a time.
+   * @throws RefusedError `not-invited`
+   */
   #expectOver(
     { hash, last_at_ms: atMs }: CodeRow,
     last: Uint8Array,
@@ -232,12 +246,13 @@ export class Invitations {
     nowMs: number,
   ): void {
     const { names, issuedAtAgeMs, oldestEpoch } = this.#parts
-    // Once for each: whoever has a code may ask again and again.
+    // Search the store only once per registration, because the holder of a code can repeat the request at will.
     if (this.#unsure.delete(bytesToHex(last)) && names.hasCertified(last)) {
       this.#tables.run(`UPDATE codes SET state = 'used' WHERE hash = ?`, hash)
       throw used()
     }
-    // Nobody can hand it in any more; or the clock was ahead then, and nobody knows when that was.
+    // The previous registration is too old to be submitted. Or the clock was ahead at the time, so that its age is
+    // unknown.
     if (Math.abs(nowMs - (atMs ?? 0)) > issuedAtAgeMs + hourMs) return
     if (replaced !== undefined && equalBytes(replaced.id, last)) {
       if (replaced.epoch < oldestEpoch()) return
@@ -249,13 +264,13 @@ export class Invitations {
     )
   }
 
-  /** A code is used up when a registration that it vouched for is certified. */
+  /** Marks a code as used when the registration that it was redeemed for is certified. */
   onCertified({ registration }: Certificate): void {
     if (this.#awaited.size === 0 || !this.#awaited.delete(bytesToHex(registration.id))) return
     this.#tables.run(`UPDATE codes SET state = 'used' WHERE last_registration = ?`, registration.id)
   }
 
-  // ---------------------------------------------------------------- for the operator
+  // ---------------------------------------------------------------- statistics for the operator
 
   counts(nowMs: number): InvitationCounts {
     const none = { open: 0, openOfMembers: 0, used: 0, vouchedToday: 0, stopped: [] }

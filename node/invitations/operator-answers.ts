@@ -1,4 +1,4 @@
-/** What the operator of a running node asks about invitations, and names that the community keeps for itself. */
+/** Handles the operator's `invitations` requests to a running node. */
 import { quoted } from '../../proto/basics/brief.js'
 import { type InvitationCode, parseInvitationCode } from '../../proto/invites/invitation-code.js'
 import { meantName } from '../../proto/names/names.js'
@@ -14,7 +14,10 @@ export interface InvitationAnswersParts {
   readonly names: { newest(name: string): object | undefined }
 }
 
-/** Makes codes, takes some back, or says how many there are. @throws OperatorError */
+/**
+ * Creates or cancels codes, lets names invite again, or returns the counts.
+ * @throws OperatorError
+ */
 export function answerInvitations(parts: InvitationAnswersParts, given: Given): object {
   const { invitations, federation, clock } = parts
   const { make, stop, allow } = given
@@ -36,7 +39,11 @@ export function isByInvitation({ current }: Pick<Federation, 'current'>): boolea
   return current.policy.isByInvitation === true
 }
 
-/** @param said codes, names, or `all` @throws OperatorError for anything else, such as a mistyped code, having changed nothing */
+/**
+ * Cancels codes and stops names from inviting. Returns how many open codes were cancelled.
+ * @param targets Codes, names, or `all`.
+ * @throws OperatorError for anything else, such as a mistyped code. Nothing has changed in that case.
+ */
 function stopped({ invitations, names }: InvitationAnswersParts, said: readonly string[]): number {
   if (said.includes('all')) return invitations.stopAll()
   const others = said.filter((one) => codeIn(one) === undefined)
@@ -49,7 +56,7 @@ function stopped({ invitations, names }: InvitationAnswersParts, said: readonly 
   return invitations.stopCodes(said.flatMap((one) => codeIn(one)?.secret ?? []))
 }
 
-/** As it is printed, or at the end of a whole link. */
+/** Parses an invitation code that is given alone or at the end of a link. */
 function codeIn(text: string): InvitationCode | undefined {
   return parseInvitationCode(text) ?? parseInvitationCode(text.split('-').at(-1) ?? '')
 }

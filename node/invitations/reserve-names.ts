@@ -1,6 +1,6 @@
 /**
- * Names that a community keeps for itself, such as `admin`: the node registers them for its operator. Their owner keys
- * follow from the node key, so that nothing is lost when the command is interrupted, and it can show them again.
+ * Registers names that a community reserves for itself, such as `admin`, on behalf of the operator. Their owner keys
+ * are derived from the node key, so an interrupted command loses nothing and can show the keys again.
  */
 import { hkdfSync } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -30,21 +30,21 @@ export interface ReservingParts {
   readonly driver: Pick<Driver, 'submit'>
   readonly names: { newest(name: string): { readonly certificate: Certificate } | undefined }
   readonly invitations: Pick<Invitations, 'vouchForOperator'>
-  /** Of the node key. */
+  /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
   readonly clock: () => number
 }
 
 export interface ReservedName {
   readonly name: string
-  /** `reserved` now, or before; `taken` by somebody; or why it cannot be. */
+  /** `reserved` by this or an earlier command, `taken` by another owner, or `refused` for the given `reason`. */
   readonly outcome: 'reserved' | 'taken' | 'refused'
   readonly reason?: string
-  /** Hex: whoever has it has the name. */
+  /** The owner's private key in hex. It gives full control of the name. */
   readonly privateKey?: string
 }
 
-/** One after the other, each as soon as it is decided. */
+/** Reserves the names one at a time. Yields progress as each is decided, and finally all results. */
 export async function* reserveNames(
   parts: ReservingParts,
   names: readonly string[],
@@ -81,7 +81,8 @@ async function reserve(
   if (newest !== undefined) return heldBy(newest)
   try {
     const answer = await register(parts, name, key, work)
-    // Perhaps by a claim of ours: this command was interrupted while that was being decided.
+    // The certified claim may be this node's own, from an earlier command that was interrupted while it was being
+    // decided.
     if ('certificate' in answer) return heldBy(answer.certificate.registration)
     if (answer.outcome === 'refused') throw answer.refusal
     throw new OperatorError('The node has failed. See its log.')
@@ -108,10 +109,10 @@ async function register(
     scheme: 'native',
     ownerKey: owner.publicKey,
     devices: [],
-    // Whoever gets the name later can be written to at once.
+    // Set a home node, so that the name's later owner can receive messages right away.
     homeNodes: [federation.nodeKey.publicKey],
     issuedAtMs: clock(),
-    // Again the same for the same name: an interrupted command is nobody's rival.
+    // The nonce is the same each time for a name, so that a repeated command does not compete with an interrupted one.
     nonce: owner.publicKey.slice(1, 1 + nonceBytes),
   }
   const bits = manifest.policy.admissionBits

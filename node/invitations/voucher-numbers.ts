@@ -1,4 +1,7 @@
-/** The numbers of this member's vouchers: each is for one registration, and on disk before the voucher leaves. */
+/**
+ * Allocates the numbers of this member's vouchers. Each number is for one registration, and is on disk before the
+ * voucher is sent.
+ */
 import { dayMs, dayOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import { vouchersOfDayMax } from '../../proto/limits.js'
@@ -6,11 +9,17 @@ import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { LateTables } from '../store/late-tables.js'
 
-/** First names a day for friends of members: whoever has many names cannot fill the federation with more. */
+/**
+ * The maximum number of new names per day that users can invite, so that an owner of many names cannot flood the
+ * federation with more.
+ */
 const friendsOfDayMax = 20
-/** A voucher that is older is replaced by a new one: members take it for a week, a node for a day less. */
+/**
+ * The age in days after which a voucher is replaced by a new one. Members accept a voucher for a week, and a node
+ * accepts it from its owner for a day less.
+ */
 const goodDays = 5
-/** Days with newcomers of which numbers are remembered. */
+/** The number of past days whose voucher numbers are kept. Only days with newcomers count. */
 const keptDays = 30
 
 export interface VoucherNumbersParts {
@@ -21,7 +30,7 @@ export interface VoucherNumbersParts {
 
 interface Asked {
   readonly nowMs: number
-  /** Whether a member has invited the newcomer, and not the operator. */
+  /** Whether a user, rather than the operator, has invited the newcomer. */
   readonly isOfMembers: boolean
 }
 
@@ -33,9 +42,9 @@ export class VoucherNumbers {
   }
 
   /**
-   * The same registration gets the same voucher, unless that has become too old.
-   * @param note is written together with the number
-   * @throws RefusedError `busy` when there is no number left
+   * Signs a voucher. The same registration gets the same voucher again, unless that has become too old.
+   * @param alsoWrite Runs in the same transaction that records the number.
+   * @throws RefusedError `busy` if the day's numbers are used up
    */
   vouchFor(registrationId: Uint8Array, asked: Asked, note: () => void): Voucher {
     const { tables, federationId, nodeKey } = this.#parts
@@ -56,15 +65,18 @@ export class VoucherNumbers {
   #numberFor(registrationId: Uint8Array, { nowMs, isOfMembers }: Asked) {
     const { tables } = this.#parts
     const today = dayOf(nowMs)
-    // Further ahead, it is of a clock that was wrong: members would take none of its vouchers.
+    // Use the first day after a restore only if it is tomorrow. A later day comes from a wrong clock, and members would
+    // reject its vouchers.
     const day = this.#firstDay === today + 1 ? this.#firstDay : today
-    // Not by the date: after an hour with a clock that is ahead, numbers of today would be used twice.
+    // Prune by the number of days stored, not by date. Otherwise an hour with a clock that is ahead would delete
+    // today's numbers, and they would be used twice.
     tables.run(
       `DELETE FROM numbers
        WHERE day < (SELECT DISTINCT day FROM numbers ORDER BY day DESC LIMIT 1 OFFSET ?)`,
       keptDays,
     )
-    // Too old, or of a clock that was ahead: the number stays used.
+    // Detach the registration from a number that is too old or comes from a clock that was ahead. The number stays
+    // used.
     tables.run(
       `UPDATE numbers SET registration = randomblob(32)
        WHERE registration = ? AND (day < ? OR day > ?)`,
@@ -89,7 +101,10 @@ export class VoucherNumbers {
     return { day, number }
   }
 
-  /** After a restore from a backup: numbers of the days before may have been used since. */
+  /**
+   * The first day whose numbers are safe to use after a restore. Those of earlier days may have been used since the
+   * backup.
+   */
   get #firstDay(): number {
     return this.#parts.tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
   }

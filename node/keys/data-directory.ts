@@ -1,35 +1,40 @@
-/** Where everything of a node lies: one directory, nothing outside it. README.md describes the layout. */
+/**
+ * The paths of a node's files, which are all in one directory. docs/run-a-node.md, "Data directory", describes them.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 export interface DataPaths {
   readonly directory: string
   readonly nodeKey: string
-  /** The voting key of one epoch: a file of its own, so that it can be erased with its epoch. */
+  /** Returns the path of an epoch's voting key. Each key has its own file, so that it can be erased with its epoch. */
   votingKey(epoch: number): string
-  /** What the node signs for nymCHAT's clients with; made at the first start. */
+  /** The key that signs replies to nymCHAT clients. It is created at the first start. */
   readonly nymchatKey: string
-  /** By which makers of browsers know a node that rings pages. */
+  /** The VAPID key by which push services identify this node. */
   readonly pushKey: string
-  /** There when the node is a mirror for good: it makes no voting keys. */
+  /** A marker file that exists if the node is a permanent mirror, which creates no voting keys. */
   readonly mirror: string
   readonly store: string
-  /** Messages that wait; apart from the names, which must never be lost. */
+  /** The database of waiting messages. It is separate from that of the names, which must never be lost. */
   readonly mailboxes: string
-  /** Files that wait; apart from the messages, whose room they never take. */
+  /** The database of the blob store. It is separate so that files never use up the space for messages. */
   readonly shelf: string
-  /** Where and by which numbers sleeping pages are rung. */
+  /** The database of push addresses and push tokens. `rings` is the stored name for push notifications. */
   readonly rings: string
-  /** Where names are by invitation: codes that are good at this member. Made with the first one. */
+  /** The database of invitation codes that are valid at this member. It is created with the first code. */
   readonly invitations: string
-  /** Polls and passes, with ballots until they are counted. Made with the first one. */
+  /**
+   * The database of polls and passes, which holds ballots until they are counted. It is created with the first poll or
+   * pass.
+   */
   readonly polls: string
   readonly lock: string
-  /** The mixnet addresses of a node that has moved, with the names of their identities. */
+  /** The list of mixnet addresses and their identity files, for a node that has moved to another gateway. */
   readonly mixnetAddresses: string
   /** The last known mixnet address, so that an invite can be printed while the node is stopped. */
   readonly mixnetAddress: string
-  /** Mix nodes and gateways that members name for the federation's own mixnet. */
+  /** The lists of mix nodes and gateways that members have added to the federation's own mixnet. */
   readonly nymNodes: string
   readonly operatorSocket: string
 }
@@ -56,7 +61,7 @@ export function dataPaths(directory: string): DataPaths {
   }
 }
 
-/** The mixnet address that the node had when it last ran, if it ever did. */
+/** Returns the mixnet address that the node had when it last ran, or undefined if it never had one. */
 export function lastMixnetAddress({ mixnetAddress }: DataPaths): string | undefined {
   return existsSync(mixnetAddress) ? readFileSync(mixnetAddress, 'utf8').trim() : undefined
 }

@@ -1,4 +1,4 @@
-/** Small files that are there as a whole or not at all. */
+/** Writes small files atomically and durably. */
 import {
   closeSync,
   fsyncSync,
@@ -11,15 +11,16 @@ import {
 import { dirname } from 'node:path'
 
 /**
- * Writes a file atomically and durably, for its owner only unless `mode` says otherwise.
- * @param options.replace false: throws `EEXIST` rather than replace what is there
+ * Writes a file atomically and durably. Only its owner can access it, unless `mode` says otherwise.
+ * @param options.replace If false, throws `EEXIST` instead of replacing an existing file.
  */
 export function writeDurably(
   path: string,
   content: Uint8Array | string,
   { replace, mode = 0o600 }: { readonly replace: boolean; readonly mode?: number },
 ): void {
-  // Also for a new file: a crash must not leave half a key file, with which the node could not start.
+  // Use a temporary file even for a new path: a crash must not leave half a key file, with which the node could not
+  // start.
   const temporary = `${path}.new`
   const file = openSync(temporary, 'w', mode)
   try {
@@ -37,7 +38,7 @@ export function writeDurably(
   syncDirectory(dirname(path))
 }
 
-/** A link fails if the file exists; a renaming would replace it. */
+/** Moves a file to a path that must not exist yet. A hard link fails if it does, whereas a rename would replace it. */
 function placeNew(temporary: string, path: string): void {
   try {
     linkSync(temporary, path)

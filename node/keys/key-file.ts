@@ -1,6 +1,6 @@
 /**
- * Private keys in files: JSON, mode 0600, the seed plain or under a passphrase (scrypt, then AES-256-GCM
- * with kind and public key as associated data, so that files cannot be exchanged).
+ * Stores private keys in JSON files with mode 0600. The seed is either in plaintext or encrypted under a passphrase
+ * with scrypt and AES-256-GCM. The key's kind and public key are the associated data, so that files cannot be swapped.
  */
 import { createCipheriv, createDecipheriv, randomBytes, scryptSync } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
@@ -10,11 +10,14 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { writeDurably } from './durable-file.js'
 import { nodeEd25519Signer, nodeP256Signer } from './signatures.js'
 
-/** What a key is for; a file says so, and is refused in the place of another. */
+/** The purpose of a key. It is recorded in the file, and a file of the wrong kind is refused. */
 export type KeyKind = 'node key' | 'voting key' | 'nymchat key' | 'push key'
 
 interface KeyForm {
-  /** @param seed 32 secret bytes @throws RangeError for a seed that is no key */
+  /**
+   * Creates the signer for a seed of 32 secret bytes.
+   * @throws RangeError if the seed is not a valid key
+   */
   readonly signer: (seed: Uint8Array) => Signer
   readonly publicKeyBytes: number
 }
@@ -28,12 +31,12 @@ const forms: Readonly<Record<KeyKind, KeyForm>> = {
   'push key': p256Form,
 }
 
-/** A key file is missing, damaged, of another kind, or closed by a passphrase. */
+/** A key file is missing, damaged or of the wrong kind, or its passphrase is missing or wrong. */
 export class KeyFileError extends Error {
   override readonly name = 'KeyFileError'
 }
 
-/** 128 * cost * blockSize = 32 MiB and about 100 ms for each guess. */
+/** The scrypt parameters. Each guess takes 128 * cost * blockSize = 32 MiB and about 100 ms. */
 const scryptCost = { cost: 32_768, blockSize: 8, parallelization: 1 } as const
 const scryptMemoryMax = 64 * 1024 * 1024
 const parallelizationMax = 4
@@ -55,7 +58,10 @@ interface KeyFile {
   readonly encrypted?: Encrypted
 }
 
-/** Makes a key and its file. @throws what the file system says; `EEXIST` when there is a file already */
+/**
+ * Generates a key and writes its file.
+ * @throws File system errors, such as `EEXIST` if the file already exists
+ */
 export function createKeyFile(path: string, kind: KeyKind, passphrase?: Uint8Array): Signer {
   const { seed, signer } = drawKey(kind)
   const publicKey = bytesToHex(signer.publicKey)
@@ -75,13 +81,16 @@ function drawKey(kind: KeyKind): { readonly seed: Buffer; readonly signer: Signe
     try {
       return { seed, signer: forms[kind].signer(seed) }
     } catch (error) {
-      // One in 2^32 numbers of 32 bytes is no P-256 key.
+      // About one in 2^32 random seeds is not a valid P-256 key. Try another one.
       if (!(error instanceof RangeError)) throw error
     }
   }
 }
 
-/** @throws KeyFileError, in words for the operator */
+/**
+ * Opens a key file and returns its signer.
+ * @throws KeyFileError with a message for the operator
+ */
 export function openKeyFile(path: string, kind: KeyKind, passphrase?: Uint8Array): Signer {
   const { signer, seed } = openKeyFileWithSeed(path, kind, passphrase)
   seed.fill(0)
@@ -90,8 +99,8 @@ export function openKeyFile(path: string, kind: KeyKind, passphrase?: Uint8Array
 
 /**
  * Opens a key file for a caller that needs the seed itself.
- * @returns also the seed, 32 bytes, for the caller to overwrite
- * @throws KeyFileError, in words for the operator
+ * @returns The signer and the 32-byte seed, which the caller should overwrite after use.
+ * @throws KeyFileError with a message for the operator
  */
 export function openKeyFileWithSeed(
   path: string,
@@ -117,7 +126,10 @@ function signerOf(path: string, kind: KeyKind, seed: Uint8Array): Signer {
   }
 }
 
-/** What a key file says its public key is, without opening it. @throws KeyFileError */
+/**
+ * Returns the public key that a key file states, without decrypting the file or checking its seed.
+ * @throws KeyFileError
+ */
 export function publicKeyOf(path: string, kind: KeyKind): Uint8Array {
   const publicKey = Buffer.from(readKeyFile(path, kind).publicKey, 'hex')
   const { publicKeyBytes } = forms[kind]
@@ -125,7 +137,10 @@ export function publicKeyOf(path: string, kind: KeyKind): Uint8Array {
   throw new KeyFileError(`${path} is damaged: its public key is not ${publicKeyBytes} bytes.`)
 }
 
-/** Whether whoever has the file has the key. @throws KeyFileError */
+/**
+ * Whether the key file is stored without a passphrase.
+ * @throws KeyFileError
+ */
 export function isPlain(path: string, kind: KeyKind): boolean {
   return readKeyFile(path, kind).encrypted === undefined
 }
@@ -197,7 +212,7 @@ function unseal(encrypted: Encrypted, passphrase: Uint8Array, associated: Buffer
   const salt = Buffer.from(encrypted.salt, 'base64')
   const sealed = Buffer.from(encrypted.sealed, 'base64')
   const options = { cost, blockSize, parallelization, maxmem: scryptMemoryMax }
-  // Its memory has a limit; the rounds could take hours.
+  // `maxmem` limits scrypt's memory but not its time: a large parallelization could take hours.
   if (parallelization > parallelizationMax) throw new RangeError('A cost that no key file has.')
   const key = scryptSync(passphrase, salt, 32, options)
   const cipher = createDecipheriv(cipherName, key, Buffer.from(encrypted.nonce, 'base64'), {

@@ -1,6 +1,6 @@
 /**
- * The key by which this node would vote in the next epoch: durable before anybody hears of it, announced in
- * presence, and listed by the manifest that its members make of it. docs/protocol/epochs.md, "The next epoch".
+ * Manages the key with which this node would vote in the next epoch. The key is first written to disk, then announced
+ * in the node's presence, and finally listed in the next manifest. See docs/protocol/epochs.md, "The next epoch".
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { type ManifestChain, newestOf } from '../../proto/members/manifest.js'
@@ -8,19 +8,23 @@ import type { VotingKeyFiles } from './voting-keys.js'
 
 export interface NextVotingKeyParts {
   readonly keys: VotingKeyFiles
-  /** Our own node key, 32 bytes. */
+  /** This node's public key, 32 bytes. */
   readonly nodeKey: Uint8Array
-  /** A node that was made as a mirror makes keys only while a manifest lists it. */
+  /** Whether the node was created as a mirror. Such a node creates voting keys only while a manifest lists it. */
   readonly isMirror: boolean
 }
 
 export interface NextVotingKey {
   /**
-   * @param epoch the one after the newest that this node knows
-   * @returns undefined: this node wants no vote, or the key of that epoch is not durable yet
+   * Returns the public voting key for an epoch. Undefined if this node does not want to vote, or the key is not on disk
+   * yet.
+   * @param epoch The epoch after the newest one that this node knows.
    */
   publicKeyFor(epoch: number): Uint8Array | undefined
-  /** At the start, and whenever a manifest is entered. @throws KeyFileError, or what the disk says */
+  /**
+   * Prepares the key for the epoch after this chain. Call it at startup and after each new manifest.
+   * @throws KeyFileError, or a file system error
+   */
   enter(chain: ManifestChain): void
 }
 
@@ -28,7 +32,10 @@ export function createNextVotingKey(parts: NextVotingKeyParts): NextVotingKey {
   const { keys, nodeKey, isMirror } = parts
   let next: { readonly epoch: number; readonly publicKey: Uint8Array } | undefined
 
-  /** A key that some manifest lists already must never be listed again. */
+  /**
+   * Returns the epoch's key from disk, or creates one. A key that any manifest already lists must never be listed
+   * again, so it is replaced.
+   */
   function freshKey(epoch: number, chain: ManifestChain): Uint8Array {
     const onDisk = keys.signer(epoch)
     if (onDisk !== undefined && !listedKeys(chain).has(bytesToHex(onDisk.publicKey))) {

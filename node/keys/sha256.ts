@@ -1,6 +1,6 @@
 /**
- * OpenSSL's SHA-256 for everything that this process hashes: two to four times as fast as the portable one. It
- * hands over a string of bytes soonest: half of the time that a Buffer takes, which is memory outside of the heap.
+ * Installs OpenSSL's SHA-256 for all hashing in this process. It is two to four times as fast as the portable one. The
+ * digest is requested as a binary string, which takes half as long as a Buffer, whose memory is outside the heap.
  */
 import { hash } from 'node:crypto'
 import { hashBytes } from '../../proto/limits.js'

@@ -1,10 +1,10 @@
 /**
- * The signature port on node:crypto: ten to thirty times as fast as the portable one, of one mind with it on
- * every odd key and signature (test/proto/signatures.test.ts runs both).
+ * Implements the `Signatures` port with node:crypto. It is ten to thirty times as fast as the portable implementation,
+ * and agrees with it on every unusual key and signature (test/proto/signatures.test.ts runs both).
  *
- * What OpenSSL leaves out of the rule in proto/signatures/signatures.ts is checked here first. Its Ed25519 takes keys
- * whose y is p or more, x = 0 with the sign bit set, and, by version, keys and R of small order; the rest
- * (s < L, R compared as bytes, no cofactor) it does as the rule says.
+ * OpenSSL omits some checks that proto/signatures/signatures.ts requires, so they are done here first. Its Ed25519
+ * accepts keys whose y is p or more, x = 0 with the sign bit set, and, depending on the version, keys and R of small
+ * order. It does the rest as required: s < L, R compared as bytes, and no cofactor.
  */
 import {
   createECDH,
@@ -23,7 +23,9 @@ import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
-/** Keys kept, of some 2 KiB each. A registration uses its owner's key twice within milliseconds. */
+/**
+ * The size of each key cache. A key takes about 2 KiB. A registration uses its owner's key twice within milliseconds.
+ */
 const importedKeysMax = 1_024
 
 export const nodeSignatures: Signatures = { verifyEd25519, verifyP256 }
@@ -47,10 +49,10 @@ function verifyP256(publicKey: Uint8Array, message: Uint8Array, signature: Uint8
 const dsaEncoding = 'ieee-p1363'
 
 /**
- * Takes a P-256 key in whose whole point is known, so that it need not be worked out of the compressed one, which
- * costs as much as to verify.
- * @param point 0x04, x, y: 65 bytes
- * @returns SEC1 compressed; undefined for what is no point of the curve
+ * Imports and caches an uncompressed P-256 key. This saves decompressing it later, which costs as much as a
+ * verification.
+ * @param point 0x04, x, y: 65 bytes.
+ * @returns The key in SEC1 compressed form, or undefined if the point is not on the curve.
  */
 export function takeP256Point(point: Uint8Array): Uint8Array | undefined {
   if (point.length !== pointBytes || point[0] !== 4) return undefined
@@ -63,10 +65,10 @@ export function takeP256Point(point: Uint8Array): Uint8Array | undefined {
 }
 
 /**
- * Takes P-256 keys in by WebCrypto, for signatures that are verified next: with that, a key takes some 30 us of 250
- * less than one that `verifyP256` has to import, but it can only be waited for. What is refused here is left to
+ * Imports P-256 keys into the cache with WebCrypto, ahead of verifying their signatures. Compared with the import in
+ * `verifyP256`, this saves about 30 of 250 µs per key, but it is asynchronous. Keys that fail here are left to
  * `verifyP256`.
- * @param publicKeys SEC1 compressed
+ * @param publicKeys The keys in SEC1 compressed form.
  */
 export async function takeP256Keys(publicKeys: readonly Uint8Array[]): Promise<void> {
   await Promise.all(publicKeys.map(takeP256Key))
@@ -78,7 +80,7 @@ async function takeP256Key(publicKey: Uint8Array): Promise<void> {
     const key = await webcrypto.subtle.importKey('raw', publicKey, ecdsa, true, ['verify'])
     p256Keys.keep(publicKey, KeyObject.from(key))
   } catch {
-    // No point of the curve, or not a form that this platform's WebCrypto takes.
+    // The key is not on the curve, or this platform's WebCrypto does not accept its form.
   }
 }
 
@@ -96,7 +98,7 @@ interface KeyCache {
   keep(publicKey: Uint8Array, key: KeyObject): void
 }
 
-/** Imports through a bounded cache; bad keys are not kept. */
+/** Wraps a key import in a bounded cache. Invalid keys are not cached. */
 function keyCache(importKey: ImportKey): KeyCache {
   const imported = new RecentEntries<string, KeyObject>(importedKeysMax)
   const has = (publicKey: Uint8Array) => imported.get(byteKey(publicKey)) !== undefined
@@ -115,7 +117,7 @@ function bufferOf(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
-/** As JWK, which skips OpenSSL's DER decoders: 7 us instead of 78. */
+/** Imports an Ed25519 key as JWK, which skips OpenSSL's DER decoders: 7 µs instead of 78. */
 function importEd25519(publicKey: Uint8Array): KeyObject | undefined {
   if (!isStrictEd25519Point(publicKey)) return undefined
   const x = bufferOf(publicKey).toString('base64url')
@@ -123,8 +125,8 @@ function importEd25519(publicKey: Uint8Array): KeyObject | undefined {
 }
 
 /**
- * Decompressed by ECDH, then imported as JWK: 92 us together, where a compressed SubjectPublicKeyInfo
- * takes 120. Both calls check that the point is on the curve.
+ * Decompresses a P-256 key with ECDH and imports it as JWK. That takes 92 µs in total, whereas a compressed
+ * SubjectPublicKeyInfo takes 120. Both calls check that the point is on the curve.
  */
 function importP256(publicKey: Uint8Array): KeyObject | undefined {
   if (!isCompressed(publicKey)) return undefined
@@ -139,7 +141,9 @@ function importP256(publicKey: Uint8Array): KeyObject | undefined {
   return importPoint(point)
 }
 
-/** Undefined for what is no point of the curve, or has another form: OpenSSL checks both. */
+/**
+ * Imports an uncompressed P-256 point. Returns undefined if it is malformed or not on the curve; OpenSSL checks both.
+ */
 function importPoint(point: Buffer): KeyObject | undefined {
   const x = point.toString('base64url', 1, 33)
   const y = point.toString('base64url', 33)
@@ -150,14 +154,14 @@ function importPoint(point: Buffer): KeyObject | undefined {
   }
 }
 
-/** 0x04, x, y. */
+/** The length of an uncompressed P-256 point: 0x04, x, y. */
 const pointBytes = 65
 
 const p256Curve = 'prime256v1'
 
-/** p = 2^255 - 19, the prime of the field, as the 64 hex digits of a y coordinate. */
+/** The field prime p = 2^255 - 19, as 64 hex digits for comparison with a y coordinate. */
 const fieldPrime = `7f${'ff'.repeat(30)}ed`
-/** The y of every point whose order divides 8: x = 0 only happens at two of these, y = 1 and y = -1. */
+/** The y coordinates of all points whose order divides 8. x = 0 occurs only at two of them, y = 1 and y = -1. */
 const smallOrderYs = new Set([
   `${'00'.repeat(31)}01`,
   `7f${'ff'.repeat(30)}ec`,
@@ -166,7 +170,7 @@ const smallOrderYs = new Set([
   '7a03ac9277fdc74ec6cc392cfa53202a0f67100d760b3cba4fd84d3d706a17c7',
 ])
 
-/** Whether a key, or the R of a signature, is a canonical encoding (RFC 8032 section 5.1.3) of something of more than small order. */
+/** Whether a key, or the R of a signature, is canonically encoded (RFC 8032 section 5.1.3) and not of small order. */
 function isStrictEd25519Point(encoded: Uint8Array): boolean {
   const bigEndian = Buffer.from(encoded).reverse()
   bigEndian[0] = (bigEndian[0] ?? 0) & 0x7f
@@ -174,13 +178,17 @@ function isStrictEd25519Point(encoded: Uint8Array): boolean {
   return y < fieldPrime && !smallOrderYs.has(y)
 }
 
-/** PKCS #8 around an Ed25519 seed (RFC 8410 section 7). */
+/** The PKCS #8 prefix for an Ed25519 seed (RFC 8410 section 7). */
 const ed25519PrivatePrefix = Buffer.from('302e020100300506032b657004220420', 'hex')
-/** RFC 5915 around a P-256 scalar. */
+/** The DER prefix and suffix that wrap a P-256 scalar as a private key (RFC 5915). */
 const p256PrivatePrefix = Buffer.from('30310201010420', 'hex')
 const p256PrivateSuffix = Buffer.from('a00a06082a8648ce3d030107', 'hex')
 
-/** @param seed 32 secret bytes @throws RangeError for another length */
+/**
+ * Creates an Ed25519 signer.
+ * @param seed 32 secret bytes.
+ * @throws RangeError for any other length
+ */
 export function nodeEd25519Signer(seed: Uint8Array): Signer {
   if (seed.length !== 32) throw new RangeError(`An Ed25519 seed has 32 bytes, not ${seed.length}`)
   const der = Buffer.concat([ed25519PrivatePrefix, seed])
@@ -194,8 +202,9 @@ export function nodeEd25519Signer(seed: Uint8Array): Signer {
 }
 
 /**
- * Signs with random k, so never the same bytes twice, and with either s.
- * @param privateKey the secret scalar, 32 bytes big-endian @throws RangeError outside [1, n-1]
+ * Creates a P-256 signer. It uses a random k, so signatures never repeat, and s may be high or low.
+ * @param privateKey The secret scalar, 32 bytes big-endian.
+ * @throws RangeError if the scalar is outside [1, n-1]
  */
 export function nodeP256Signer(privateKey: Uint8Array): Signer {
   if (privateKey.length !== 32) {

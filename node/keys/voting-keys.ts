@@ -1,12 +1,12 @@
 /**
- * The voting keys of this node, a file for each epoch, so that one can be erased with its epoch
- * (docs/protocol/epochs.md, "CLOSE"). Key files lie beside the store, never in it: no snapshot or export
- * has them, and whoever copies a data directory for a backup leaves `voting-*.key` out.
+ * Stores this node's voting keys in one file per epoch, so that each can be erased with its epoch
+ * (docs/protocol/epochs.md, "CLOSE"). The files are next to the store, never in it. No snapshot or export contains
+ * them, and a manual copy of the data directory for a backup must leave out `voting-*.key`.
  *
- * Erasing is unlinking, made durable by syncing the directory. The old bytes are not overwritten first:
- * flash translation, journals and copy-on-write write elsewhere, so that would promise more than it does.
- * Against a thief of the disk there is the passphrase; against this node itself, and whatever takes it over
- * later, it is enough that no program can open the file again.
+ * Erasing a key unlinks its file and syncs the directory. The bytes are not overwritten first: flash translation
+ * layers, journals and copy-on-write file systems write elsewhere, so overwriting would give false assurance. The
+ * passphrase protects against theft of the disk. Against this node itself, or an attacker who takes it over later, it
+ * is enough that no program can open the file again.
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import type { VotingKeys } from '../../cluster/ports.js'
@@ -16,17 +16,20 @@ import { syncDirectory } from './durable-file.js'
 import { createKeyFile, openKeyFile, publicKeyOf } from './key-file.js'
 
 export interface VotingKeyFiles extends VotingKeys {
-  /** Makes the key of an epoch, durable when this returns. @throws `EEXIST` when there is one already */
+  /**
+   * Creates the key of an epoch. It is on disk when this returns.
+   * @throws `EEXIST` if the epoch already has a key
+   */
   create(epoch: number): Signer
-  /** What the file of an epoch says its public key is, unopened; undefined without a file. */
+  /** Returns the public key stated in an epoch's key file, without decrypting it. Undefined if there is no file. */
   publicKey(epoch: number): Uint8Array | undefined
-  /** Epochs whose key is on disk, rising. */
+  /** Returns the epochs that have a key on disk, in ascending order. */
   epochs(): number[]
 }
 
 /**
- * Opens key files when they are first asked for: each costs a scrypt under a passphrase.
- * @returns keys whose `signer` throws KeyFileError for a file that cannot be opened
+ * Gives access to the voting keys of a data directory. Files are opened on first use, because with a passphrase each
+ * costs a scrypt run. `signer` throws KeyFileError if a file cannot be opened.
  */
 export function votingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): VotingKeyFiles {
   const opened = new Map<number, Signer>()
@@ -52,7 +55,7 @@ export function votingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): Votin
     erase(epoch) {
       opened.delete(epoch)
       rmSync(paths.votingKey(epoch), { force: true })
-      // Also when there was no file: an erasure that was cut short may not be durable yet.
+      // Sync even if there was no file: an earlier erasure that was interrupted may not be durable yet.
       syncDirectory(paths.directory)
     },
     epochs: () =>

@@ -1,4 +1,6 @@
-/** Bytes as a key of a Map: one character (Latin-1) for each, which engines keep in one byte. */
+/**
+ * Converts bytes to a string for use as a Map key. It uses Latin-1, which engines store with one byte per character.
+ */
 export function byteKey(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1')
 }

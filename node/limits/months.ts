@@ -1,6 +1,6 @@
-/** Months as numbers, for what names may do only so often. */
+/** Calendar months in UTC, for monthly limits per name. */
 
-/** In UTC: years * 12 + months. */
+/** Returns the UTC month of a time as a number: year * 12 + month. */
 export function monthOf(timeMs: number): number {
   const date = new Date(timeMs)
   return date.getUTCFullYear() * 12 + date.getUTCMonth()

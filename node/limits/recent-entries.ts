@@ -1,14 +1,13 @@
 /**
- * A bounded map that forgets what was not used lately. Entries live in two generations, and the older one
- * is dropped whole: looking for the single oldest entry of a Map gets slower with every one deleted
- * before it.
+ * A bounded map that evicts entries that were not used recently. Entries live in two generations, and the older one is
+ * dropped as a whole, because finding the single oldest entry of a Map gets slower with each entry deleted before it.
  */
 export class RecentEntries<Key, Value> {
   #young = new Map<Key, Value>()
   #old = new Map<Key, Value>()
   readonly #generationMax: number
 
-  /** @param entriesMax how many at most; the newer half of them is never forgotten */
+  /** @param entriesMax The maximum number of entries. The most recently used half of that number is never evicted. */
   constructor(entriesMax: number) {
     this.#generationMax = Math.max(1, Math.floor(entriesMax / 2))
   }

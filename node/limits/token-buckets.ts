@@ -1,9 +1,9 @@
-/** Token buckets: how often something may happen. */
+/** Token buckets for rate limiting. */
 
 export interface Rate {
-  /** Tokens that come back each second. */
+  /** The number of tokens added per second. */
   readonly perSecond: number
-  /** Tokens of a full bucket. */
+  /** The capacity of the bucket. */
   readonly burst: number
 }
 
@@ -14,13 +14,13 @@ interface Bucket {
 
 export interface TokenBucket {
   /**
-   * Takes tokens: one, or so many, but never more than a full bucket has.
-   * @returns 0, or, having taken none, how many milliseconds until there are so many
+   * Takes `tokens` from the bucket: one by default, and at most its capacity.
+   * @returns 0 on success. Otherwise no tokens are taken, and it returns the milliseconds until there are enough.
    */
   take(nowMs: number, tokens?: number): number
-  /** Takes tokens that need not be there: what comes next waits for as many more. */
+  /** Takes tokens even if there are not enough. Later calls wait until the debt is refilled. */
   charge(nowMs: number, tokens: number): void
-  /** Puts one back that was taken for what came to nothing. */
+  /** Puts back one token that was taken for work that did not happen. */
   giveBack(): void
 }
 
@@ -62,16 +62,15 @@ function takeFrom(bucket: Bucket, rate: Rate, nowMs: number, wanted: number): nu
 export interface KeyedTokenBuckets<Key> {
   readonly size: number
   take(key: Key, nowMs: number, tokens?: number): number
-  /** As TokenBucket. */
+  /** Takes tokens from the key's bucket even if there are not enough. Later calls wait until the debt is refilled. */
   charge(key: Key, nowMs: number, tokens: number): void
 }
 
 /**
- * A bucket for each key, in bounded memory. Keys live in two generations: a bucket that nobody touched
- * for as long as an empty one takes to fill is full, so the older generation can be forgotten whole.
- * Under a flood of keys that happens earlier, which is lenient to each of them; a bucket for all
- * together stands beside this one.
- * @param keysMax how many buckets at most
+ * Creates one token bucket per key, in bounded memory. Keys live in two generations. A bucket that was not touched for
+ * its whole refill time is full, so the older generation can be dropped as a whole. A flood of keys makes that happen
+ * earlier, which is lenient to each key, so callers also use a global bucket.
+ * @param keysMax The maximum number of buckets.
  */
 export function createKeyedTokenBuckets<Key>(rate: Rate, keysMax: number): KeyedTokenBuckets<Key> {
   const generationMs = Math.max(1_000, (rate.burst / rate.perSecond) * 1_000)

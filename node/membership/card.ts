@@ -1,6 +1,6 @@
 /**
- * A member card: what a node's operator hands to the members of a federation, so that they can list it. It
- * is a presence that the node has signed; what stands beside it is for people to read, and must agree.
+ * Member cards. A node's operator gives its card to the members of a federation, so that they can add the node. A card
+ * is a presence signed by the node, plus readable fields for people, which must match it.
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -17,13 +17,15 @@ import type { Signatures, Signer, Verified } from '../../proto/signatures/signat
 import { programVersion } from '../version.js'
 import { MembershipError } from './members-count.js'
 
-/** Stands in a card for the federation id before there is a federation. */
+/** The placeholder for the federation id in the card of a founder, whose federation does not exist yet. */
 const noFederation = new Uint8Array(hashBytes)
 
 export interface CardContent {
-  /** Undefined: to found a federation with. */
+  /** The federation id. Undefined in the card of a founder. */
   readonly federationId: Uint8Array | undefined
-  /** Of the newest manifest that the node knows: its voting key is for the one after. 0 before a genesis. */
+  /**
+   * The epoch of the newest manifest that the node knows, or 0 before a genesis. The voting key is for the next epoch.
+   */
   readonly epoch: number
   readonly votingKey: Uint8Array
   readonly multiaddrs: readonly string[]
@@ -57,7 +59,7 @@ export function isForFounding({ federationId }: Presence): boolean {
   return equalBytes(federationId, noFederation)
 }
 
-/** As it is printed and handed on. */
+/** Returns the card as the JSON object that is printed and passed to other operators. */
 export function formatCard(one: Presence): object {
   return {
     rookery: 'member card',
@@ -72,8 +74,8 @@ export function formatCard(one: Presence): object {
 }
 
 /**
- * Opens a card as it was parsed from JSON.
- * @param where names it in what is thrown
+ * Validates a card that was parsed from JSON, including its signature.
+ * @param label The name of the card in error messages.
  * @throws MembershipError
  */
 export function openCard(parsed: unknown, signatures: Signatures, where: string): Card {

@@ -1,4 +1,4 @@
-/** The policy that a new federation begins with. Later ones stand in its manifests. */
+/** The policy with which a new federation begins. Later policies are recorded in its manifests. */
 
 import type { Policy } from '../../proto/members/policy.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'

@@ -1,4 +1,4 @@
-/** What a node knows about its federation and its own place in it. */
+/** A node's view of its federation: the chain of manifests, and the node's own role in it. */
 import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import {
@@ -15,19 +15,19 @@ import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 export interface Federation {
   readonly id: Uint8Array
   readonly chain: ManifestChain
-  /** The newest manifest. */
+  /** The newest manifest, which lists the current members and policy. */
   readonly current: Manifest
   readonly nodeKey: Signer
 }
 
-/** The data directory does not fit the node, in words for its operator. */
+/** The data directory is inconsistent or belongs to another node. The message is meant for the operator. */
 export class FederationError extends Error {
   override readonly name = 'FederationError'
 }
 
 /**
- * Verifies the stored manifests from the genesis on.
- * @throws FederationError, RefusedError for a chain that does not hold
+ * Verifies the stored manifests, starting at the genesis, and returns the federation.
+ * @throws FederationError, or RefusedError if the chain is invalid
  */
 export function openFederation(
   manifests: readonly CertifiedManifest[],
@@ -39,7 +39,10 @@ export function openFederation(
   return { id: manifest.federationId, chain, current: manifest, nodeKey }
 }
 
-/** @throws FederationError when there is no genesis, RefusedError for a chain that does not hold */
+/**
+ * Verifies a chain of manifests, starting at the genesis.
+ * @throws FederationError if there is no genesis, RefusedError if the chain is invalid
+ */
 export function openChain(
   manifests: readonly CertifiedManifest[],
   signatures: Signatures,
@@ -50,7 +53,7 @@ export function openChain(
   return later.reduce<ManifestChain>((chain, next) => extendChain(chain, next, signatures), first)
 }
 
-/** The federation as the driver knows it: its chain grows while the node runs. */
+/** Returns a view of the federation that follows the consensus driver's chain, which grows while the node runs. */
 export function livingFederation(
   { id, nodeKey }: Federation,
   driver: Pick<Driver, 'chain'>,
@@ -68,14 +71,14 @@ export function livingFederation(
 }
 
 /**
- * Checks that the keys of a directory fit the chain in its store.
- * @throws FederationError for keys of another node, and for a federation of one that has lost its only
- *   voter; KeyFileError
+ * Checks that the keys in a data directory match the chain in its store.
+ * @throws FederationError if the keys belong to another node, or if a federation of one has lost its only voting key;
+ *   KeyFileError
  */
 export function expectOwnKeys(federation: Federation, keys: VotingKeys): void {
   const { chain, current, nodeKey } = federation
   const [{ manifest: genesis }] = chain
-  // A node that joined later has keys for later epochs than the genesis.
+  // Only a founder has a voting key for epoch 0. A node that joined later has keys for later epochs only.
   if (memberIn(genesis, nodeKey) === undefined && keys.signer(0) !== undefined) {
     throw new FederationError(
       'The genesis lists a different node key than the one in this directory.',
@@ -86,7 +89,8 @@ export function expectOwnKeys(federation: Federation, keys: VotingKeys): void {
 }
 
 /**
- * Why this member cannot vote in its epoch, as far as its directory tells; undefined when it can, or is none.
+ * Returns why the key files keep this member from voting in the current epoch. Undefined if the key is in order, or if
+ * the manifest lists no voting key for this node.
  * @throws KeyFileError
  */
 export function votingKeyFault(federation: Federation, keys: VotingKeys): string | undefined {
@@ -99,7 +103,7 @@ export function votingKeyFault(federation: Federation, keys: VotingKeys): string
   return `Manifest ${epoch} lists a different voting key for this node than the one on disk.`
 }
 
-/** This node as the newest manifest lists it; undefined for a mirror. */
+/** Returns this node's entry in the newest manifest, or undefined for a mirror. */
 export function selfIn({
   current,
   nodeKey,

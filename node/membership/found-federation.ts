@@ -1,4 +1,4 @@
-/** Founds a federation of several members at once, all of whose keys are made here. */
+/** Founds a federation of several members in one step, generating all their keys on this machine. */
 import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync } from 'node:fs'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -20,24 +20,24 @@ import { InitialiseError, placeStore } from './new-data-directory.js'
 export interface FoundOptions {
   /** The data directory of each member, in the order in which the genesis lists them. */
   readonly directories: readonly string[]
-  /** Where each member can be dialled: multiaddrs, in the same order. */
+  /** The multiaddrs at which each member can be dialled, in the order of `directories`. */
   readonly addresses: readonly (readonly string[])[]
   readonly policy: Policy
-  /** Encrypts all private keys. */
+  /** The passphrase that encrypts all private keys. */
   readonly passphrase?: Uint8Array | undefined
 }
 
 export interface Founded {
-  /** False when everything was there already, and nothing was changed. */
+  /** Whether anything was created. False if the federation already existed in full. */
   readonly made: boolean
   readonly genesis: CertifiedManifest
 }
 
 /**
- * Makes what is missing: keys, then the genesis signed by all, then the stores. Doing it again changes
- * nothing, and an interrupted founding is finished.
- * @throws InitialiseError for directories that do not belong together, KeyFileError, RefusedError for
- *   addresses that no manifest can hold
+ * Creates whatever is missing: the keys, then the genesis signed by all members, then the stores. The call is
+ * idempotent, and completes an interrupted founding.
+ * @throws InitialiseError if the directories do not belong together, KeyFileError, or RefusedError for addresses that
+ *   are invalid in a manifest
  */
 export function foundFederation(options: FoundOptions): Founded {
   const { directories, addresses } = options
@@ -54,7 +54,7 @@ export function foundFederation(options: FoundOptions): Founded {
   return { made: unfinished.length > 0, genesis }
 }
 
-/** The genesis that these directories were founded with, if any was. */
+/** Returns the genesis that these directories were founded with, or undefined if none has a store yet. */
 function genesisIn(members: readonly DataPaths[]): CertifiedManifest | undefined {
   let found: CertifiedManifest | undefined
   for (const { directory, store: path } of members) {
@@ -75,7 +75,10 @@ function genesisIn(members: readonly DataPaths[]): CertifiedManifest | undefined
   return found
 }
 
-/** @throws InitialiseError unless the directory is that of the genesis's member of this index */
+/**
+ * Checks that the directory belongs to the genesis member with this index.
+ * @throws InitialiseError
+ */
 function expectListed(
   { directory, nodeKey }: DataPaths,
   index: number,
@@ -122,7 +125,9 @@ function foundAnew(
   return genesis
 }
 
-/** A key that an interrupted founding has left is used: nobody has seen it. */
+/**
+ * Opens or creates a key file. A key left by an interrupted founding is safe to reuse, because it was never published.
+ */
 function keyIn(path: string, kind: KeyKind, passphrase: Uint8Array | undefined): Signer {
   return existsSync(path)
     ? openKeyFile(path, kind, passphrase)

@@ -1,4 +1,7 @@
-/** Founding by operators who share no keys: cards, a genesis of them, and everybody's approval. */
+/**
+ * Founds a federation among operators who share no keys. Each creates a card, the cards are combined into a genesis,
+ * and each founder approves it.
+ */
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -30,9 +33,8 @@ export interface FounderOptions {
 }
 
 /**
- * Makes the keys of a member to be of a federation that is about to be founded.
- * @returns its card
- * @throws InitialiseError when there is something already
+ * Creates the keys of a founder of a new federation, and returns its card.
+ * @throws InitialiseError if the directory already holds a node or keys
  */
 export function initialiseFounder(options: FounderOptions) {
   const { dataDirectory, multiaddrs, issuedAtMs, passphrase } = options
@@ -44,8 +46,8 @@ export function initialiseFounder(options: FounderOptions) {
 }
 
 /**
- * The genesis of these cards, approved by nobody yet.
- * @throws MembershipError, RefusedError for what no manifest can hold
+ * Builds a genesis from the founders' cards, without any approvals yet.
+ * @throws MembershipError, or RefusedError for content that is invalid in a manifest
  */
 export function genesisOfCards(cards: readonly Card[], policy: Policy): CertifiedManifest {
   expectMembersCount(cards.length)
@@ -61,7 +63,7 @@ export function genesisOfCards(cards: readonly Card[], policy: Policy): Certifie
 }
 
 /**
- * Adds the approval of the node in a directory, which must find itself in the genesis as it is.
+ * Adds the approval of the node in `directory`. The genesis must list that node with its actual keys.
  * @throws MembershipError, KeyFileError
  */
 export function approveGenesis(
@@ -103,9 +105,9 @@ function expectFounder(
 }
 
 /**
- * Puts a genesis that all have approved into the store of one of its members.
- * @returns the federation id, hex
- * @throws MembershipError, InitialiseError when there is a node already, KeyFileError
+ * Installs a genesis that all founders have approved in the store of one of them.
+ * @returns The federation id in hex.
+ * @throws MembershipError, InitialiseError if the directory already holds a node, KeyFileError
  */
 export function joinFounded(directory: string, genesis: CertifiedManifest): string {
   const paths = dataPaths(directory)

@@ -1,6 +1,7 @@
 /**
- * A chain of manifests as a file that operators pass around: `genesis.json`, or what `rookery-node manifest`
- * writes. `{ "rookery": "genesis", "version": 1, "federationId": hex, "manifests": [base64, …] }`
+ * Reads and writes a chain of manifests as a file that operators pass around: `genesis.json`, or the output of
+ * `rookery-node manifest`. The format is:
+ * `{ "rookery": "genesis", "version": 1, "federationId": hex, "manifests": [base64, …] }`
  */
 import { existsSync } from 'node:fs'
 import { FileError } from '../../client/platform/files/errors.js'
@@ -17,12 +18,15 @@ import type { Signatures } from '../../proto/signatures/signatures.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { FederationError, openChain } from './federation.js'
 
-/** A file cannot be used, in words for its operator. */
+/** A genesis, proposal or card file cannot be used. The message is meant for the operator. */
 export class GenesisFileError extends Error {
   override readonly name = 'GenesisFileError'
 }
 
-/** @param manifests from the genesis on */
+/**
+ * Returns the text of a genesis file.
+ * @param manifests The chain, starting at the genesis.
+ */
 export function formatGenesisFile(manifests: readonly CertifiedManifest[]): string {
   const [genesis] = manifests
   if (genesis === undefined) throw new RangeError('A chain of manifests begins with a genesis')
@@ -35,7 +39,10 @@ export function formatGenesisFile(manifests: readonly CertifiedManifest[]): stri
   return `${JSON.stringify(content, null, 2)}\n`
 }
 
-/** Durable and whole, or not at all. @throws `EEXIST` rather than replace a file, unless it may */
+/**
+ * Writes a genesis file atomically and durably.
+ * @throws `EEXIST` if the file exists and `replace` is not set
+ */
 export function writeGenesisFile(
   path: string,
   manifests: readonly CertifiedManifest[],
@@ -45,7 +52,7 @@ export function writeGenesisFile(
 }
 
 /**
- * Reads manifests and checks nothing but their form.
+ * Reads the manifests of a genesis file. It checks their format, but no signatures.
  * @throws GenesisFileError
  */
 export function readManifestsOf(path: string): readonly CertifiedManifest[] {
@@ -64,7 +71,7 @@ export function readManifestsOf(path: string): readonly CertifiedManifest[] {
 }
 
 /**
- * Reads a chain and verifies it from the genesis on.
+ * Reads a genesis file and verifies its whole chain.
  * @throws GenesisFileError
  */
 export function readGenesisFile(path: string, signatures: Signatures): ManifestChain {
@@ -77,16 +84,22 @@ export function readGenesisFile(path: string, signatures: Signatures): ManifestC
   }
 }
 
-/** Enough for many epochs with the largest number of members. */
+/** The size limit for a genesis file. It allows many epochs with the largest number of members. */
 const chainFileBytesMax = 67_108_864
 const cardFileBytesMax = 65_536
 
-/** @throws GenesisFileError for a file that is missing or no JSON object */
+/**
+ * Reads a genesis or proposal file as a JSON object.
+ * @throws GenesisFileError if the file is missing or not a JSON object
+ */
 export function readJsonFile(path: string): Record<string, unknown> {
   return readObject(path, chainFileBytesMax)
 }
 
-/** @throws GenesisFileError as `readJsonFile` */
+/**
+ * Reads a card file as a JSON object.
+ * @throws GenesisFileError if the file is missing or not a JSON object
+ */
 export function readCardFile(path: string): Record<string, unknown> {
   return readObject(path, cardFileBytesMax)
 }

@@ -1,14 +1,15 @@
-/** How many members a federation may have. docs/protocol/README.md, "Quorum". */
+/** Checks how many members a federation may have. See docs/protocol/README.md, "Quorum". */
 import { membersMax } from '../../proto/limits.js'
 import { OperatorError } from '../operator/protocol.js'
 
-/** Says to an operator why a change of membership is refused. */
+/** A change of membership is refused. The message tells the operator why. */
 export class MembershipError extends OperatorError {
   override readonly name = 'MembershipError'
 }
 
 /**
- * Refuses two members, for nothing could be decided while one is away, and numbers beyond the limits.
+ * Refuses a number of members outside the limits. It also refuses two, because two members cannot decide anything while
+ * one is down.
  * @throws MembershipError
  */
 export function expectMembersCount(count: number): void {

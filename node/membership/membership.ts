@@ -1,4 +1,7 @@
-/** What an operator may do about the membership of a federation, on a running node. docs/protocol/epochs.md. */
+/**
+ * Handles the operator's membership requests on a running node: `card`, `propose` and `approve`. See
+ * docs/protocol/epochs.md.
+ */
 import type { Answer, Driver, Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { approve, decodeManifest } from '../../proto/members/manifest.js'
@@ -24,24 +27,27 @@ import {
 } from './proposal-file.js'
 import { changeOf } from './requested-change.js'
 
-/** How long an operator waits for the others to decide. */
+/** How long the operator's command waits for the members to decide. */
 const decidedMs = 15_000
 
 export interface MembershipParts extends CheckParts {
   readonly driver: Pick<Driver, 'submit' | 'chain'>
   readonly timers: Pick<Timers, 'after'>
   readonly signatures: Signatures
-  /** Every node key that an operator may mean by its beginning. */
+  /** Returns the node keys that the operator may abbreviate by a prefix. */
   readonly nodeKeys: () => readonly Uint8Array[]
 }
 
 export interface MembershipAnswer {
   readonly epoch: number
-  /** What goes to the next operator; undefined once it is decided. */
+  /** The proposal to pass to the next operator. Undefined once it is decided. */
   readonly proposal: object | undefined
   readonly approvals: number
   readonly needed: number
-  /** Whether it was given to the federation, and what became of it. */
+  /**
+   * `incomplete` if more approvals are needed, `undecided` if the proposal was submitted and is still being decided,
+   * and `decided` once it is in effect.
+   */
   readonly outcome: 'incomplete' | 'decided' | 'undecided'
   readonly notes: readonly string[]
 }
@@ -55,12 +61,15 @@ export class Membership {
     this.#parts = parts
   }
 
-  /** This node as others may list it. */
+  /** Returns this node's member card, with which others can add it to a manifest. */
   card(): object {
     return formatCard(this.#parts.presence())
   }
 
-  /** Makes the next manifest, and approves it. @throws MembershipError */
+  /**
+   * Builds the next manifest for the requested change, and adds this node's approval.
+   * @throws MembershipError
+   */
   async propose(given: Given): Promise<MembershipAnswer> {
     const { federation, driver, presence } = this.#parts
     const member = this.#expectMember()
@@ -75,7 +84,10 @@ export class Membership {
     return await this.#goOn(this.#withOwnApproval({ manifest, approvals: [] }, member), notes)
   }
 
-  /** Approves what another member has proposed. @throws MembershipError */
+  /**
+   * Checks and approves another member's proposal.
+   * @throws MembershipError
+   */
   async approve(given: Given): Promise<MembershipAnswer> {
     const { chain } = this.#parts.driver
     const { current } = this.#parts.federation
@@ -101,7 +113,10 @@ export class Membership {
     return await this.#goOn(approved, notes)
   }
 
-  /** @returns this node's place among the members @throws MembershipError */
+  /**
+   * Returns this node's index among the members.
+   * @throws MembershipError if it is not a member
+   */
   #expectMember(): number {
     const { current, nodeKey } = this.#parts.federation
     const place = current.members.findIndex((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
@@ -115,7 +130,10 @@ export class Membership {
     return { manifest, approvals: withApproval(approvals, own) }
   }
 
-  /** Once enough members approve, it is a claim like any other. */
+  /**
+   * Submits the proposal for consensus, like any other claim, if a quorum has approved it. Otherwise returns it for the
+   * next operator.
+   */
   async #goOn(proposal: Proposal, notes: readonly string[]): Promise<MembershipAnswer> {
     const { current } = this.#parts.federation
     const { epoch } = proposal.manifest
@@ -134,7 +152,7 @@ export class Membership {
     return { ...told, proposal: formatProposal(proposal, current), outcome: 'undecided' }
   }
 
-  /** @returns undefined when it takes long; it goes on being decided */
+  /** Submits the proposal and waits for the decision. Resolves with undefined on timeout, while consensus continues. */
   #submit(proposal: Proposal): Promise<Answer | undefined> {
     const { driver, signatures, timers } = this.#parts
     const claim = verifyClaim({ kind: 'manifest', ...proposal }, driver.chain, signatures)

@@ -1,6 +1,6 @@
 /**
- * Makes a data directory: keys and a store that begins with a genesis, which is one's own (a federation of
- * one) or that of a federation that exists already.
+ * Creates a data directory with keys and a store. The store begins with a genesis: either a new one, for a federation
+ * of one, or that of an existing federation.
  */
 
 import { randomBytes } from 'node:crypto'
@@ -27,7 +27,7 @@ export interface InitialiseOptions {
   readonly dataDirectory: string
   readonly admissionBits: number
   readonly quarantineMs: number
-  /** Encrypts the private keys. */
+  /** The passphrase that encrypts the private keys. */
   readonly passphrase?: Uint8Array
 }
 
@@ -35,7 +35,10 @@ export class InitialiseError extends Error {
   override readonly name = 'InitialiseError'
 }
 
-/** @throws InitialiseError when the policy is impossible */
+/**
+ * Returns the default policy with the given values applied.
+ * @throws InitialiseError if the result is invalid
+ */
 export function policyOf(
   chosen: Pick<InitialiseOptions, 'admissionBits' | 'quarantineMs'>,
 ): Policy {
@@ -47,9 +50,8 @@ export function policyOf(
 }
 
 /**
- * Founds a federation of one.
- * @returns the federation id
- * @throws InitialiseError when there is something already, or the policy is impossible
+ * Founds a federation of one, and returns its id.
+ * @throws InitialiseError if the directory already holds a node or keys, or if the policy is invalid
  */
 export function initialise(options: InitialiseOptions): Uint8Array {
   const { dataDirectory, passphrase } = options
@@ -69,17 +71,17 @@ export function initialise(options: InitialiseOptions): Uint8Array {
 
 export interface FollowOptions {
   readonly dataDirectory: string
-  /** Of the federation to follow, verified. */
+  /** The verified chain of manifests of the federation to follow. */
   readonly chain: ManifestChain
-  /** A member asks to be listed and announces voting keys; a mirror never votes. */
+  /** The node's role. A `member` announces voting keys and waits to be added. A `mirror` never votes. */
   readonly role: 'member' | 'mirror'
   readonly passphrase?: Uint8Array | undefined
 }
 
 /**
- * Makes a node that follows an existing federation. A member's first voting key is for the epoch after the
- * newest in the chain.
- * @throws InitialiseError when there is something already
+ * Creates a node that follows an existing federation. A member's first voting key is for the epoch after the newest one
+ * in the chain.
+ * @throws InitialiseError if the directory already holds a node or keys
  */
 export function initialiseFollower(options: FollowOptions): {
   readonly nodeKey: Signer
@@ -100,8 +102,9 @@ export function initialiseFollower(options: FollowOptions): {
 const mirrorNote = 'This node is a mirror: it has no voting keys and never votes.\n'
 
 /**
- * @param epoch of the voting key that is about to be made
- * @throws InitialiseError when there is a node in it, or the rest of an interrupted init
+ * Creates the directory if needed, and checks that a new node can be created in it. It deletes nothing.
+ * @param epoch The epoch of the voting key that is about to be created.
+ * @throws InitialiseError if the directory holds a node, or the leftovers of an interrupted init
  */
 export function emptyDirectory(directory: string, epoch: number): DataPaths {
   mkdirSync(directory, { recursive: true, mode: 0o700 })
@@ -121,7 +124,7 @@ export function emptyDirectory(directory: string, epoch: number): DataPaths {
   return paths
 }
 
-/** What to do where there is no store. */
+/** Returns the error message for a directory without a store, which tells the operator what to do next. */
 export function noNodeSentence({ directory, nodeKey }: DataPaths): string {
   const place = `--data ${shellWord(directory)}`
   return existsSync(nodeKey)
@@ -129,10 +132,13 @@ export function noNodeSentence({ directory, nodeKey }: DataPaths): string {
     : `There is no node in ${directory}. Create one: rookery-node init ${place}`
 }
 
-/** The store comes last, under its final name at once: a directory is a node's when it has one. */
+/**
+ * Creates the store with these manifests, and renames it into place atomically. Call this last, because a directory
+ * counts as a node's once it has a store.
+ */
 export function placeStore(paths: DataPaths, manifests: readonly CertifiedManifest[]): void {
   const temporary = `${paths.store}.new`
-  // What an interrupted attempt has left is nobody's.
+  // Remove the leftovers of an interrupted attempt.
   for (const suffix of ['', '-wal', '-shm']) rmSync(`${temporary}${suffix}`, { force: true })
   const store = openStore(temporary)
   try {

@@ -1,4 +1,4 @@
-/** What the next manifest would be. docs/protocol/epochs.md. */
+/** Builds the next manifest from a requested change. See docs/protocol/epochs.md. */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
@@ -15,35 +15,38 @@ import type { Presence } from '../../proto/members/presence.js'
 import { type Card, isForFounding } from './card.js'
 import { expectMembersCount, MembershipError } from './members-count.js'
 
-/** What operators may ask for. Node keys are whole. */
+/** A change that operators can propose. Node keys are complete, not prefixes. */
 export type Change =
   | { readonly kind: 'add'; readonly cards: readonly Card[] }
   | { readonly kind: 'remove'; readonly nodeKeys: readonly Uint8Array[] }
   | { readonly kind: 'replace'; readonly nodeKey: Uint8Array; readonly card: Card }
   | { readonly kind: 'policy'; readonly policy: Partial<Policy> }
-  /** Nothing but fresh voting keys. */
+  /** Changes nothing but the voting keys. */
   | { readonly kind: 'renew' }
 
 export interface NextManifest {
   readonly bytes: Uint8Array
-  /** What its proposer should know, in sentences. */
+  /** Warnings to show to the proposing operator. */
   readonly notes: readonly string[]
 }
 
 export interface NextManifestParts {
   readonly chain: ManifestChain
-  /** The newest that each node says about itself, our own included; undefined: not heard lately. */
+  /** Returns the newest presence of a node, including this one. Undefined if the node was not heard from recently. */
   readonly presenceOf: (nodeKey: Uint8Array) => Presence | undefined
 }
 
-/** What is said about a member to be: by the card that it came with, and by its presence. */
+/** A member of the next manifest, with its card if this change adds it. */
 interface Listed {
   readonly nodeKey: Uint8Array
   readonly multiaddrs: readonly string[]
   readonly card: Card | undefined
 }
 
-/** @throws MembershipError for a change that cannot or should not be */
+/**
+ * Builds the manifest that results from a change.
+ * @throws MembershipError if the change is invalid or unsafe
+ */
 export function nextManifest(parts: NextManifestParts, change: Change): NextManifest {
   const { manifest: current } = newestOf(parts.chain)
   const epoch = current.epoch + 1
@@ -113,7 +116,7 @@ function listedBy(card: Card, chain: ManifestChain): Listed {
   return { nodeKey, multiaddrs, card }
 }
 
-/** Announced for exactly this epoch, and in no manifest yet. */
+/** Returns the voting key that the member has announced for exactly this epoch, unless a manifest already lists it. */
 function freshKey({ chain, presenceOf }: NextManifestParts, one: Listed, epoch: number) {
   const statements = [presenceOf(one.nodeKey), one.card]
   const key = statements.find((statement) => statement?.epoch === epoch - 1)?.nextVotingKey
@@ -132,8 +135,8 @@ function listedWithout({ nodeKey }: Listed, epoch: number): string {
 }
 
 /**
- * Where names are by invitation every member has to ask for vouchers, or names stay undecided. Of members that were there
- * before, that is known.
+ * Checks that members run a version that requires vouchers. If names are by invitation and one member does not, names
+ * stay undecided. Existing members are checked only on a policy change, since they are otherwise known to comply.
  * @throws MembershipError
  */
 function expectVouching(
@@ -153,7 +156,7 @@ function expectVouching(
   }
 }
 
-/** Whether a program of this version asks for vouchers, where names are by invitation. */
+/** Whether this version of the program requires vouchers where names are by invitation. */
 export function knowsVouchers(version: string): boolean {
   const [major = 0, minor = 0] = version.split('.').map(Number)
   return major > 0 || minor >= 2
@@ -166,7 +169,7 @@ export function tooEarly(nodeKey: Uint8Array, version: string): string {
   )
 }
 
-/** Addresses from its card, else from the last manifest, else from its presence. */
+/** Returns a member's multiaddrs from its card or the current manifest, or else from its presence. */
 function addressesOf({ presenceOf }: NextManifestParts, one: Listed): readonly string[] {
   if (one.multiaddrs.length > 0) return one.multiaddrs
   return presenceOf(one.nodeKey)?.multiaddrs ?? []
@@ -201,7 +204,7 @@ function changedPolicy({ policy }: Manifest, changes: Partial<Policy>): Policy {
   throw new MembershipError('The policy already has these values.')
 }
 
-/** A node key as people compare it. */
+/** Returns the first eight hex digits of a node key, by which operators compare keys. */
 export function shown(nodeKey: Uint8Array): string {
   return bytesToHex(nodeKey).slice(0, 8)
 }

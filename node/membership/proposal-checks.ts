@@ -1,4 +1,4 @@
-/** What a node checks before it approves the next manifest. */
+/** The checks that a node makes before it approves the next manifest. */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
@@ -8,15 +8,19 @@ import { knowsVouchers, shown, tooEarly } from './next-manifest.js'
 
 export interface CheckParts {
   readonly federation: Federation
-  /** This node's own, as it is told now. */
+  /** Returns this node's current presence. */
   readonly presence: () => Presence
-  /** What another node says about itself; undefined: not heard lately. */
+  /** Returns the newest presence of another node. Undefined if that node was not heard from recently. */
   readonly presenceOf: (nodeKey: Uint8Array) => Presence | undefined
-  /** Whether others can talk to this node. */
+  /** Whether this node's overlay is open, so that other nodes can connect to it. */
   readonly hasOverlay: () => boolean
 }
 
-/** Refuses a proposal that this node's operator must not approve. @throws MembershipError */
+/**
+ * Checks that a proposal follows this federation's current manifest, has a valid number of members, and lists no wrong
+ * voting key for this node.
+ * @throws MembershipError
+ */
 export function expectFitting(
   manifest: Manifest,
   { federation, presence }: Pick<CheckParts, 'federation' | 'presence'>,
@@ -44,9 +48,10 @@ export function expectFitting(
 }
 
 /**
- * Compares the voting keys that a proposal lists for other members with those that they announce. Somebody could list a
- * key of his own for them and then vote in their place, and the file would not show it.
- * @returns what could not be checked, in sentences @throws MembershipError
+ * Compares the voting keys that a proposal lists for other members with those that they announce. Otherwise the
+ * proposer could list its own keys and vote in their place, and the file would not show it.
+ * @returns A note for each key that could not be checked.
+ * @throws MembershipError
  */
 export function checkKeys(
   { members, epoch }: Manifest,
@@ -65,7 +70,10 @@ export function checkKeys(
   })
 }
 
-/** Refuses names by invitation while a member that is heard here knows nothing of them. @throws MembershipError */
+/**
+ * Refuses a policy of names by invitation if a member's presence shows a version that does not support it.
+ * @throws MembershipError
+ */
 export function expectVouchers(
   { members, policy }: Manifest,
   { presenceOf }: Pick<CheckParts, 'presenceOf'>,
@@ -86,7 +94,7 @@ function uncheckedKey(nodeKey: Uint8Array, epoch: number): string {
 }
 
 /**
- * Refuses several members that cannot reach each other: they could never decide again.
+ * Refuses a manifest of several members that cannot reach each other, because they could never decide anything again.
  * @throws MembershipError
  */
 export function expectReachable(

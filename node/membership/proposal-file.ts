@@ -1,6 +1,6 @@
 /**
- * A proposed manifest as a file that goes from operator to operator, each of whom adds an approval. For people
- * it also shows what it says; what counts is the manifest's bytes.
+ * The file in which a proposed manifest passes from operator to operator, each of whom adds an approval. It also shows
+ * the manifest in readable form, but only the encoded bytes are signed.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -16,11 +16,14 @@ import { MembershipError } from './members-count.js'
 
 export interface Proposal {
   readonly manifest: Manifest
-  /** By rising member of the epoch before. */
+  /** The approvals, sorted by the member's index in the previous epoch. */
   readonly approvals: readonly Approval[]
 }
 
-/** @param before the manifest whose members approve */
+/**
+ * Returns the JSON object of a proposal file.
+ * @param before The previous manifest, whose members approve.
+ */
 export function formatProposal({ manifest, approvals }: Proposal, before: Manifest): object {
   return {
     rookery: 'proposal',
@@ -43,9 +46,9 @@ export function formatProposal({ manifest, approvals }: Proposal, before: Manife
 }
 
 /**
- * Reads a proposal and checks every approval in it.
- * @param parsed from JSON
- * @param before the manifest whose members approve
+ * Reads a proposal and verifies every approval in it.
+ * @param parsed The parsed JSON of the file.
+ * @param before The previous manifest, whose members approve.
  * @throws MembershipError
  */
 export function openProposal(parsed: unknown, before: Manifest, signatures: Signatures): Proposal {
@@ -72,7 +75,10 @@ export function openProposal(parsed: unknown, before: Manifest, signatures: Sign
   return { manifest, approvals: opened }
 }
 
-/** The epoch that a proposal is for, before anything about it is checked. @throws MembershipError */
+/**
+ * Returns the epoch that a proposal is for, without verifying the proposal.
+ * @throws MembershipError
+ */
 export function epochOfProposal(parsed: unknown): number {
   return manifestIn(proposalFields(parsed).manifest).epoch
 }
@@ -114,7 +120,7 @@ function bytesOf(text: unknown, length: number): Uint8Array {
   throw new MembershipError(`The signature of an approval must have ${2 * length} hex digits.`)
 }
 
-/** One more approval, unless it is there already. */
+/** Returns the approvals with this one added. It replaces an earlier approval by the same member. */
 export function withApproval(approvals: readonly Approval[], one: Approval): readonly Approval[] {
   const others = approvals.filter(({ member }) => member !== one.member)
   return [...others, one].sort((a, b) => a.member - b.member)

@@ -1,4 +1,4 @@
-/** The change of membership that an operator asks for on the command line. */
+/** Parses the change of membership that an operator requests on the command line. */
 import { quoted } from '../../proto/basics/brief.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { Policy } from '../../proto/members/manifest.js'
@@ -9,11 +9,14 @@ import type { Change } from './next-manifest.js'
 
 interface ChangeParts {
   readonly signatures: Signatures
-  /** Every node key that an operator may mean by its beginning. */
+  /** Returns the node keys that the operator may abbreviate by a prefix. */
   readonly nodeKeys: () => readonly Uint8Array[]
 }
 
-/** @throws MembershipError for what makes no change */
+/**
+ * Validates the arguments of a `propose` request.
+ * @throws MembershipError if they describe no valid change
+ */
 export function changeOf(given: Readonly<Record<string, unknown>>, parts: ChangeParts): Change {
   const { change, nodeKeys, cards, policy } = given
   const keys = listOf(nodeKeys).map((one) => wholeKey(String(one), parts.nodeKeys()))
@@ -67,7 +70,10 @@ function policyChanges(given: Readonly<Record<string, unknown>>): Partial<Policy
   return { ...changes, isByInvitation: names === 'invited' ? true : undefined }
 }
 
-/** The one known key that begins so. @throws MembershipError */
+/**
+ * Resolves a full node key, or a prefix of at least eight digits that matches exactly one known key.
+ * @throws MembershipError
+ */
 function wholeKey(text: string, known: readonly Uint8Array[]): Uint8Array {
   if (/^[0-9a-f]{64}$/.test(text)) return hexToBytes(text)
   const matching = known.filter((key) => bytesToHex(key).startsWith(text))

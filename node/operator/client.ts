@@ -1,4 +1,4 @@
-/** Asks a running node, as its operator. */
+/** The client side of the operator socket, through which commands send requests to a running node. */
 import { connectPrivately } from './private-socket.js'
 import { OperatorError } from './protocol.js'
 
@@ -10,9 +10,9 @@ export class BusyNodeError extends OperatorError {
 }
 
 /**
- * @param silenceMs how long the node may say nothing
- * @returns the answer as it comes, or undefined when no node runs there
- * @throws BusyNodeError, OperatorError, or what the system says
+ * Sends a request, and returns the response as a stream. Returns undefined if no node is running there.
+ * @param silenceMs The idle timeout: how long the node may send nothing.
+ * @throws BusyNodeError, OperatorError, or a system error
  */
 export async function askOperator(
   path: string,
@@ -31,11 +31,10 @@ export async function askOperator(
 }
 
 /**
- * Asks for something that is answered by JSON.
- * @param onProgress called with what comes before the answer
- * @param silenceMs how long the node may say nothing
- * @returns undefined when no node runs there
- * @throws BusyNodeError; OperatorError with the node's own words, when it refuses
+ * Sends a request, and returns its JSON response. Returns undefined if no node is running there.
+ * @param onProgress Called with each progress message that precedes the response.
+ * @param silenceMs The idle timeout: how long the node may send nothing.
+ * @throws BusyNodeError, or OperatorError with the node's error message if it refuses
  */
 export async function askOperatorJson(
   path: string,

@@ -1,12 +1,12 @@
-/** A unix socket that only its owner may open, from either side. */
+/** Listens on and connects to a Unix socket that only its owner may open. */
 import { once } from 'node:events'
 import { chmodSync } from 'node:fs'
 import { createConnection, type Server, type Socket } from 'node:net'
 import { usableSocketPath } from './protocol.js'
 
 /**
- * The mask covers the moment between making the socket and setting its mode.
- * @throws what the system says
+ * Listens on a socket with mode 0600. The umask protects the socket between its creation and the chmod.
+ * @throws A system error
  */
 export async function listenPrivately(server: Server, path: string): Promise<void> {
   await new Promise<void>((resolve, reject) => {
@@ -22,8 +22,8 @@ export async function listenPrivately(server: Server, path: string): Promise<voi
 }
 
 /**
- * @returns undefined where there is no file, or one that nobody listens at
- * @throws SocketPathError, or what the system says
+ * Connects to the socket. Returns undefined if the file does not exist or no process listens on it.
+ * @throws SocketPathError, or a system error
  */
 export async function connectPrivately(path: string): Promise<Socket | undefined> {
   const socket = createConnection(usableSocketPath(path))

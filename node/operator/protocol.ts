@@ -1,15 +1,15 @@
 /**
- * What operators say to a running node, over a unix socket in its data directory that only its owner may
- * open: one line of JSON `{ "ask": …, …arguments }`. It is answered by one line of JSON; by several, of which
- * the last is the answer and those before it `{ "progress": … }`; or for `export` by a snapshot. What is
- * refused is answered `{ "error": sentence }`.
+ * The protocol between operator commands and a running node. It runs over a Unix socket in the data directory that only
+ * its owner may open. A request is one line of JSON: `{ "ask": …, …arguments }`. The response is one line of JSON,
+ * which may follow lines of `{ "progress": … }`. For `export` the response is a snapshot. A refused request gets
+ * `{ "error": message }`.
  */
 import { relative } from 'node:path'
 
-/** A proposal with the approvals of 64 members, as base64 in JSON. */
+/** The size limit for a request. It fits a proposal with the approvals of 64 members, as base64 in JSON. */
 export const requestLineBytesMax = 262_144
 
-/** The room for a path in a socket's address, without its closing zero: Linux, and everything else. */
+/** The maximum length of a socket's path, without the terminating zero: 107 bytes on Linux, and 103 elsewhere. */
 const socketPathBytesMax = process.platform === 'linux' ? 107 : 103
 
 export class OperatorError extends Error {
@@ -20,8 +20,8 @@ export class OperatorError extends Error {
 export class SocketPathError extends OperatorError {}
 
 /**
- * The path to name the socket by: as it is, or from the current directory where that is short enough.
- * @throws SocketPathError when the system cannot have a socket there
+ * Returns a path to the socket that is short enough: the given one, or else the one relative to the current directory.
+ * @throws SocketPathError if both are too long
  */
 export function usableSocketPath(path: string): string {
   const usable = [path, relative(process.cwd(), path)].find(

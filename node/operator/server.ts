@@ -1,4 +1,4 @@
-/** Answers the operator of a running node. */
+/** The server side of the operator socket, which answers commands on a running node. */
 import { rmSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { Readable } from 'node:stream'
@@ -8,20 +8,26 @@ import type { Logger } from '../loggers.js'
 import { listenPrivately } from './private-socket.js'
 import { OperatorError, requestLineBytesMax, usableSocketPath } from './protocol.js'
 
-/** What came with a question, as it was parsed: nothing about it is checked. */
+/** The arguments of an operator's request, parsed from JSON but not validated. */
 export type Given = Readonly<Record<string, unknown>>
 
-/** How one kind of question is answered. @throws OperatorError or RefusedError, whose words are answered */
+/**
+ * The handler for one kind of request. If it throws an OperatorError or RefusedError, the message is sent to the
+ * operator.
+ */
 export type OperatorAnswer =
   | { readonly kind: 'json'; readonly answer: (given: Given) => object | Promise<object> }
-  /** Yields progress, and the answer last. It ends when the operator leaves. */
+  /** A streaming handler, which yields progress and finally the result. It is stopped if the operator disconnects. */
   | { readonly kind: 'lines'; readonly answer: (given: Given) => AsyncIterable<object> }
   | { readonly kind: 'bytes'; readonly answer: (given: Given) => Iterable<Uint8Array> }
 
 export interface OperatorServerParts {
-  /** The caller holds the lock of the data directory, so a socket file that is there belongs to a dead node. */
+  /**
+   * The path of the socket. The caller holds the data directory's lock, so an existing socket file belongs to a dead
+   * node.
+   */
   readonly path: string
-  /** By what is asked. */
+  /** The handlers, keyed by the request's `ask` field. */
   readonly answers: ReadonlyMap<string, OperatorAnswer>
   readonly log: Logger
 }
@@ -29,7 +35,10 @@ export interface OperatorServerParts {
 const connectionsMax = 16
 const silenceMsMax = 30_000
 
-/** @returns how to close it. @throws SocketPathError, or what the system says */
+/**
+ * Listens on the operator socket, and returns a function that closes it.
+ * @throws SocketPathError, or a system error
+ */
 export async function serveOperator(parts: OperatorServerParts): Promise<() => Promise<void>> {
   const path = usableSocketPath(parts.path)
   rmSync(path, { force: true })

@@ -1,11 +1,14 @@
-/** How many bytes went to and from the gateway in the last 24 hours, by the hour. */
+/** Counts the bytes sent to and received from the gateway in the last 24 hours, in hourly buckets. */
 import type { CarrierTraffic } from '../../client/mixnet/carrier.js'
 
 const hourMs = 3_600_000
 const hoursMax = 24
 
 export interface DayTraffic {
-  /** @param traffic since the carrier was opened; what it has more than last time belongs to this hour */
+  /**
+   * Adds the traffic since the previous call to the current hour.
+   * @param traffic The totals since the transport was opened.
+   */
   note(traffic: CarrierTraffic): void
   readonly total: CarrierTraffic
 }
@@ -16,7 +19,10 @@ interface Hour {
   receivedBytes: number
 }
 
-/** @param elapsedMs milliseconds since some moment, which no clock that is set changes */
+/**
+ * Creates the traffic counter.
+ * @param elapsedMs A monotonic clock in milliseconds.
+ */
 export function createDayTraffic(elapsedMs: () => number): DayTraffic {
   let hours: Hour[] = []
   let before: CarrierTraffic = { sentBytes: 0, receivedBytes: 0 }
@@ -49,7 +55,7 @@ export function createDayTraffic(elapsedMs: () => number): DayTraffic {
   }
 }
 
-/** The growth of a count; one that has become smaller was reset to 0. */
+/** Returns how much a counter has grown. A counter that has decreased was reset to 0. */
 function growth(before: number, now: number): number {
   return now < before ? now : now - before
 }

@@ -1,4 +1,4 @@
-/** Tells the operator how far the node has come into a new epoch, which takes a while when there are many names. */
+/** Reports the progress of an epoch change to the operator. With many names, the change takes a while. */
 
 import type { Driver, DriverStatus, EpochWork } from '../../cluster/ports.js'
 import type { Logger } from '../loggers.js'
@@ -9,7 +9,7 @@ const doings: Readonly<Record<EpochWork['doing'], string>> = {
   comparing: 'comparing names with another member',
 }
 
-/** Undefined when the node has settled. */
+/** Describes the progress of the epoch change. Returns undefined once the node has settled in the new epoch. */
 export function epochChange({
   epoch,
   settled,
@@ -23,11 +23,13 @@ export function epochChange({
   return `${beginning}. Now ${doings[doing]}: ${done} of ${all}.`
 }
 
-/** How often it is told. */
+/** The interval between progress lines in the log. */
 const everyMs = 5_000
 
 export interface EpochReport {
-  /** There is a new epoch, or the node has just started. */
+  /**
+   * Starts logging progress until the node has settled. Call it when a new epoch begins, or at startup if unsettled.
+   */
   begin(): void
   stop(): void
 }

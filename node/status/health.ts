@@ -1,10 +1,15 @@
-/** Whether a node can do its work for others. A node that nobody can reach is not healthy, however well it is. */
+/**
+ * Decides whether a node can serve clients and other members. An unreachable node is unhealthy, even if all else works.
+ */
 import type { CarrierState } from '../../client/mixnet/carrier.js'
 import type { NodeState } from '../../proto/members/presence.js'
 
-/** A carrier reconnects within seconds. After a longer outage clients cannot reach the node. */
+/**
+ * The longest mixnet outage that still counts as healthy. A transport reconnects within seconds, so a longer outage
+ * means that clients cannot reach the node.
+ */
 export const mixnetPatienceMs = 30_000
-/** Four heartbeats of every other member. */
+/** The longest silence of all other members that still counts as healthy: four heartbeats. */
 const silencePatienceMs = 20_000
 
 export interface HealthFacts {
@@ -12,17 +17,17 @@ export interface HealthFacts {
   readonly state: NodeState
   readonly mixnet: CarrierState
   readonly mixnetSinceMs: number
-  /** What is known to keep it so. */
+  /** The reason why the mixnet is not connected, if known. */
   readonly mixnetReason: string | undefined
-  /** Whether there are members to hear. */
+  /** Whether the federation has members other than this node. */
   readonly hasOthers: boolean
-  /** When another member was heard last; undefined: never. */
+  /** The time when another member was last heard from. Undefined if none has been since the start. */
   readonly memberHeardAtMs: number | undefined
 }
 
 export interface Health {
   readonly healthy: boolean
-  /** What is wrong, in sentences. */
+  /** A message for each problem. */
   readonly reasons: readonly string[]
 }
 
@@ -33,7 +38,10 @@ export function healthOf(facts: HealthFacts): Health {
   return { healthy: reasons.length === 0, reasons }
 }
 
-/** A node that catches up is healthy: it answers correctly or refuses meanwhile. */
+/**
+ * Reports a node that is starting or stopping. One that is catching up is healthy: it answers correctly or refuses
+ * meanwhile.
+ */
 function stateFault({ state }: HealthFacts): string | undefined {
   if (state === 'serving' || state === 'synchronising') return undefined
   return `The node is ${state}.`

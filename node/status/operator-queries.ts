@@ -1,4 +1,4 @@
-/** What an operator may ask of a running node, and what each question is answered with. */
+/** Maps each kind of operator request to its handler on a running node. */
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import { answerMove } from '../addresses/move-answer.js'
 import { type LoadParts, loadOptions, makeLoad } from '../faults/load.js'
@@ -27,16 +27,16 @@ export interface FaultParts extends LoadParts {
 export interface OperatorQueriesParts {
   readonly status: () => object
   readonly health: () => Health
-  /** Undefined while the node has never had a mixnet address. */
+  /** Returns the node's invite, or undefined if it has never had a mixnet address. */
   readonly invite: () => string | undefined
-  /** Everything about names, as a snapshot. */
+  /** Returns a snapshot of all names with their certificates. */
   readonly snapshot: () => Iterable<Uint8Array>
   readonly addresses: MixnetAddresses
   readonly federation: Federation
   readonly membership: Membership
   readonly ownMixnet: MixnetService
   readonly invitations: InvitationAnswersParts & ReservingParts
-  /** Undefined: fault injection is off. */
+  /** The dependencies for fault injection. Undefined if it is off. */
   readonly faults: FaultParts | undefined
 }
 
@@ -51,7 +51,7 @@ export function operatorAnswers(parts: OperatorQueriesParts): ReadonlyMap<string
     ['invite', json(() => inviteOrWait(parts))],
     ['move', { kind: 'lines', answer: (given) => answerMove(addresses, given, parts.invite) }],
     ['export', { kind: 'bytes', answer: parts.snapshot }],
-    // As the file that it is written to.
+    // The response has the format of the genesis file that the command writes.
     ['manifest', json(() => JSON.parse(formatGenesisFile(federation.chain)))],
     ['mixnet', json((given) => answerMixnet(parts.ownMixnet, given))],
     ['invitations', json((given) => answerInvitations(parts.invitations, given))],

@@ -1,4 +1,4 @@
-/** What is known of each other node, for the operator. */
+/** The status of each other node, as shown to the operator. */
 import type { PeerStatus as Compared, NodeId } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
@@ -7,11 +7,14 @@ import type { ReceivedPresence } from '../peers/presences.js'
 
 export interface PeerStatus {
   readonly nodeKey: NodeId
-  /** Index in the newest manifest; null: no member of it. */
+  /** The peer's index in the newest manifest, or null if it is not a member. */
   readonly member: number | null
-  /** Whether messages reach it now. */
+  /** Whether this node is connected to the peer now. */
   readonly connected: boolean
-  /** What it says itself; null for all of it when it was not heard lately. */
+  /**
+   * The role that the peer announces. This and the following fields come from its presence, and are null or empty if it
+   * was not heard from recently.
+   */
   readonly role: Role | null
   readonly state: NodeState | null
   readonly version: string | null
@@ -20,15 +23,18 @@ export interface PeerStatus {
   readonly names: number | null
   readonly multiaddrs: readonly string[]
   readonly mixnetAddress: string | null
-  /** Whether it has a voting key for the next epoch. */
+  /** Whether the peer has announced a voting key for the next epoch. */
   readonly announcesKey: boolean
-  /** Since it was heard last. */
+  /** The time since the peer was last heard from. */
   readonly lagMs: number | null
-  /** Whether it was found to hold the same names when they were last compared; null: not compared. */
+  /** Whether the peer held the same names at the last comparison, or null if there has been none. */
   readonly agrees: boolean | null
 }
 
-/** Members first, in the manifest's order; then everyone else who is present or connected. */
+/**
+ * Returns the status of all peers: first the members in manifest order, then other nodes that have a presence or are
+ * connected.
+ */
 export function peerStatuses(parts: {
   readonly manifest: Manifest
   readonly self: NodeId

@@ -1,4 +1,4 @@
-/** Counts what happened in the last full second. */
+/** Counts events, and reports the total of the last full second. */
 export interface PerSecondCounter {
   count(amount: number, nowMs: number): void
   lastSecond(nowMs: number): number

@@ -1,4 +1,4 @@
-/** How a node is, for its operator. */
+/** Collects the status of a node for its operator. */
 import type { CarrierState, CarrierTraffic } from '../../client/mixnet/carrier.js'
 import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -27,106 +27,124 @@ import { type PeerStatus, peerStatuses } from './peer-status.js'
 import { summaryOf } from './summary.js'
 import { type OutOfReach, warningsOf } from './warnings.js'
 
-/** How clients reach a node. */
+/** The state of the mixnet connection through which clients reach the node. */
 export interface ReachabilityStatus {
-  /** Key of the gateway that the mixnet address names; null until there is one. */
+  /** The key of the gateway in the node's mixnet address, or null until it has an address. */
   readonly gateway: string | null
-  /** Since when it can be reached, as ISO 8601; null while it cannot. */
+  /** The time since which the node has been reachable, in ISO 8601, or null while it is unreachable. */
   readonly reachableSince: string | null
-  /** Of the last message of this node to itself that came back. */
+  /** The round-trip time of the last loop probe (a message from the node to itself) that came back. */
   readonly roundTripMs: number | null
-  /** Such messages since the start. */
+  /** The number of loop probes sent since the start. */
   readonly probesSent: number
   readonly probesLost: number
-  /** To and from the gateway in the last 24 hours; undefined where the carrier does not know. */
+  /** The bytes exchanged with the gateway in the last 24 hours. Undefined if the transport does not count them. */
   readonly dayTraffic: CarrierTraffic | undefined
 }
 
-/** How a node is, in one sentence and in numbers: what `rookery-node status --json` prints. */
+/** The status of a node, as `rookery-node status --json` prints it. */
 export interface NodeStatus {
-  /** How the node is, in one sentence. */
+  /** The node's condition in one sentence. */
   readonly summary: string
   readonly state: NodeState
   readonly version: string
   readonly federationId: string
   readonly nodeKey: string
-  /** Alone: the only member. */
+  /** The node's role. `alone` means that it is the only member. */
   readonly role: 'alone' | 'member' | 'mirror'
   readonly epoch: number
-  /** Members of the epoch, and how many of them decide. */
+  /** The number of members in this epoch. `quorum` is the number needed for a decision. */
   readonly members: number
   readonly quorum: number
   readonly settled: boolean
-  /** Whether this member votes now, and if not, why. */
+  /** `true` if this node can vote now, and otherwise the reason why it cannot. */
   readonly voting: true | string
-  /** Whether q members, this one included, were lately found to hold the same names. */
+  /** Whether a quorum of members, including this one, was recently found to hold the same names. */
   readonly synced: boolean
-  /** Hex digits with which the slots begin that were last found to differ; '': all; null: none known. */
+  /**
+   * The hex prefix of the slots that last differed from a peer's. It is '' for all slots, and null if no difference is
+   * known.
+   */
   readonly divergingRange: string | null
-  /** Names that are known to be missing here. */
+  /** The number of names that this node is known to be missing. */
   readonly lag: number
-  /** What the node does on its way into a new epoch, and how far it has come; undefined when it has settled. */
+  /** The progress of the change to a new epoch, as text. Undefined once the node has settled. */
   readonly epochChange: string | undefined
-  /** Node keys of members of this epoch that evidence exposes. */
+  /** The node keys of this epoch's members against which there is evidence of misbehaviour. */
   readonly exposed: readonly string[]
-  /** Slots of which two certificates were seen: more members lie than the federation bears. */
+  /**
+   * The number of slots for which two certificates were seen. Above 0, more members are dishonest than the federation
+   * tolerates.
+   */
   readonly contradicted: number
-  /** Pieces of evidence in the store, of all epochs. */
+  /** The number of stored proofs of misbehaviour, from all epochs. */
   readonly evidence: number
-  /** Where other nodes can dial this one. */
+  /** The addresses at which other nodes can dial this one. */
   readonly multiaddrs: readonly string[]
   readonly peers: readonly PeerStatus[]
-  /** What the operator should know and do, in sentences. */
+  /** The problems that need the operator's attention, with advice on what to do. */
   readonly warnings: readonly string[]
-  /** Empty until the node is in the mixnet. */
+  /** The current mixnet address. Empty until the node has connected to the mixnet. */
   readonly mixnetAddress: string
-  /** `connected` while messages of this node to itself come back. */
+  /** The state of the mixnet connection: `connected` while the node's loop probes come back. */
   readonly mixnet: CarrierState
-  /** What is known to keep clients from reaching this node; undefined while they do. */
+  /** The reason why clients cannot reach this node, if known. Undefined while they can. */
   readonly mixnetReason: string | undefined
   readonly reachability: ReachabilityStatus
-  /** Those that this node has left for the one above, and still serves; oldest first. */
+  /** The earlier mixnet addresses that this node still serves, oldest first. */
   readonly formerAddresses: readonly FormerAddressStatus[]
-  /** The federation's own mixnet, where this node looks after it: its nodes, and those that do not answer. */
+  /**
+   * The number of nodes in the federation's own mixnet, and of those that do not answer. Present only if this node
+   * monitors that mixnet.
+   */
   readonly ownMixnet?: Pick<MixnetSummary, 'nodes' | 'failing'>
-  /** Where names are by invitation: codes of this node, and for how many newcomers each member has vouched in a week. */
+  /**
+   * The counts of this node's invitation codes, and how many newcomers each member has vouched for within a week.
+   * Present only if names are by invitation.
+   */
   readonly invitations?: InvitationCounts & {
     readonly vouchers: readonly {
       readonly nodeKey: string
       readonly given: number
-      /** Numbers that it has used for two newcomers: it lies, or runs from an old copy. */
+      /**
+       * The count of voucher numbers that the member has used for two newcomers. Above 0, it is dishonest or runs from
+       * an old copy.
+       */
       readonly usedTwice: number
     }[]
   }
-  /** Once there was one here. Nothing tells who has voted. */
+  /** The counts of polls, present once this node has had one. They do not reveal who has voted. */
   readonly polls?: PollCounts
   readonly names: number
   readonly certificates: number
-  /** As it was last finished; undefined before the first time. */
+  /** The most recently computed hash of all names. Undefined until the first one is complete. */
   readonly namesRoot: string | undefined
   readonly sessions: number
   readonly claimsWaiting: number
-  /** Names, and perhaps the next manifest, that are being decided. */
+  /** The number of names, and possibly the next manifest, that are being decided. */
   readonly undecided: number
   readonly messages: MessageCounts
-  /** Files that wait. */
+  /** The counts of the blob store, which holds files for their recipients. */
   readonly shelf: ShelfCounts
-  /** Sleeping pages that are rung. */
+  /** The counts of push addresses and push notifications. */
   readonly rings: RingCounts
   readonly requests: FrameCounts
-  /** Answers that the carrier could not take. */
+  /** The number of replies that the transport could not accept. */
   readonly unanswered: number
   readonly uptimeSeconds: number
 }
 
-/** What of a node changes while it lives, and its presence tells. */
+/** The node's lifecycle state and current address, which change while it runs and are announced in its presence. */
 export interface Life {
   state: NodeState
   mixnetAddress: string
   readonly startedAtMs: number
 }
 
-/** A node counts as synchronising until it has settled, and while it knows that names are missing here. */
+/**
+ * Returns the state to report. A serving node counts as `synchronising` until it has settled, and while it knows that
+ * it is missing names.
+ */
 export function stateOf({ state }: Life, driver: Driver): NodeState {
   if (state !== 'serving') return state
   const { settled, synced, lag } = driver.status
@@ -299,7 +317,7 @@ export function nodeHealth({
   clock,
 }: StatusParts): Health {
   const { publicKey } = federation.nodeKey
-  // One address of a node is enough.
+  // The node is healthy if any one of its addresses works, so check the announced one.
   const { reachability } = addresses.announced.side
   return healthOf({
     nowMs: clock(),

@@ -1,4 +1,4 @@
-/** How a node is in one sentence: the first that its operator reads. */
+/** Summarises a node's status in one sentence, which is the first thing that its operator reads. */
 import { counted } from '../../proto/basics/count-with-noun.js'
 import type { NodeState } from '../../proto/members/presence.js'
 import type { Health } from './health.js'
@@ -8,7 +8,7 @@ export interface SummaryFacts {
   readonly state: NodeState
   readonly health: Health
   readonly peers: readonly Pick<PeerStatus, 'member' | 'agrees'>[]
-  /** Names that are known to be missing here. */
+  /** The number of names that this node is known to be missing. */
   readonly lag: number
   readonly epochChange: string | undefined
 }

@@ -1,4 +1,7 @@
-/** What an operator should know and do: when a federation is outside what its promises assume, and why. */
+/**
+ * Builds the warnings for the operator. Each says what is wrong, such as a broken assumption behind the federation's
+ * guarantees, and what to do.
+ */
 import type { DriverStatus } from '../../cluster/ports.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
@@ -9,15 +12,15 @@ import type { ClockDoubt } from '../mailboxes/steady-clock.js'
 import type { MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { PeerStatus } from './peer-status.js'
 
-/** Clients have not reached this node for longer than a carrier takes to heal. */
+/** A mixnet outage that has lasted longer than a transport needs to reconnect. */
 export interface OutOfReach {
   readonly seconds: number
   readonly reason: string | undefined
-  /** Whether it is the way behind the gateway that fails. */
+  /** Whether the gateway is connected, in which case the failure is in the mixnet behind it. */
   readonly isGatewayConnected: boolean
-  /** Whether nym-api lists the gateway, so that clients that start now find it. */
+  /** Whether nym-api lists the gateway, which newly started clients need in order to find it. */
   readonly isGatewayListed: boolean
-  /** Whether they do at an address that the node has left. */
+  /** Whether clients can still reach the node at a former address. */
   readonly isServedElsewhere: boolean
 }
 
@@ -26,33 +29,33 @@ export interface WarningFacts {
   readonly driver: Pick<DriverStatus, 'voting' | 'exposed' | 'contradicted' | 'settled'>
   readonly role: Role
   readonly nodeKey: string
-  /** What is wrong with this member's voting key on disk. */
+  /** The problem with this member's voting key on disk, if any. */
   readonly keyFault: string | undefined
   readonly peers: readonly PeerStatus[]
-  /** Whether this node talks to others at all. */
+  /** Whether this node's overlay for connections to other nodes is open. */
   readonly hasOverlay: boolean
   readonly faultInjection: boolean
-  /** How much of the room for messages is taken. */
+  /** The percentage of the space for mailboxes that is in use. */
   readonly mailboxesPercentFull: number
-  /** And of that for messages on their way to other nodes. */
+  /** The percentage of the space for messages to other nodes that is in use. */
   readonly outboxPercentFull: number
-  /** And of that for files. */
+  /** The percentage of the space for files that is in use. */
   readonly shelfPercentFull: number
-  /** Why the machine's clock is not used; undefined while it is. */
+  /** The reason why the node distrusts the system clock. Undefined while it trusts it. */
   readonly clockDoubt: ClockDoubt | undefined
-  /** Undefined while clients reach this node. */
+  /** The current mixnet outage. Undefined while clients can reach this node. */
   readonly outOfReach: OutOfReach | undefined
-  /** For how long requests have been dropped because answers leave too slowly. */
+  /** How long the node has been dropping requests because replies are sent too slowly. */
   readonly droppingMs: number
-  /** Addresses that the node has left; those that it left by itself matter here. */
+  /** The node's former addresses. Only those that it left automatically cause a warning. */
   readonly formerAddresses: readonly FormerAddressStatus[]
-  /** Undefined where there is none, or this node does not look after it. */
+  /** The state of the federation's own mixnet. Undefined if there is none, or this node does not monitor it. */
   readonly ownMixnet: MixnetSummary | undefined
 }
 
-/** From this percentage on an operator should act. */
+/** The percentage of used space from which the operator is warned. */
 const almostFullPercent = 70
-/** Shorter floods need no warning. */
+/** How long requests must have been dropped before the operator is warned. Shorter floods need no warning. */
 const droppingMsMin = 60_000
 
 export function warningsOf(facts: WarningFacts): string[] {
@@ -100,7 +103,10 @@ function unreachable({ outOfReach }: WarningFacts): string | undefined {
   return `Clients have not reached this node${where} for ${seconds} s${why}. ${act}`
 }
 
-/** Until the old address ends: whoever only has the old invite may find nobody there. */
+/**
+ * Warns of each automatic move until the old address expires, because clients with only the old invite may not reach
+ * the node.
+ */
 function lostGateways({ formerAddresses }: WarningFacts): string[] {
   return formerAddresses.flatMap(({ gateway, lostBecause, leftAt, servedUntil }) => {
     if (lostBecause === undefined) return []
@@ -142,7 +148,7 @@ function fullOutbox({ outboxPercentFull: percent }: WarningFacts): string | unde
   )
 }
 
-/** See mailboxes/shared-room.ts. */
+/** Describes the effect of a store being this full. The 75 % threshold comes from mailboxes/fair-share.ts. */
 function fullFor(percent: number): string {
   return percent < 100
     ? 'above 75 %, names with a lot of data cannot store more'
@@ -224,7 +230,10 @@ function noVote({ driver, role, keyFault, nodeKey }: WarningFacts): string | und
   )
 }
 
-/** How to re-join under a new node key. The last votes under this one are not known here, so it must not vote again. */
+/**
+ * Returns the instructions for rejoining with a new node key. This node does not know its last votes under the old key,
+ * so it must not vote with it again.
+ */
 function rejoin(nodeKey: string): string {
   return (
     'rejoin with a new key: rookery-node init --member --data NEW --genesis FILE, start it, and ' +

@@ -1,10 +1,10 @@
-/** The page that shows the API: Swagger UI, which asks nobody but this node. */
+/** Starts Swagger UI on the API page. It contacts no server other than this node. */
 declare const SwaggerUIBundle: (options: object) => unknown
 
 SwaggerUIBundle({
   url: 'openapi.json',
   dom_id: '#api',
   validatorUrl: null,
-  // Nothing here is long.
+  // The API is small enough to list all operations right away.
   docExpansion: 'list',
 })

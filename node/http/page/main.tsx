@@ -1,4 +1,4 @@
-/** Begins the dashboard. */
+/** The entry point of the dashboard. */
 import { render } from 'preact'
 import { follow } from './node-data.js'
 import { Dashboard } from './views/dashboard.js'

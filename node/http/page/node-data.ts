@@ -1,4 +1,4 @@
-/** What the page knows of its node. It asks again only while somebody looks. */
+/** The dashboard's data about its node. The API is polled only while the page is visible. */
 import { type Signal, signal } from '@preact/signals'
 import type * as schemas from '../schemas.js'
 import type { Answer } from '../schemas.js'
@@ -18,15 +18,15 @@ export const presence = signal<Presence | undefined>(undefined)
 export const contests = signal<Contests | undefined>(undefined)
 export const quality = signal<Quality | undefined>(undefined)
 export const mixNodes = signal<MixNodes | undefined>(undefined)
-/** The last hour, the newest last: one each ten seconds, and since the page was opened also that of now. */
+/** The samples of the last hour, oldest first. There is one every ten seconds, plus the latest live sample. */
 export const figures = signal<readonly Figures[]>([])
-/** Since when the node does not answer, milliseconds since 1970. */
+/** The time when the node stopped answering, in milliseconds since 1970. Undefined while it answers. */
 export const silentSince = signal<number | undefined>(undefined)
 
 const everyMs = 5_000
 const answerMsMax = 15_000
 const hourMs = 3_600_000
-/** Between what is drawn of one plot and the next. */
+/** The time between two points of a plot. */
 const spacingMs = 10_000
 const reconnectMs = 3_000
 
@@ -52,7 +52,7 @@ async function loadAll(): Promise<void> {
   }
 }
 
-/** Begins to follow the node, for as long as the page is open. */
+/** Starts polling the node and receiving its live figures, for as long as the page is open. */
 export function follow(): void {
   void loadAll()
   setInterval(() => document.visibilityState === 'visible' && void loadAll(), everyMs)
@@ -73,7 +73,9 @@ async function followFigures(): Promise<void> {
   socket.addEventListener('close', () => setTimeout(() => void followFigures(), reconnectMs))
 }
 
-/** The newest replaces the one before until that is old enough to stay. */
+/**
+ * Appends a live sample. It replaces the previous one, unless that is at least `spacingMs` after its own predecessor.
+ */
 function add(now: Figures): void {
   const kept = figures.value.filter(({ atMs }) => atMs > now.atMs - hourMs)
   const [before, last] = kept.slice(-2)

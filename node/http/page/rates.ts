@@ -1,9 +1,12 @@
-/** How fast counts grow. */
+/** Computes rates per second from samples of counters. */
 import type { Figures } from './node-data.js'
 
 export type Growing = 'certificates' | 'stored' | 'requests' | 'cpuMs'
 
-/** Between each and the one before, for a second; null where the node was started anew. */
+/**
+ * Returns the rate per second between each sample and the previous one. It is null for the first sample and after a
+ * restart of the node.
+ */
 export function ratesOf(all: readonly Figures[], what: Growing): (number | null)[] {
   return all.map((one, i) => {
     const before = all[i - 1]
@@ -11,7 +14,10 @@ export function ratesOf(all: readonly Figures[], what: Growing): (number | null)
   })
 }
 
-/** Over so many of the last milliseconds at least, where so much is known; undefined: not known yet. */
+/**
+ * Returns the rate per second over at least the last `spanMs`, or over all samples if they cover less. Undefined if no
+ * rate is known yet.
+ */
 export function rateOver(
   all: readonly Figures[],
   what: Growing,

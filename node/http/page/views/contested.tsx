@@ -1,4 +1,4 @@
-/** Names that several want, while members vote. */
+/** Lists the names with competing claims while the members vote on them. */
 import { contests, status } from '../node-data.js'
 
 export function Contested() {

@@ -1,4 +1,4 @@
-/** The whole federation, as this node knows it. */
+/** The table of all nodes of the federation that this node knows. */
 import { type Presence, presence } from '../node-data.js'
 import { agoOf, numberOf, shortKey } from './values.js'
 import { WideTable } from './wide-table.js'

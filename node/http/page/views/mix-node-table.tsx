@@ -1,4 +1,4 @@
-/** Every mix node and gateway that is known: its place, whether it answers, and its packets. */
+/** The table of known mix nodes and gateways, with the role, response rate and packet counts of each. */
 import { mixNodes } from '../node-data.js'
 import { numberOf, shortKey } from './values.js'
 import { WideTable } from './wide-table.js'

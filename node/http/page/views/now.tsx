@@ -1,4 +1,4 @@
-/** What happens now, in figures. */
+/** The dashboard section that shows the current figures. */
 import { figures, mixnet } from '../node-data.js'
 import { rateOver } from '../rates.js'
 import { numberOf, shortKey } from './values.js'

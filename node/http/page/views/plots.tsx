@@ -1,4 +1,4 @@
-/** The last hour. */
+/** The dashboard's plots of the last hour. */
 import { useEffect, useRef } from 'preact/hooks'
 import uPlot from 'uplot'
 import { type Figures, figures } from '../node-data.js'
@@ -53,7 +53,7 @@ export function Plots() {
 }
 
 const height = 110
-/** Of a node that has just started, so much is drawn all the same. */
+/** The minimum width of the time axis, which applies while the node has only just started. */
 const youngSeconds = 600
 
 function Plot({ title, unit, values }: PlotFacts) {

@@ -1,9 +1,9 @@
-/** How well the mixnet brings requests from each member to each. */
+/** The matrix of round-trip times and losses through the mixnet between each pair of members. */
 import { quality } from '../node-data.js'
 import { numberOf, shortKey } from './values.js'
 import { WideTable } from './wide-table.js'
 
-/** More than a busy network loses. */
+/** The loss above which a cell is marked as bad. A network that is merely busy loses less. */
 const badPercent = 10
 
 interface Measured {

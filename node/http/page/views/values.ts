@@ -1,4 +1,4 @@
-/** Values as people read them. */
+/** Formats keys, times and numbers for display. */
 
 export const shortKey = (nodeKey: string): string => nodeKey.slice(0, 8)
 
@@ -8,13 +8,13 @@ export const timeOf = (ms: number): string =>
 const plain = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 })
 const fine = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 2 })
 
-/** Nothing known is a dash. */
+/** Formats a number, or returns a dash if it is unknown. */
 export function numberOf(value: number | null | undefined): string {
   if (value === null || value === undefined) return '–'
   return (value !== 0 && Math.abs(value) < 10 ? fine : plain).format(value)
 }
 
-/** How long ago, in the unit that fits. */
+/** Formats an age as "… ago" in seconds, minutes or hours. */
 export function agoOf(ms: number): string {
   const seconds = Math.round(ms / 1_000)
   if (seconds < 90) return `${seconds} s ago`

@@ -5,7 +5,7 @@ interface WideTableProps {
   readonly children: ComponentChildren
 }
 
-/** A phone scrolls it sideways, also by keys. */
+/** A table that scrolls sideways on narrow screens, also with the keyboard. */
 export function WideTable({ label, children }: WideTableProps) {
   return (
     <section class="wide" aria-label={label} tabindex={0}>
