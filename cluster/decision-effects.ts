@@ -1,6 +1,7 @@
 /**
- * What follows from a decision, whether it fell here or a certificate tells it: it is written, owners are answered,
- * others hear of it, and what has waited for it goes on. docs/protocol/deciding.md, "4. Decide".
+ * Carries out the consequences of a decision, whether this member reached it or received its certificate: stores the
+ * certificate, answers waiting owners, notifies other nodes, and resumes the work that depended on it. See
+ * docs/protocol/deciding.md, "4. Decide".
  */
 import { bytesToHex } from '../proto/basics/bytes.js'
 import { manifestOf } from '../proto/members/manifest.js'
@@ -36,7 +37,7 @@ export class DecisionEffects {
     this.#parts = parts
   }
 
-  /** The rules have decided a slot that is open here. */
+  /** Handles a decision that the consensus rules reached for one of this node's open slots. */
   onDecided(slot: Slot, { claim, round, precommits }: Decided, turn: Turn): void {
     if (claim.kind === 'manifest') {
       const { manifest, approvals } = claim
@@ -51,7 +52,12 @@ export class DecisionEffects {
     this.#announce(slot, stored, isUnannounced, turn)
   }
 
-  /** One member sends it to those who do not vote; laggards ask, or are answered. */
+  /**
+   * Publishes a new certificate to the nodes that do not vote. Only one member does so: the proposer of the deciding
+   * round. Members that lag behind request the certificate, or get it in reply to their votes.
+   *
+   * If the slot was never broadcast, its coordinator publishes the certificate and also sends it to each member.
+   */
   #announce(slot: Slot, stored: WrittenCertificate, isUnannounced: boolean, turn: Turn): void {
     const { membership, driver } = this.#parts
     const { members } = manifestOf(membership.chain, slot.epoch)
@@ -65,7 +71,10 @@ export class DecisionEffects {
     }
   }
 
-  /** @param stored its certificate was verified, or is made of verified votes */
+  /**
+   * Records a certificate, closes its slot, and notifies the owners and components that wait for it.
+   * @param stored A certificate that was verified, or assembled from verified votes.
+   */
   certify(stored: WrittenCertificate, turn: Turn): void {
     const { openSlots, slotMessages, voteRecipients, waitingOwners, epochChange, reconciler } =
       this.#parts

@@ -1,6 +1,7 @@
 /**
- * The one loop of a member: take what waits, step it, make it durable, then send and answer. Outside events
- * enter the queue and never act directly. CONTRIBUTING.md, "One registration, from the command line to disk".
+ * The event loop of a member. Each iteration (a "turn") takes queued inputs, applies them, writes the result to disk,
+ * and only then sends messages and answers clients. External events are always queued and never change state directly.
+ * See CONTRIBUTING.md, "One registration, from the command line to disk".
  */
 import { bytesToHex } from '../proto/basics/bytes.js'
 import { RefusedError, refusedBy } from '../proto/errors.js'
@@ -25,11 +26,14 @@ import type { Hex, Timer, ValidClaim } from './rules/slot.js'
 import { type CachedSignatures, cachedSignatures } from './signature-cache.js'
 import { Turn } from './state/turn.js'
 
-/** A question of the comparison with a peer is repeated after so long, or after a part of the interval, ms. */
+/**
+ * The longest wait before an unanswered sync request is repeated. If the reconciliation interval is short, a fraction
+ * of that interval is used instead.
+ */
 const answerMsMax = 2_000
 const answersOfInterval = 4
 
-/** Starts at once; the store holds at least the genesis. */
+/** Creates a driver and starts it immediately. The store must contain at least the genesis manifest. */
 export function createDriver(parts: DriverParts): Driver {
   return new Loop(parts)
 }
@@ -38,15 +42,17 @@ class Loop implements Driver {
   readonly #parts: DriverParts
   readonly #member: Member
   readonly #queue: InputQueue
-  /** Owners who wait for an answer, wherever their claim is: in the queue, in a turn or in a slot. */
+  /**
+   * The callbacks of owners that still wait for an answer, whether their claim is in the queue, in a turn or in a slot.
+   */
   readonly #unanswered = new Set<(answer: Answer) => void>()
   #scheduled = false
   #committing = false
-  /** Slots whose certificates are being written. */
+  /** The slots whose certificates are being written and are not yet on disk. */
   readonly #undurable = new Set<Hex>()
   #stopped: { readonly fault: unknown } | undefined
   #closing: (() => void) | undefined
-  /** Inputs that a timer will bring, or that wait in the queue: each is there once. */
+  /** The kinds of singleton input that are scheduled on a timer or already queued. Each is pending at most once. */
   readonly #expected = new Set<Once>()
   readonly #timers = new Set<() => void>()
 
@@ -84,7 +90,7 @@ class Loop implements Driver {
       waiting: this.#queue.size,
       exposed,
       contradicted: this.#member.contradicted,
-      // There may be thousands, and few look at them.
+      // Computed lazily: there may be thousands of vouchers, and few callers read them.
       get vouchers() {
         return member.vouchers
       },
@@ -100,7 +106,7 @@ class Loop implements Driver {
     const known = this.#member.look(name)
     if (known.kind !== 'certificate') return known
     const { slot, id } = known.certificate.registration
-    // Our own vote in it is not yet on disk.
+    // A certificate that is still being written is reported as pending, because our own vote in it is not yet on disk.
     return this.#undurable.has(bytesToHex(slot))
       ? { kind: 'pending', value: id, epoch: known.epoch }
       : known
@@ -127,7 +133,10 @@ class Loop implements Driver {
     }
   }
 
-  /** A message that finds no room is lost, like one that is lost on the way: its sender repeats it. */
+  /**
+   * Queues a message from a peer. If the queue is full, the message is dropped as if the network had lost it, and its
+   * sender will repeat it.
+   */
   receive(from: NodeId, message: PeerMessage): 'ignore' | undefined {
     if (this.#closing !== undefined || this.#stopped !== undefined) return 'ignore'
     const isMany = message.kind === 'certificates'
@@ -170,7 +179,7 @@ class Loop implements Driver {
     this.#closing = () => {
       this.#closing = () => undefined
       this.#cancelTimers()
-      // Claims stay on disk and are decided by others, or after the next start.
+      // The refused claims stay on disk. Other members decide them, or this one does after its next start.
       const refusal = stopping()
       for (const answer of [...this.#unanswered]) answer({ outcome: 'refused', refusal })
       idle()
@@ -211,9 +220,9 @@ class Loop implements Driver {
   #turn(): void {
     const turn = new Turn(this.#parts.timers.now())
     this.#queue.takeTurn((input) => {
-      // A refusal says that the outside was wrong: it changes nothing.
+      // A refusal means that the input was invalid. It has changed no state, so the turn continues.
       refusedBy(() => this.#dispatch(input, turn))
-      // An epoch ends with its turn: what waits is judged in the next.
+      // A new manifest ends the turn, so that the remaining inputs are handled in the new epoch.
       return turn.manifest !== undefined
     })
     this.#member.finish(turn)
@@ -241,8 +250,8 @@ class Loop implements Driver {
   }
 
   /**
-   * Sends claims before the turn is on disk: their owners have signed them, not this member.
-   * @returns whether there was any
+   * Sends the turn's claims before the turn is on disk. That is safe because their owners signed them, not this member.
+   * @returns Whether any claim was sent.
    */
   #sendClaims(turn: Turn): boolean {
     const claims = turn.sends.filter(({ message }) => message.kind === 'claim')
@@ -295,7 +304,8 @@ class Loop implements Driver {
 
   #afterDurable(turn: Turn): void {
     try {
-      // Others wait for our votes, then owners for their answers; nobody for a certificate.
+      // Send in order of urgency: peers wait for our votes, then owners for their answers. Nothing waits for
+      // certificates.
       const isUrgent = ({ message }: Turn['sends'][number]) => message.kind !== 'certificate'
       this.#send(turn.sends.filter(isUrgent))
       for (const { key, statement } of turn.timers) this.#startTimer(key, statement)
@@ -314,7 +324,10 @@ class Loop implements Driver {
     else this.#closing?.()
   }
 
-  /** Work goes on after what waits already. A driver that closes leaves it: it begins again after the next start. */
+  /**
+   * Queues the next slice of epoch-change work behind the inputs that already wait. A closing driver abandons the work,
+   * which begins again after the next start.
+   */
   #goOnWithWork(): void {
     if (!this.#member.hasWork || this.#expected.has('work') || this.#closing !== undefined) return
     this.#expected.add('work')
@@ -323,7 +336,7 @@ class Loop implements Driver {
 
   #send(sends: Turn['sends']): void {
     for (const { to, message } of sends) {
-      // Whoever gets a claim without its voucher has to wait, and cannot ask for it.
+      // Vouchers go first: a peer that gets a claim without its voucher has to wait, and cannot request it.
       for (const voucher of this.#member.vouchersFor(message)) {
         this.#sendOne(to, { kind: 'voucher', voucher })
       }
@@ -384,7 +397,7 @@ function stopping(): RefusedError {
   return new RefusedError('stopping-down', 'The node is stopping.', 5_000)
 }
 
-/** Voting keys whose signatures need not be verified here. */
+/** Wraps the voting keys so that the signatures they make are cached as valid and never verified by this node. */
 function remembered(keys: VotingKeys, signatures: CachedSignatures): VotingKeys {
   return {
     signer(epoch) {
@@ -395,7 +408,7 @@ function remembered(keys: VotingKeys, signatures: CachedSignatures): VotingKeys 
   }
 }
 
-/** The store's chain was verified before it was stored. */
+/** Loads the manifest chain without verifying it, since it was verified before it was stored. */
 function chainOf({ store }: DriverParts): ManifestChain {
   const [genesis, ...later] = store.manifests()
   if (genesis === undefined) throw new RangeError('A driver starts from a store with a genesis')

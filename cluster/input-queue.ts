@@ -1,4 +1,7 @@
-/** What waits for a member's next turns. It is bounded: owners together, and each sender, have a share of it. */
+/**
+ * The bounded queue of inputs for a member's next turns. Each sending peer has its own quota, and all owners that
+ * submit claims share one.
+ */
 import { wantedSlotsMax } from '../proto/limits.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { PeerMessage } from './messages.js'
@@ -6,8 +9,10 @@ import type { Answer, NodeId } from './ports.js'
 import type { Hex, Timer, ValidClaim } from './rules/slot.js'
 
 /**
- * What happens once after a while. `recheck`: ask again for what has not come. `interval`: send everyone the slots
- * that the first q members have not decided. `work`: go on with what takes many turns.
+ * The inputs of which at most one each is pending at a time.
+ * - `recheck`: repeat unanswered sync requests.
+ * - `interval`: broadcast the slots that their first quorum has not decided.
+ * - `work`: resume a task that spans several turns.
  */
 export type Once = 'recheck' | 'interval' | 'work'
 
@@ -22,28 +27,33 @@ export type Input =
   | {
       readonly kind: 'message'
       readonly from: NodeId
-      /** Whose shares of the queue it takes up. */
+      /** The quotas that this message counts against. */
       readonly sharers: readonly Sharer[]
       readonly message: PeerMessage
-      /** Of certificates: which of them were verified on the way here. */
+      /** For a `certificates` message, which of the certificates were verified before it was queued. */
       readonly holds?: readonly boolean[] | undefined
     }
   | { readonly kind: 'timer'; readonly key: Hex; readonly timer: Timer }
   | { readonly kind: 'connected'; readonly peer: NodeId }
   | { readonly kind: 'ask-stored-times'; readonly slot: Uint8Array }
 
-/** All nodes that are no members share one part: identities cost nothing, and members must always find room. */
+/**
+ * The quota key that all non-members share. Identities cost nothing, and members must always find space in the queue.
+ */
 const others = 'others'
 export type Sharer = NodeId | typeof others
 
-/** Inputs of one turn: they share one transaction and the signatures over their votes. */
+/** The maximum number of inputs in one turn. They share one transaction and the signatures over their votes. */
 const turnInputsMax = 256
 
-/** What the messages of one member, or of all others together, may take up: this part of `queueMax`. */
+/** One member, or all non-members together, may queue `queueMax` divided by this number of messages. */
 const senderShare = 4
-/** One node that is no member may take up this part of the others' share. */
+/** A single non-member may use the shared quota of non-members divided by this number. */
 const otherShare = 4
-/** Certificates that wait to be verified or taken: twice what is asked for at once, some 50 MB at most. */
+/**
+ * The maximum number of certificates awaiting verification or handling: twice as many as are requested at once, and at
+ * most about 50 MB.
+ */
 const certificatesWaitingMax = 4 * wantedSlotsMax
 
 export interface InputQueueParts {
@@ -54,7 +64,10 @@ export interface InputQueueParts {
 export class InputQueue {
   readonly #parts: InputQueueParts
   #inputs: Input[] = []
-  /** Claims of owners, messages of each sender, and certificates in them: in the queue, or on the way into it. */
+  /**
+   * The counts of owners' claims, of messages per quota, and of the certificates in those messages. They include
+   * messages that have reserved space but are not queued yet.
+   */
   #claims = 0
   readonly #messages = new Map<Sharer, number>()
   #certificates = 0
@@ -67,23 +80,26 @@ export class InputQueue {
     return this.#inputs.length
   }
 
-  /** Whether one more owner may wait. */
+  /** Whether there is space for one more claim from an owner. */
   get takesClaims(): boolean {
     return this.#claims < this.#parts.queueMax
   }
 
-  /** A message must have room: `reserve`. */
+  /** Queues an input. For a message, call `reserve` first. */
   add(input: Input): void {
     if (input.kind === 'submit') this.#claims += 1
     this.#inputs.push(input)
   }
 
-  /** Whether this peer is to be welcomed already. */
+  /** Whether a `connected` input for this peer is already queued. */
   awaits(peer: NodeId): boolean {
     return this.#inputs.some((one) => one.kind === 'connected' && one.peer === peer)
   }
 
-  /** Makes room for a message. @returns whose shares it takes up; undefined when there is none */
+  /**
+   * Reserves space for a message.
+   * @returns The quotas that it counts against, or undefined if there is no space.
+   */
   reserve(from: NodeId, message: PeerMessage): readonly Sharer[] | undefined {
     const sharers = this.#sharersFor(from)
     if (sharers === undefined) return undefined
@@ -111,7 +127,10 @@ export class InputQueue {
     }
   }
 
-  /** Hands out the inputs of one turn, in order. @param take returns whether the turn ends with this one */
+  /**
+   * Dequeues the inputs of one turn and passes them to `handle` in order.
+   * @param handle Returns true to end the turn after this input.
+   */
   takeTurn(take: (input: Input) => boolean): void {
     const inputs = this.#inputs.splice(0, turnInputsMax)
     let taken = 0
@@ -139,7 +158,7 @@ export class InputQueue {
   }
 }
 
-/** A message of certificates is as much work as many others. */
+/** Returns how much of a turn an input uses up. A `certificates` message counts once per certificate. */
 function weightOf(input: Input): number {
   const isMany = input.kind === 'message' && input.message.kind === 'certificates'
   return isMany ? Math.max(1, input.message.certificates.length) : 1

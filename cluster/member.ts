@@ -1,6 +1,6 @@
 /**
- * One member: gives each input to the part that it concerns. The parts collect in a turn what must be written, sent and
- * answered, and do nothing themselves but read the store. docs/protocol/deciding.md.
+ * Routes each input of a member to the component that handles it. The components only read the store. They collect
+ * everything that must be written, sent or answered in the current turn. See docs/protocol/deciding.md.
  */
 import { bytesToHex, hexToBytes } from '../proto/basics/bytes.js'
 import { RefusedError } from '../proto/errors.js'
@@ -46,7 +46,7 @@ import { Reconciler } from './sync/reconciler.js'
 export class Member {
   readonly #parts: DriverParts
   readonly #waitingOwners = new WaitingOwners()
-  // What it knows.
+  // Shared state.
   readonly membership: OwnMembership
   readonly numbers: BatchNumbers
   readonly #certified: CertifiedNames
@@ -62,7 +62,7 @@ export class Member {
   // Epochs.
   readonly #epochChange: EpochChange
   readonly #epochMessages: EpochMessages
-  // What others have certified.
+  // Syncing certificates with peers.
   readonly #reconciler: Reconciler
   readonly #comparisonAnswers: ComparisonAnswers
   readonly #incomingCertificates: IncomingCertificates
@@ -145,12 +145,15 @@ export class Member {
     return this.#evidencePool.exposed
   }
 
-  /** Slots with two certificates: more members lie than the federation bears. */
+  /**
+   * The number of slots with two different certificates, which means that more members are faulty than the federation
+   * tolerates.
+   */
   get contradicted(): number {
     return this.#incomingCertificates.contradicted
   }
 
-  /** Highest sequence that is certified, or pending. docs/protocol/names.md, "Asking a quorum". */
+  /** Looks up the newest certified or pending registration of a name. See docs/protocol/names.md, "Asking a quorum". */
   look(name: string): Known {
     const { knows, current } = this.membership
     const { epoch } = current
@@ -163,7 +166,9 @@ export class Member {
     return mayAnswer ? { kind: 'absent', epoch } : { kind: 'unsettled' }
   }
 
-  /** In the slot that follows the newest certificate; most of the time nothing is undecided. */
+  /**
+   * Returns this member's lock in the slot after the name's newest certificate, if any. Usually no slot is open at all.
+   */
   #lockAfter(name: string, newest: Certificate | undefined): Polka | undefined {
     if (this.openSlots.size === 0) return undefined
     const sequence = (newest?.registration.sequence ?? -1) + 1
@@ -171,16 +176,18 @@ export class Member {
     return this.openSlots.get(bytesToHex(slot))?.locked
   }
 
-  // ---------------------------------------------------------------- the course of a turn
+  // ---------------------------------------------------------------- turns and timers
 
-  /** After a start, whatever there is to say first. */
+  /**
+   * Runs in the first turn after a start: resumes settling, asks peers for our last votes, and wakes the open slots.
+   */
   start(turn: Turn): void {
     this.#epochChange.start(turn)
     this.#lastVotes.ask(turn)
     this.openSlots.wake(turn)
   }
 
-  /** Whether something is under way that takes many turns. */
+  /** Whether a task that spans several turns is running. */
   get hasWork(): boolean {
     return this.#epochChange.hasWork
   }
@@ -189,12 +196,12 @@ export class Member {
     return this.#epochChange.progress
   }
 
-  /** With what takes many turns. */
+  /** Runs the next slice of the task that spans several turns. */
   goOn(turn: Turn): void {
     this.#epochChange.goOn(turn)
   }
 
-  /** Signs what this turn has cast, and enters the epoch that it has decided. */
+  /** Ends a turn: signs the votes that it cast, and enters the next epoch if the turn has a new manifest. */
   finish(turn: Turn): void {
     for (const key of this.#voteRecipients.takeContested()) this.openSlots.sendAgain(key, turn)
     this.openSlots.signAll(turn)
@@ -224,7 +231,7 @@ export class Member {
     this.openSlots.feed(key, { kind: 'timeout', timer }, turn)
   }
 
-  /** At the slow tick to everyone, and to one node that has just come into reach. */
+  /** Resends messages that may have been lost: to all peers at the resend tick, or to one that has just connected. */
   sendAgain(turn: Turn, to?: NodeId): void {
     this.#epochMessages.forgetAnswered(to)
     if (to === undefined) this.openSlots.sendSomeAgain(turn)
@@ -233,12 +240,14 @@ export class Member {
     this.#lastVotes.ask(turn, to)
   }
 
-  /** Says where this node stands: the other one sends what is missing here. */
+  /**
+   * Sends this node's epoch status to a peer, which replies with the manifests and epoch closes that this node lacks.
+   */
   greet(turn: Turn, to: NodeId): void {
     turn.send(this.membership.standing, to)
   }
 
-  /** Everything that a node which has just come into reach may have missed. */
+  /** Sends a newly connected peer everything that it may have missed. */
   welcome(turn: Turn, peer: NodeId): void {
     this.reconcile(turn, peer)
     this.sendAgain(turn, peer)
@@ -250,12 +259,12 @@ export class Member {
     this.#reconciler.compareWith(peer, turn)
   }
 
-  /** At the interval. */
+  /** Runs at each reconciliation interval, and compares the certified names with those of reachable peers. */
   reconcileAll(turn: Turn, reachable: readonly NodeId[]): void {
     for (const peer of this.#reconciler.compareAll(reachable, turn)) this.greet(turn, peer)
   }
 
-  /** What was asked for may have been lost. */
+  /** Repeats sync requests that are still unanswered, since they may have been lost. */
   recheck(turn: Turn, answerMs: number): void {
     this.#reconciler.recheck(turn, answerMs)
   }
@@ -265,7 +274,7 @@ export class Member {
     this.#incomingCertificates.askStoredTimes(slot, members, turn)
   }
 
-  /** Whether a peer was asked for certificates that have not come. */
+  /** Whether this node has requested certificates from the peer that have not arrived yet. */
   expectsCertificates(from: NodeId): boolean {
     return this.#reconciler.expects(from)
   }
@@ -274,7 +283,7 @@ export class Member {
     return this.#reconciler.status(nowMs)
   }
 
-  /** The first q members have had their time: slots that are not decided are sent to everyone. */
+  /** Handles slots that their first quorum has not decided in time: broadcasts them, or asks more members for votes. */
   onInterval(turn: Turn): void {
     for (const key of this.#voteRecipients.takeLate()) this.openSlots.sendAgain(key, turn)
     for (const { key, members } of this.#voteRecipients.takeMoreMembers()) {
@@ -282,14 +291,14 @@ export class Member {
     }
   }
 
-  /** Whether some slot waits for the end of an interval. */
+  /** Whether some slot was sent only to its first quorum, so that the interval timer must keep running. */
   get countsIntervals(): boolean {
     return this.#voteRecipients.size > 0
   }
 
-  // ---------------------------------------------------------------- what comes
+  // ---------------------------------------------------------------- incoming claims and messages
 
-  /** A claim at this node's own door. */
+  /** Handles a claim that an owner submitted directly to this node. */
   submit(
     claim: ValidClaim,
     answer: (answer: Answer) => void,
@@ -299,7 +308,7 @@ export class Member {
     this.#incomingClaims.submit(claim, answer, voucher, turn)
   }
 
-  /** That have to be there before a message with a first claim, where names are by invitation. */
+  /** Returns the vouchers that must be sent ahead of a message with a first claim, if names are by invitation. */
   vouchersFor(message: PeerMessage): readonly Voucher[] {
     const claim =
       message.kind === 'claim'
@@ -316,8 +325,9 @@ export class Member {
   }
 
   /**
-   * @param holds of certificates: which of them were verified before
-   * @throws RefusedError when the outside was wrong; what it says wrongly has changed nothing
+   * Dispatches a message from a peer.
+   * @param verdicts For a `certificates` message, which of the certificates are already verified.
+   * @throws RefusedError if the message is invalid. Its invalid part has changed no state.
    */
   onMessage(
     from: NodeId,

@@ -1,7 +1,7 @@
 /**
- * What members say to each other. To everyone it goes by gossip, to one node by a stream. Nothing in a
- * message is verified until its signatures are checked (slots/signature-checks.ts). docs/protocol/peer-wire.md,
- * "Messages".
+ * The messages that nodes exchange, in decoded form. Broadcasts travel by gossip, and messages to one node by a stream.
+ * Nothing in a message can be trusted until its signatures are checked (slots/signature-checks.ts). See
+ * docs/protocol/peer-wire.md, "Messages".
  */
 
 import type { Closing, Cover } from '../proto/decisions/closing.js'
@@ -18,30 +18,34 @@ import type { Certificate } from '../proto/names/certificate.js'
 import type { Claim } from '../proto/names/claim.js'
 import type { RangeMessage } from './rules/reconciliation.js'
 
-/** q prevotes behind a valid value: checked as one proof, whatever their round. */
+/** A polka: the quorum of prevotes that proves a valid value. It is checked as one proof, whatever its round. */
 export interface PolkaMessage extends RoundId {
   readonly kind: 'polka'
   readonly slot: Uint8Array
   readonly value: Uint8Array
   readonly prevotes: readonly VoteProof[]
-  /** Whether it came by a stream. The receiver sets this; it is not sent. */
+  /** Whether the message arrived by stream rather than by gossip. The receiver sets this; it is not sent. */
   readonly isDirect?: boolean
 }
 
-/** As it is stored: who wants it decodes it, and may have it verified off the main thread. */
+/**
+ * A certificate in its stored encoding. The node that requested it decodes it, and may verify it off the main thread.
+ */
 export interface EncodedCertificate {
-  /** Of proto/names/certificate.ts, up to `certificateBytesMax`. */
+  /** The encoding defined in proto/names/certificate.ts, of at most `certificateBytesMax` bytes. */
   readonly bytes: Uint8Array
-  /** When the sender first stored it, by its own clock. */
+  /** The time at which the sender first stored the certificate, by its own clock. */
   readonly storedAtMs: number
 }
 
-/** Where a node stands; says what it lacks. */
+/**
+ * A node's epoch status, from which peers learn which manifests and epoch closes it lacks. `standing` is its wire name.
+ */
 export interface Standing {
   readonly kind: 'standing'
-  /** Of the newest manifest that it knows. */
+  /** The epoch of the newest manifest that the node knows. */
   readonly epoch: number
-  /** Whether it has settled in that epoch (members), or needs not to (mirrors). */
+  /** Whether the node has settled in that epoch. A mirror that does not need to settle also sends true. */
   readonly settled: boolean
 }
 
@@ -49,7 +53,7 @@ export type PeerMessage =
   | {
       readonly kind: 'claim'
       readonly claim: Claim
-      /** Whether it came by a stream, so that not everyone has it. The receiver sets this; it is not sent. */
+      /** Whether the claim arrived by stream, so that not every node has it. The receiver sets this; it is not sent. */
       readonly isDirect?: boolean
     }
   | { readonly kind: 'batch'; readonly batch: VoteBatch }
@@ -62,29 +66,32 @@ export type PeerMessage =
       readonly storedAtMs?: number
     }
   | { readonly kind: 'manifest'; readonly manifest: CertifiedManifest }
-  /** Sent without its cover, which may be large: members that need it request it. */
+  /**
+   * An epoch close (`closing` on the wire). It is announced without its content (`cover`), which may be large. Members
+   * that need the content request it.
+   */
   | { readonly kind: 'closing'; readonly closing: Closing; readonly cover?: Cover }
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
-  /** Where names are by invitation: goes wherever the claim that it is for goes, and before it. */
+  /** A voucher, used if names are by invitation. It is sent to every recipient of its claim, ahead of the claim. */
   | { readonly kind: 'voucher'; readonly voucher: Voucher }
-  /** What a node says about itself. No driver hears it: it belongs to the node's table of presences. */
+  /** A node's signed statement about itself. It goes to the node's presence table, not to the driver. */
   | { readonly kind: 'presence'; readonly presence: Presence }
-  /** What a node has measured of the mixnet; this, too, belongs to the node. */
+  /** A node's measurements of the mixnet. The node handles them, not the driver. */
   | { readonly kind: 'quality'; readonly report: QualityReport }
-  /** What a member names for the federation's own mixnet; this, too, belongs to the node. */
+  /** The Nym nodes that a member lists for the federation's own mixnet. The node handles them, not the driver. */
   | { readonly kind: 'nym-nodes'; readonly list: NymNodeList }
   | Standing
-  /** Asks for claims by (slot, id): answered with claims, or with the slot's certificate. */
+  /** Requests a claim by slot and id. The answer is the claim, or the slot's certificate. */
   | { readonly kind: 'want-claim'; readonly slot: Uint8Array; readonly value: Uint8Array }
-  /** Asks for the certificate of a slot. */
+  /** Requests the certificate of a slot. */
   | { readonly kind: 'want-certificate'; readonly slot: Uint8Array }
-  /** Asks for what a member's CLOSE covers. */
+  /** Requests the content of a member's epoch close. */
   | { readonly kind: 'want-cover'; readonly epoch: number; readonly member: number }
-  /** Asks for the highest number of the asker's own vote batches of an epoch. */
+  /** Requests the highest batch number that the receiver has seen among the sender's own votes in an epoch. */
   | { readonly kind: 'want-batch-number'; readonly epoch: number; readonly member: number }
   /**
-   * A vote of that batch, signed by the asker's own key. Without this proof a liar could silence a member by a high
-   * number. Undefined: none is known.
+   * The answer to `want-batch-number`: a vote from that batch, signed by the requester's own key, or undefined if none
+   * is known. Without this proof, a faulty node could silence a member by reporting a high number.
    */
   | {
       readonly kind: 'batch-number'
@@ -93,17 +100,17 @@ export type PeerMessage =
       readonly vote: ProvenVote | undefined
     }
   /**
-   * Asks what the receiver has in up to `askedRangesMax` ranges, with the summary of what the asker has there:
-   * answered with `ranges`, in one message.
+   * Asks which certificates the receiver has in up to `askedRangesMax` ranges, and gives the sender's own summary of
+   * each. The answer is a single `ranges` message.
    */
   | { readonly kind: 'want-ranges'; readonly ranges: RangeMessage }
   | { readonly kind: 'ranges'; readonly ranges: RangeMessage }
   /**
-   * Asks for up to `wantedSlotsMax` certificates: answered with `certificates`, several messages if need be,
-   * without those that the receiver does not have.
+   * Requests up to `wantedSlotsMax` certificates. The answer is one or more `certificates` messages, which omit those
+   * that the receiver does not have.
    */
   | { readonly kind: 'want-certificates'; readonly slots: readonly Uint8Array[] }
-  /** Up to `messageCertificatesMax`. */
+  /** Up to `messageCertificatesMax` requested certificates. */
   | { readonly kind: 'certificates'; readonly certificates: readonly EncodedCertificate[] }
 
 export type MessageOf<Kind extends PeerMessage['kind']> = Extract<

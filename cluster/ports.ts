@@ -1,4 +1,7 @@
-/** What the driver needs of the world. CONTRIBUTING.md, "One registration, from the command line to disk". */
+/**
+ * The interfaces between the driver and its environment: store, overlay, timers, keys and settings. See
+ * CONTRIBUTING.md, "One registration, from the command line to disk".
+ */
 
 import type { CertifiedList, CertifiedSlot, Closing, Cover } from '../proto/decisions/closing.js'
 import type { Evidence } from '../proto/decisions/evidence.js'
@@ -14,140 +17,158 @@ import type { RangeSet } from './rules/range-set.js'
 import type { Timeouts } from './rules/round-timeouts.js'
 import type { Hex, Slot, ValidClaim } from './rules/slot.js'
 
-/** A certificate with when this member first stored it, by its own clock. */
+/** A certificate with the time at which this member first stored it, by its own clock. */
 export interface StoredCertificate {
   readonly certificate: Certificate
   readonly storedAtMs: number
 }
 
-/** With its exact encoding, if that is at hand: it need not be made again. */
+/** A certificate to store. If its exact encoding is available, it is included so that it need not be encoded again. */
 export interface WrittenCertificate extends StoredCertificate {
   readonly encoded?: Uint8Array | undefined
 }
 
-/** A CLOSE with all that it covers, verified. */
+/** A verified epoch close (`closing`) with its verified content (`cover`). */
 export interface CoveredClosing {
   readonly closing: Verified<Closing>
   readonly cover: Verified<Cover>
 }
 
-/** Some of the certified slots that a CLOSE covers. */
+/** One page of the certified slots in the content of an epoch close. */
 export interface CoverPage {
   readonly epoch: number
   readonly member: number
-  /** Index of the first. A page has `partCertifiedMax` (proto/limits.ts), the last one perhaps fewer. */
+  /**
+   * The index of the page's first slot. A page has `partCertifiedMax` slots (proto/limits.ts); the last may have fewer.
+   */
   readonly from: number
   readonly certified: readonly CertifiedSlot[]
 }
 
-/** The highest number of a member's vote batches in an epoch that is known here, our own included. */
+/** The highest known number of a member's vote batches in an epoch. It is also kept for this member itself. */
 export interface BatchNumber {
   readonly epoch: number
-  /** Index in the epoch's manifest. */
+  /** The member's index in the epoch's manifest. */
   readonly member: number
   readonly number: number
-  /** A vote of that batch, which proves the number to its signer; undefined for our own. */
+  /** A vote from that batch, which proves the number to its signer. Undefined for our own batches. */
   readonly vote: ProvenVote | undefined
 }
 
-/** Everything that one turn of the driver changes: it becomes durable as a whole or not at all. */
+/** All changes of one turn of the driver. They become durable atomically. */
 export interface Writes {
   readonly batchNumbers: readonly BatchNumber[]
-  /** Undecided slots, each replacing what was stored of it. */
+  /** The undecided slots to store. Each replaces its stored version. */
   readonly slots: readonly Slot[]
   /** Slots that were dropped without a decision. */
   readonly dropped: readonly Hex[]
-  /** Each also ends its slot's undecided state; of one that is stored already, the earlier time stays. */
+  /**
+   * The certificates to store. Each also removes its slot's undecided state. If one is stored already, the earlier time
+   * is kept.
+   */
   readonly certificates: readonly WrittenCertificate[]
-  /** By rising epoch, following the newest stored. */
+  /** The manifests to append after the newest stored one, in ascending order of epoch. */
   readonly manifests: readonly CertifiedManifest[]
-  /** Of a CLOSE with many names, in turns before it: its own cover is then what `coverPages` gives. */
+  /**
+   * The pages of a large epoch close, which are written in the turns before the close itself. Its content is then the
+   * list that `MemberStore.coverPages` returns.
+   */
   readonly coverPages?: readonly CoverPage[] | undefined
   readonly closings: readonly CoveredClosing[]
   /** The newest epoch in which this member has settled. */
   readonly settled?: number | undefined
   readonly evidence: readonly Evidence[]
-  /** Where names are by invitation. Those of earlier days than `firstDay` are forgotten. */
+  /** The new vouchers, if names are by invitation. Vouchers of days before `firstDay` are deleted. */
   readonly vouchers?: { readonly taken: readonly Voucher[]; readonly firstDay: number } | undefined
   /**
-   * Whether a power failure may undo it, together with all that was written later: no vote rests on it, and others have
-   * it too. A crash of the process may not undo it.
+   * Whether a power failure may undo this write, together with all later ones. That is allowed if no vote depends on it
+   * and other nodes have the data too. A crash of the process must not undo it.
    */
   readonly mayBeLost?: boolean
 }
 
-/** Reads see what was committed, also while it is not yet durable. Throwing is a fault: the driver stops. */
+/**
+ * The durable store of a member. Reads see committed writes even before these are durable. Any exception is a fault
+ * that stops the driver.
+ */
 export interface MemberStore {
   certificateAt(name: string, sequence: number): StoredCertificate | undefined
-  /** The highest sequence of a name. */
+  /** Returns the name's certificate with the highest sequence number. */
   newest(name: string): StoredCertificate | undefined
   certificateOf(slot: Uint8Array): StoredCertificate | undefined
-  /** The same, for others. */
+  /** Returns the certificate of a slot in its stored encoding, for sending to peers. */
   encodedOf(slot: Uint8Array): EncodedCertificate | undefined
-  /** The id that is certified for a slot. */
+  /** Returns the registration id that is certified for a slot. */
   idOf(slot: Uint8Array): Uint8Array | undefined
   /**
-   * Certified name slots by rising slot, up to so many. Manifest slots are certified by the chain.
-   * @param after where the last ones ended; undefined: from the first on
+   * Returns up to `countMax` certified name slots in ascending order. Manifest slots are not included, since the chain
+   * certifies them.
+   * @param after The last slot of the previous call, or undefined to start at the beginning.
    */
   certifiedAfter(after: Uint8Array | undefined, countMax: number): readonly CertifiedSlot[]
-  /** The same as ranges, without reading them all. It stands for the set as it is whenever it is asked. */
+  /** Returns the certified name slots as a range set, without reading them all. It is a live view of the store. */
   rangeSet(): RangeSet
-  /** The chain from the genesis, which was verified before it was stored. */
+  /** Returns the manifest chain from the genesis on. It was verified before it was stored. */
   manifests(): readonly CertifiedManifest[]
-  /** All undecided slots, as last written; of votes and proposals only our own, no timers. */
+  /** Returns all undecided slots as last written. They contain only our own votes and proposals, and no timers. */
   slots(): readonly Slot[]
-  /** What they cover of certified slots is read when it is looked at. */
+  /** Returns the stored closes of an epoch. Their lists of certified slots are read lazily. */
   closings(epoch: number): readonly CoveredClosing[]
-  /** The pages written for a CLOSE that will cover so many names. */
+  /** Returns the pages written for an epoch close as one list of `length` certified slots. */
   coverPages(epoch: number, member: number, length: number): CertifiedList
-  /** The newest epoch in which this member has settled; 0 in a new store. */
+  /** Returns the newest epoch in which this member has settled, or 0 in a new store. */
   settled(): number
   evidence(): readonly Evidence[]
   batchNumber(epoch: number, member: number): BatchNumber | undefined
   vouchers(): readonly Voucher[]
   /**
-   * One transaction. `onDurable` is called once it is on disk, or written if it may be lost: at once or later,
-   * and never after a fault.
+   * Writes all changes in one transaction. `onDurable` is called once they are on disk or, with `mayBeLost`, once they
+   * are written. It may be called synchronously or later, but never after a fault.
    */
   commit(writes: Writes, onDurable: () => void): void
 }
 
-/** Node keys, hex: how members call each other. */
+/** A node key in hex, by which nodes identify each other. */
 export type NodeId = Hex
 
-/** Never throws: what cannot be sent is lost. */
+/** The network between nodes. Its methods never throw: a message that cannot be sent is dropped. */
 export interface Overlay {
-  /** To everyone, as far as they can be reached; best effort. */
+  /** Sends a message to all reachable nodes, without a delivery guarantee. */
   broadcast(message: PeerMessage): void
-  /** To one node; best effort. */
+  /** Sends a message to one node, without a delivery guarantee. */
   send(to: NodeId, message: PeerMessage): void
-  /** Nodes that can be reached now. */
+  /** Returns the nodes that are currently reachable. */
   peers(): readonly NodeId[]
 }
 
 export interface Timers {
-  /** Milliseconds since 1970, by this member's own clock. */
+  /** Returns the milliseconds since 1970, by this member's own clock. */
   now(): number
-  /** @returns how to call it off */
+  /**
+   * Calls `run` after `ms` milliseconds.
+   * @returns A function that cancels the timer.
+   */
   after(ms: number, run: () => void): () => void
-  /** Runs something after the events that already wait, so that what comes together is one turn. */
+  /** Calls `run` after the events that are already pending, so that inputs that arrive together share one turn. */
   defer(run: () => void): void
 }
 
-/** Voting keys, one for an epoch; in no backup or export. */
+/**
+ * The member's voting keys, one per epoch. They are left out of exports and backups, except the backup of a
+ * federation's sole member.
+ */
 export interface VotingKeys {
-  /** Undefined when there is none, or it is erased. */
+  /** Returns the signer for an epoch, or undefined if there is no key or it was erased. */
   signer(epoch: number): Signer | undefined
   erase(epoch: number): void
 }
 
-/** Verifies certificates before the driver takes them, off its thread when that pays. */
+/** Verifies certificates before the driver handles them, on another thread when that is worthwhile. */
 export interface Verification {
   /**
-   * Decodes and opens each (proto/names/certificate.ts) under the chain as it is.
-   * @param done is told, once and never within this call, which of them hold; with `undefined` when none
-   *   was looked at. It may come later than that of a later call.
+   * Decodes and verifies each certificate (proto/names/certificate.ts) against the given chain.
+   * @param done Called exactly once, never synchronously, with whether each certificate is valid, or with undefined if
+   *   none was checked. Calls may complete out of order.
    */
   open(
     certificates: readonly EncodedCertificate[],
@@ -158,20 +179,24 @@ export interface Verification {
 
 export interface DriverSettings {
   readonly timeouts: Timeouts
-  /** The slow tick at which undecided slots are sent again, ms. */
+  /** The interval of the resend tick, at which undecided slots are sent again. */
   readonly resendMs: number
-  /** Between two reconciliations with a peer, ms. */
+  /** The interval between two reconciliations with a peer. */
   readonly reconcileMs: number
   /**
-   * How long the first q members of a slot are given to decide it before it is sent to everyone
-   * (slots/vote-recipients.ts), ms. 0: at once.
+   * The time that the first quorum of a slot gets to decide it before the slot is broadcast (slots/vote-recipients.ts).
+   * With 0, every slot is broadcast immediately.
    */
   readonly firstQuorumMs: number
-  /** Inputs that may wait. */
+  /**
+   * The maximum number of queued claims from owners. The queue quotas of peers are fractions of it (input-queue.ts).
+   */
   readonly queueMax: number
-  /** Undecided slots that may be open. */
+  /** The maximum number of open, undecided slots. */
   readonly slotsMax: number
-  /** Names that a turn goes through at the change of an epoch, and those on a page; else the defaults. */
+  /**
+   * The number of names handled per turn during an epoch change, and the number stored per page. Both have defaults.
+   */
   readonly namesOfTurn?: number | undefined
   readonly namesOfPage?: number | undefined
 }
@@ -182,83 +207,97 @@ export interface DriverParts {
   readonly timers: Timers
   readonly keys: VotingKeys
   readonly signatures: Signatures
-  /** Our own, 32 bytes: tells which member we are. */
+  /** This node's 32-byte public key, which identifies it among the members of a manifest. */
   readonly nodeKey: Uint8Array
   readonly settings: DriverSettings
-  /** Without it everything is verified in its turn. */
+  /** The verifier for fetched certificates. Without one, the driver verifies everything within its turns. */
   readonly verification?: Verification | undefined
   /**
-   * Told of every certificate once it is durable, decided here or fetched, before anybody is answered. None
-   * of these may throw, nor may an answer: it would stop the driver.
+   * Called for every certificate, decided here or fetched, once it is durable and before any owner is answered. Neither
+   * these callbacks nor an owner's answer callback may throw, since that would stop the driver.
    */
   readonly onCertified?: ((certificate: Certificate) => void) | undefined
   readonly onManifest?: ((chain: ManifestChain) => void) | undefined
-  /** Told once; nothing is received or sent after it. */
+  /** Called once, when a fault stops the driver. Nothing is received or sent afterwards. */
   readonly onFault: (fault: unknown) => void
-  /** For the simulator's mutants only. */
+  /** A deliberate bug to enable. Only the simulator's mutation tests set it. */
   readonly planted?: PlantedFault | undefined
-  /** For the simulator's members of earlier versions only: a retired name is kept from its former owner too. */
+  /**
+   * Makes the quarantine of a retired name apply to its former owner too. Only the simulator sets it, to model older
+   * members.
+   */
   readonly keepsOutFormerOwners?: boolean | undefined
-  /** For these, too: prevotes go to all first q members, and none are handed out. */
+  /**
+   * Sends prevotes to the whole first quorum, and distributes no polkas. Only the simulator sets it, to model older
+   * members.
+   */
   readonly gathersNoVotes?: boolean | undefined
 }
 
-/** What becomes of a claim. */
+/** The outcome of a submitted claim. */
 export type Answer =
   | { readonly outcome: 'certified' | 'taken'; readonly certificate: Certificate }
   | { readonly outcome: 'decided'; readonly manifest: CertifiedManifest; readonly won: boolean }
   | { readonly outcome: 'refused'; readonly refusal: RefusedError }
   | { readonly outcome: 'faulted'; readonly fault: unknown }
 
-/** What a lookup may be answered with, and the epoch in which it stands. docs/protocol/names.md, "Asking a quorum". */
+/** The result of a name lookup, with the epoch in which it holds. See docs/protocol/names.md, "Asking a quorum". */
 export type Known =
-  /** The newest known; only a settled member knows that no newer one was certified before its epoch. */
+  /**
+   * The newest known certificate. Only a settled member can be sure that no newer one was certified in an earlier
+   * epoch.
+   */
   | {
       readonly kind: 'certificate'
       readonly certificate: Certificate
       readonly settled: boolean
       readonly epoch: number
     }
-  /** Precommitted, or locked at settling: neither held nor absent. */
+  /**
+   * This member precommitted a value, or adopted a lock on it when settling. The name is neither registered nor absent.
+   */
   | { readonly kind: 'pending'; readonly value: Uint8Array; readonly epoch: number }
   | { readonly kind: 'absent'; readonly epoch: number }
-  /** Not settled in its epoch, so it may not know what was certified before. */
+  /** This node has not settled in its epoch, so it may not know what was certified earlier. */
   | { readonly kind: 'unsettled' }
 
-/** What is known of a node that this one compares its certified names with. */
+/** The sync status of a peer with which this node compares its certified names. */
 export interface PeerStatus {
   readonly peer: NodeId
-  /** As it last said; undefined before. */
+  /** The epoch that the peer last reported, or undefined before its first report. */
   readonly epoch: number | undefined
   readonly settled: boolean | undefined
-  /** How many names it last said that it has. */
+  /** The number of names that the peer last reported. */
   readonly names: number | undefined
-  /** When a comparison with it was last completed, by this node's clock; undefined: never. */
+  /** The time of the last completed comparison with the peer, by this node's clock. Undefined if there was none. */
   readonly comparedAtMs: number | undefined
-  /** Whether that found the same names on both sides, but for those of the last moments. */
+  /** Whether that comparison found the same names on both sides, apart from very recent ones. */
   readonly agrees: boolean
 }
 
-/** Why a node does not vote now. */
+/** The reason why a node currently does not vote. */
 export interface NotVoting {
   readonly code:
     | 'mirror'
-    /** Its manifest lists no voting key of it. */
+    /** The manifest lists no voting key for this member. */
     | 'unlisted'
-    /** The listed key is not here. */
+    /** This node does not have the voting key that the manifest lists. */
     | 'no-key'
     | 'settling'
-    /** Others hold votes of it that its disk does not. */
+    /** Other nodes have votes by this member that its disk lacks, so it was restored from an old copy. */
     | 'restored'
-    /** It asks others for its last votes. */
+    /** The member is still asking the others for its last votes. */
     | 'asking'
-  /** A sentence. */
+  /** A human-readable explanation. */
   readonly reason: string
 }
 
-/** Progress of a member at the change of an epoch, which takes long when there are many names. */
+/** The progress of a member during an epoch change, which takes long when there are many names. */
 export interface EpochWork {
-  /** Writing its CLOSE; checking that of another member; looking which of its names are not here. */
+  /**
+   * The current task: building its own epoch close, verifying another member's, or finding which of the listed names it
+   * lacks.
+   */
   readonly doing: 'closing' | 'checking' | 'comparing'
   readonly names: number
   readonly of: number
@@ -267,73 +306,89 @@ export interface EpochWork {
 export interface DriverStatus {
   readonly epoch: number
   readonly settled: boolean
-  /** Undefined: there is none. */
+  /** The progress of the epoch change, or undefined if no such work is running. */
   readonly epochWork: EpochWork | undefined
-  /** Whether this member votes now, and if not, why. */
+  /** True if this member currently votes, and otherwise the reason why it does not. */
   readonly voting: true | NotVoting
   readonly undecided: number
   readonly waiting: number
-  /** Members of the current epoch that evidence exposes, by index. */
+  /** The indexes of the current members against which there is evidence of misbehaviour. */
   readonly exposed: readonly number[]
-  /** Slots of which two certificates were seen: more members lie than the federation bears. */
+  /**
+   * The number of slots for which two different certificates were seen, which means that more members are faulty than
+   * the federation tolerates.
+   */
   readonly contradicted: number
-  /** Where names are by invitation: those who have vouched for somebody. */
+  /** The members that have issued vouchers, if names are by invitation. */
   readonly vouchers: readonly VouchersOfMember[]
   /**
-   * Whether q members of the current epoch, this one included if it is one, were found to hold the same
-   * names within the last two intervals of reconciliation. Names that were certified since the interval
-   * before a comparison may differ, as they always do under load; nothing older may, on either side.
+   * Whether a quorum of the current members, including this node if it is one, was found to have the same names within
+   * the last two reconciliation intervals. Names certified since one interval before a comparison may differ, as they
+   * always do under load. No older name may differ, on either side.
    */
   readonly synced: boolean
-  /** The smallest range that was last found to differ, as the hex digits with which its slots begin; '': all slots. */
+  /** The hex prefix of the smallest slot range that was last found to differ. The empty string means all slots. */
   readonly divergingRange: string | undefined
-  /** Names that are missing here: known by slot, or by how many more f+1 members say that they have. */
+  /**
+   * The number of names that this node lacks: those whose slots it knows to be missing, or the surplus that f+1 members
+   * report.
+   */
   readonly lag: number
-  /** Nodes that were heard of or compared with, while they can be reached. */
+  /** The reachable peers that have reported their status or were compared with. */
   readonly peers: readonly PeerStatus[]
 }
 
-/** For how many first names a member has vouched in about a week. */
+/** The number of first claims for which a member has issued vouchers in about the last week. */
 export interface VouchersOfMember {
   readonly member: NodeId
   readonly given: number
-  /** Numbers that it has used for two registrations: it lies, or its disk is an old copy. */
+  /**
+   * How many voucher numbers the member used for two registrations. Such a member is dishonest, or its disk is an old
+   * copy.
+   */
   readonly usedTwice: number
 }
 
-/** A name that several claim, or whose first round decided nothing. */
+/** A name that has several rival claims, or whose first round reached no decision. */
 export interface NameContest {
   readonly name: string
-  /** That are known here. */
+  /** The number of claims known to this node. */
   readonly claims: number
   readonly round: number
   readonly step: Slot['step']
-  /** Members whose votes of this round are known here. */
+  /** The number of members whose votes in this round are known to this node. */
   readonly voters: number
 }
 
 export interface Driver {
   readonly status: DriverStatus
-  /** As in `status`, without the cost of the rest. */
+  /** The same as `status.epochWork`, without the cost of computing the whole status. */
   readonly epochWork: EpochWork | undefined
-  /** Those that are being decided, the oldest first. */
+  /** Returns up to `countMax` contested names that are still being decided, oldest first. */
   contests(countMax: number): readonly NameContest[]
   readonly chain: ManifestChain
   /**
-   * A claim at our own door, of which valid(v) holds (rules/validity.ts). Answered exactly once.
-   * @param voucher for the first claim of a name, where names are by invitation
+   * Submits a claim that an owner sent to this node. The claim must satisfy valid(v) (rules/validity.ts). `answer` is
+   * called exactly once.
+   * @param voucher The voucher for a first claim, if names are by invitation.
    */
   submit(claim: ValidClaim, answer: (answer: Answer) => void, voucher?: Voucher | undefined): void
-  /** @returns `ignore` for what does not fit the queue, so that gossip does not hand it on */
-  // biome-ignore lint/suspicious/noConfusingVoidType: whoever has nothing to say of it returns nothing.
+  /**
+   * Queues a message from a peer.
+   * @returns `ignore` if it does not fit the queue, so that gossip does not forward it.
+   */
+  // biome-ignore lint/suspicious/noConfusingVoidType: an implementation that accepts the message returns nothing.
   receive(from: NodeId, message: PeerMessage): void | 'ignore'
-  /** A node can be reached from now on. */
+  /** Notifies the driver that a peer has become reachable. */
   connected(peer: NodeId): void
   look(name: string): Known
   /** Asks the other members when they stored a certificate, and lowers the stored time if enough of them had it earlier. */
   askStoredTimes(slot: Uint8Array): void
-  /** The store has failed elsewhere: owners who wait are answered with that fault. */
+  /** Stops the driver because the store failed elsewhere. Waiting owners are answered with that fault. */
   fail(fault: unknown): void
-  /** Takes nothing more; `idle` is called when what was taken is durable and sent, and no timer runs. */
+  /**
+   * Stops accepting inputs. `idle` is called once all accepted inputs are durable, their messages are sent, and no
+   * timer runs.
+   */
   close(idle: () => void): void
 }

@@ -1,7 +1,7 @@
 /**
- * Signatures that were found good are not verified twice: all votes of a batch share one, members say each
- * other's votes again, and what a member has signed itself comes back in certificates.
- * docs/protocol/deciding.md, "Votes and batches".
+ * Caches valid signatures so that none is verified twice. All votes of a batch share one signature, members resend each
+ * other's votes, and a member's own signatures come back in certificates. See docs/protocol/deciding.md, "Votes and
+ * batches".
  */
 import { equalBytes } from '../proto/basics/bytes.js'
 import type { Signatures, Signer } from '../proto/signatures/signatures.js'
@@ -13,15 +13,21 @@ interface Good {
 }
 
 const rememberedMax = 16_384
-/** Votes, proposals and closings fit; what is larger comes seldom. So it takes at most some 15 MB. */
+/**
+ * The largest signed message that is cached. Votes, proposals and epoch closes fit, and larger messages are rare. This
+ * limits the cache to about 15 MB.
+ */
 const messageBytesMax = 512
 
 export interface CachedSignatures extends Signatures {
-  /** Of Ed25519. What it signs is remembered as good. */
+  /** Wraps an Ed25519 signer so that its signatures are cached as valid. */
   signing(signer: Signer): Signer
 }
 
-/** Ed25519 only: an owner's signature is verified once, before its claim is kept. */
+/**
+ * Adds a cache to Ed25519 verification. P-256 needs none: an owner's signature is verified once, before its claim is
+ * stored.
+ */
 export function cachedSignatures(signatures: Signatures): CachedSignatures {
   const good = new Map<number, Good>()
 
@@ -48,7 +54,7 @@ export function cachedSignatures(signatures: Signatures): CachedSignatures {
     if (message.length > messageBytesMax) return
     const key = placeOf(signature)
     good.delete(key)
-    // Copies, for what was received is a view of a whole frame.
+    // Store copies, because received bytes are views that would keep a whole frame in memory.
     good.set(key, {
       publicKey: publicKey.slice(),
       message: message.slice(),
@@ -74,7 +80,10 @@ export function cachedSignatures(signatures: Signatures): CachedSignatures {
   }
 }
 
-/** 48 bits of R, which differ between honest signatures; others push each other out. */
+/**
+ * Returns 48 bits of the signature's R, which differ between honest signatures. Colliding signatures only evict each
+ * other.
+ */
 function placeOf(signature: Uint8Array): number {
   let place = 0
   for (let i = 0; i < 6; i++) place = place * 256 + (signature[i] ?? 0)

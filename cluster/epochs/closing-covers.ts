@@ -1,6 +1,7 @@
 /**
- * What CLOSEs cover, gone through a few names in each turn: there may be millions (work-in-slices.ts). A turn that ends
- * is followed by another, so each of these takes the turn in which it begins, and gives back the one in which it ends.
+ * Builds, stores and compares the content of epoch closes: the certified slots and the locks that a CLOSE commits to.
+ * There may be millions of names, so each function handles only a slice of them per turn (incremental-tasks.ts). Each
+ * generator is given the turn in which it starts, and returns the turn in which it finishes.
  */
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import {
@@ -14,10 +15,10 @@ import { partCertifiedMax } from '../../proto/limits.js'
 import type { DriverSettings, MemberStore } from '../ports.js'
 import type { Turn } from '../state/turn.js'
 
-/** A turn with so many takes some 10 ms. */
+/** The default number of names handled in one turn, which then takes about 10 ms. */
 const namesOfTurnDefault = 2_048
 
-/** Names that a turn goes through, and those on a page of a cover. */
+/** How many names are handled in one turn, and how many are stored on one page of an epoch close's content. */
 export interface Portions {
   readonly ofTurn: number
   readonly ofPage: number
@@ -27,7 +28,7 @@ export function portionsOf({ namesOfTurn, namesOfPage }: DriverSettings): Portio
   return { ofTurn: namesOfTurn ?? namesOfTurnDefault, ofPage: namesOfPage ?? partCertifiedMax }
 }
 
-/** Ends when it has a result, in that turn. */
+/** A computation that spans several turns. It returns its result together with the turn in which it finished. */
 export type Going<Result> = Generator<undefined, Result & { readonly turn: Turn }, Turn>
 
 export interface OwnCoverParts {
@@ -35,14 +36,18 @@ export interface OwnCoverParts {
   readonly epoch: number
   readonly member: number
   /**
-   * As they stood before the first name is read. A slot that is certified meanwhile is in the cover by its lock or by
-   * its certificate: with neither it would hide what this member has precommitted, with both nobody takes the CLOSE.
+   * The member's locks, taken before the first name is read. A slot that is certified during the scan must appear in
+   * the content either by its lock or by its certificate. With neither, the epoch close would hide this member's
+   * precommit; with both, other members would reject it.
    */
   readonly locked: readonly Lock[]
   readonly onNames: (count: number) => void
 }
 
-/** All that is certified here, and the locks beside it. What is certified meanwhile is in it if it is still ahead. */
+/**
+ * Builds the content of this member's epoch close: all certified slots, and the locks of the remaining ones. A slot
+ * that is certified during the scan is listed as certified if the scan has not passed it yet.
+ */
 export function* ownCover(
   { store, epoch, member, locked, onNames }: OwnCoverParts,
   { ofTurn, ofPage }: Portions,
@@ -71,13 +76,13 @@ export function* ownCover(
   const left = [...locks.values()]
   if (names.count === page.length) return { cover: { certified: page, locks: left }, names, turn }
   endPage()
-  // It is there in the next turn.
+  // The last page can be read from the store only in the next turn.
   turn = yield
   const certified = store.coverPages(epoch, member, names.count)
   return { cover: { certified, locks: left }, names, turn }
 }
 
-/** Writes the names of another member's CLOSE in pages, if they fill more than one. */
+/** Stores the certified slots of another member's epoch close, one page per turn, if they fill more than one page. */
 export function* keptNames(
   store: Pick<MemberStore, 'coverPages'>,
   { epoch, member }: Pick<OwnCoverParts, 'epoch' | 'member'>,
@@ -96,10 +101,13 @@ export function* keptNames(
   return { certified: store.coverPages(epoch, member, length), turn }
 }
 
-/** Names that are read at once by who looks for one after another. */
+/** The number of names that a sequential lookup reads from the store at once. */
 const namesAhead = 64
 
-/** Ids that are certified here, for whoever asks by rising slot: faster than one by one. */
+/**
+ * Returns a function that looks up the certified id of a slot. Callers must ask in ascending slot order: the function
+ * reads ahead, which is faster than one query per slot.
+ */
 export function idsAhead(
   store: Pick<MemberStore, 'certifiedAfter'>,
 ): (slot: Uint8Array) => Uint8Array | undefined {
@@ -120,14 +128,17 @@ export function idsAhead(
   }
 }
 
-/** The highest slot below another one; undefined: there is none. */
+/** Returns the slot immediately below the given one, or undefined if that is all zeros. */
 function before(slot: Uint8Array): Uint8Array | undefined {
   const at = slot.findLastIndex((byte) => byte > 0)
   if (at === -1) return undefined
   return slot.map((byte, i) => (i < at ? byte : i === at ? byte - 1 : 0xff))
 }
 
-/** Slots that are certified here and not covered, by rising slot: `countMax` of them, or a few more. */
+/**
+ * Finds slots that are certified on this node but missing from `certified`, in ascending order. The search stops after
+ * `countMax` of them, and may return a few more.
+ */
 export function* slotsBeyond(
   store: Pick<MemberStore, 'certifiedAfter'>,
   certified: CertifiedList,

@@ -1,6 +1,6 @@
 /**
- * The CLOSEs of the other members of the epoch before: heard of, asked for with what they cover, checked, and looked
- * through for what they hide. docs/protocol/deciding.md, "Evidence", and epochs.md, "CLOSE".
+ * Handles the epoch closes (CLOSE) of the other members of the previous epoch: records them, requests their content,
+ * verifies it, and searches it for hidden locks. See docs/protocol/deciding.md, "Evidence", and epochs.md, "CLOSE".
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -32,32 +32,35 @@ export interface ClosingsOfOthersParts {
   readonly evidencePool: EvidencePool
   readonly work: LongWork
   readonly portions: Portions
-  /** Our own CLOSE of that epoch: `writing` while its names are written down. */
+  /** Returns our own close of the previous epoch, or `writing` while its content is still being built. */
   readonly ours: () => CoveredClosing | 'writing' | undefined
   /**
-   * A CLOSE that was checked, while this member has not settled; what follows takes turns.
-   * @param isHere whether all its names are certified here
+   * Called with each verified epoch close while this member has not settled. The returned task may span several turns.
+   * @param isAllCertified Whether all names in the close are known to be certified on this node.
    */
   readonly onChecked: (covered: CoveredClosing, isHere: boolean, turn: Turn) => Work
 }
 
-/** Certificates that a CLOSE does not cover and that are looked at for its member's precommit. */
+/** The maximum number of certificates missing from an epoch close that are searched for a precommit of its signer. */
 const comparedMax = 1_024
 
-/** Covers of so many names take a tick more each to arrive, before they are asked for again. */
+/**
+ * The time allowed for the content of an epoch close to arrive grows by one tick for every this many names. After that
+ * it is requested again.
+ */
 const namesOfTick = 262_144
 
 const noLocks = coverSummary({ certified: [], locks: [] })
 
 export class ClosingsOfOthers {
   readonly #parts: ClosingsOfOthersParts
-  /** The first CLOSE of each member, our own included, also of those by which nobody settled. */
+  /** The first epoch close seen from each member. This includes our own, and those that were not used for settling. */
   readonly #seen = new Map<number, Verified<Closing>>()
-  /** Members whose CLOSE was looked through, with all that it covers. */
+  /** The members for whose epoch close the complete content has been verified. */
   readonly #covered = new Set<number>()
-  /** Covers that are being looked through or wait for it, by who has sent them and whose they are. */
+  /** The contents that are being verified or queued for it. The key is `sender/member`, and the value is the member. */
   readonly #checking = new Map<string, number>()
-  /** Of whom each member's cover was asked, for as long as it may be on its way: these many ticks. */
+  /** For each member, the nodes that were asked for its content, and the ticks left until those requests expire. */
   readonly #asked = new Map<number, { readonly nodes: Set<NodeId>; ticks: number }>()
 
   constructor(parts: ClosingsOfOthersParts) {
@@ -71,15 +74,18 @@ export class ClosingsOfOthers {
     this.#asked.clear()
   }
 
-  /** One that needs not be looked through: our own, or from our disk. */
+  /** Records an epoch close that needs no verification: our own, or one loaded from our disk. */
   know(closing: Verified<Closing>): void {
     this.#seen.set(closing.member, closing)
     this.#covered.add(closing.member)
   }
 
-  // ---------------------------------------------------------------- asking for covers
+  // ---------------------------------------------------------------- requesting content
 
-  /** What it covers is asked for once. @throws RefusedError */
+  /**
+   * Handles an epoch close that arrived without its content, and asks the sender for the content once.
+   * @throws RefusedError
+   */
   onClosing(closing: Closing, from: NodeId, turn: Turn): void {
     if (!this.#check(closing, turn)) return
     const { membership } = this.#parts
@@ -87,7 +93,7 @@ export class ClosingsOfOthers {
     if (this.#isCovered(member) || this.#isKnown(closing, turn)) return
     const asked = this.#asked.get(member) ?? noneAsked(closing)
     if (asked.nodes.has(from)) return
-    // More than may lie in either epoch, so that somebody who has it is asked.
+    // Ask more members than can be faulty in either epoch, so that at least one that has the content is asked.
     const members = [...membership.current.members, ...manifestOf(membership.chain, epoch).members]
     const isMember = members.some(({ nodeKey }) => bytesToHex(nodeKey) === from)
     if (!isMember || asked.nodes.size > 2 * faultsTolerated(members.length)) return
@@ -96,7 +102,10 @@ export class ClosingsOfOthers {
     turn.send({ kind: 'want-cover', epoch, member }, from)
   }
 
-  /** At the tick: whoever wrote a CLOSE has what it covers, unless it is gone; then others say that they have. */
+  /**
+   * Runs at each tick, and requests missing content from the signer of each epoch close. If the signer is gone, other
+   * members announce that they have the content, and are asked then.
+   */
   askClosers(turn: Turn): void {
     for (const [member, asked] of this.#asked) {
       asked.ticks -= 1
@@ -105,7 +114,7 @@ export class ClosingsOfOthers {
     for (const closing of this.#seen.values()) this.#askCloser(closing, turn)
   }
 
-  /** Our own names are written down: those that cover others are looked for elsewhere. */
+  /** Called when our own epoch close is complete. Requests the content of the large closes that differ from ours. */
   onOurs(turn: Turn): void {
     for (const closing of this.#seen.values()) {
       if (this.#isLarge(closing)) this.#askCloser(closing, turn)
@@ -122,7 +131,7 @@ export class ClosingsOfOthers {
     if (asked.ticks > 1) this.#asked.set(member, { ...asked, nodes: new Set([closer]) })
   }
 
-  /** Whether its cover is here, at least to be looked through. */
+  /** Whether this node has the content of the member's epoch close, verified or awaiting verification. */
   #isCovered(member: number): boolean {
     return this.#covered.has(member) || [...this.#checking.values()].includes(member)
   }
@@ -132,8 +141,9 @@ export class ClosingsOfOthers {
   }
 
   /**
-   * Members that are in step close with the same names: many need not travel then. While ours are written down, others
-   * are not asked for theirs.
+   * Avoids downloading a large content. Members that are in sync close with the same names, so our own list can often
+   * be verified in its place. While our own list is still being built, no large content is requested.
+   * @returns Whether the content must not be requested.
    */
   #isKnown(closing: Closing, turn: Turn): boolean {
     if (!this.#isLarge(closing)) return false
@@ -145,7 +155,9 @@ export class ClosingsOfOthers {
     return true
   }
 
-  /** The names of our own CLOSE, if this one covers them and nothing else. */
+  /**
+   * Returns the certified slots of our own epoch close if the given close commits to exactly these and has no locks.
+   */
   #sameAsOurs(closing: Closing): CertifiedList | undefined {
     const ours = this.#parts.ours()
     if (ours === undefined || ours === 'writing') return undefined
@@ -157,9 +169,13 @@ export class ClosingsOfOthers {
     return isSame ? ours.cover.certified : undefined
   }
 
-  // ---------------------------------------------------------------- looking through them
+  // ---------------------------------------------------------------- verifying content
 
-  /** @returns whether this is the first CLOSE of its member, checked. @throws RefusedError */
+  /**
+   * Verifies the signature of an epoch close. A second, different close by the same member becomes evidence.
+   * @returns Whether this is the member's first close of the previous epoch, or a copy of it.
+   * @throws RefusedError
+   */
   #check(closing: Closing, turn: Turn): boolean {
     const { membership, driver, evidencePool } = this.#parts
     if (closing.epoch !== membership.current.epoch - 1) return false
@@ -175,17 +191,17 @@ export class ClosingsOfOthers {
   }
 
   /**
-   * A settled member looks through it once, for what it hides. One of each sender may wait for that: whoever sends a
-   * spoilt copy keeps out no good one.
+   * Queues the content of an epoch close for verification. Even a settled member checks it once, to find hidden locks.
+   * Each sender may have its own copy queued, so that a corrupt copy cannot keep out a good one.
    * @throws RefusedError
    */
   onCover(closing: Closing, cover: Cover, from: NodeId, turn: Turn): void {
     const { member } = closing
     if (!this.#check(closing, turn) || this.#covered.has(member)) return
-    // Nobody else is asked for one.
+    // Content is requested only from members of the last two epochs, so ignore it from any other node.
     if (this.#checking.has(`${from}/${member}`) || !this.#parts.membership.wasMemberLately(from))
       return
-    // As it was first seen: of this copy, the signature was not looked at.
+    // Use the epoch close as it was first seen, because the signature of this copy was not verified.
     const checked = this.#seen.get(member)
     assert(checked !== undefined, 'a CLOSE is seen before it is checked')
     this.#look(checked, cover, from, turn)
@@ -197,7 +213,10 @@ export class ClosingsOfOthers {
     this.#parts.work.start(this.#lookThrough(closing, cover, copy), turn)
   }
 
-  /** @throws RefusedError for another cover than the CLOSE's */
+  /**
+   * Verifies the content, searches it for hidden locks, and stores it if this member still needs it to settle.
+   * @throws RefusedError if the content does not match the epoch close.
+   */
   *#lookThrough(closing: Verified<Closing>, cover: Cover, copy: string): Work {
     const { membership, driver, portions } = this.#parts
     const { epoch, member } = closing
@@ -224,7 +243,11 @@ export class ClosingsOfOthers {
     yield* this.#parts.onChecked(held, isOurs, turn)
   }
 
-  /** @returns the turn in which it is done @throws RefusedError for another cover than the CLOSE's */
+  /**
+   * Checks the content against the signed epoch close, one slice per turn.
+   * @returns The turn in which the check finished.
+   * @throws RefusedError if the content does not match the epoch close.
+   */
   *#checkCover(
     closing: Verified<Closing>,
     cover: Cover,
@@ -244,7 +267,10 @@ export class ClosingsOfOthers {
     return turn
   }
 
-  /** Finds out what its member has precommitted and left out. @returns the turn in which it is done */
+  /**
+   * Searches for slots that the signer precommitted but left out of its epoch close, and records the evidence.
+   * @returns The turn in which the search finished.
+   */
   *#expose(
     closing: Verified<Closing>,
     cover: Cover,
@@ -253,7 +279,7 @@ export class ClosingsOfOthers {
   ): Generator<undefined, Turn, Turn> {
     const { driver, certified, openSlots, evidencePool, portions } = this.#parts
     const { store } = driver
-    // What is certified here is what ours covers, and whatever came since.
+    // Our certified set is our own close's list plus later additions, so an equal count means that nothing is missing.
     const isAll = isOurs && store.rangeSet().count === closing.certifiedCount
     const { slots, turn } = isAll
       ? { slots: [], turn: first }

@@ -1,4 +1,7 @@
-/** From one epoch to the next: closing, and settling. docs/protocol/epochs.md. */
+/**
+ * Moves a member from one epoch to the next: it signs its close (CLOSE) of the old epoch, and settles in the new one.
+ * See docs/protocol/epochs.md.
+ */
 import {
   type Closing,
   type ClosingContent,
@@ -33,11 +36,14 @@ export interface EpochChangeParts {
   readonly openSlots: OpenSlots
   readonly claimTiming: ClaimTiming
   readonly evidencePool: EvidencePool
-  /** A slot that has nothing left to be decided on, at the start of an epoch. */
+  /** Called for each slot that is dropped at the start of an epoch because none of its claims can still be decided. */
   readonly onDropped: (slot: Slot, turn: Turn) => void
 }
 
-/** Covers sent between two ticks to nodes that are no members, all together: identities cost nothing. */
+/**
+ * The maximum number of epoch close contents sent per tick to all non-members together. They share one limit because
+ * identities cost nothing.
+ */
 const othersServedMax = 32
 
 export class EpochChange {
@@ -46,9 +52,12 @@ export class EpochChange {
   readonly #work = new LongWork()
   readonly #portions: Portions
   readonly #others: ClosingsOfOthers
-  /** The epoch whose CLOSE is being written. */
+  /** The epoch whose close is being built, if any. */
   #closing: number | undefined
-  /** Covers that were sent since the last tick, and to whom: each is a large answer to a small question. */
+  /**
+   * The contents sent since the last tick, as `recipient/member`. Each is a large answer to a small request, so it is
+   * sent only once per tick.
+   */
   readonly #served = new Set<string>()
   #servedOthers = 0
   readonly #valid = new WeakMap<Closing, boolean>()
@@ -75,7 +84,7 @@ export class EpochChange {
     this.#eraseClosedKeys()
   }
 
-  /** After a start: what a crash has cut short begins again. */
+  /** Runs after a start, and begins again any settling work that a crash interrupted. */
   start(turn: Turn): void {
     if (!this.#parts.membership.settled) this.#work.start(this.#compare(), turn)
     this.trySettle(turn)
@@ -89,7 +98,10 @@ export class EpochChange {
     return this.#work.progress
   }
 
-  /** With what takes many turns. @throws RefusedError */
+  /**
+   * Runs the next slice of the work that spans several turns.
+   * @throws RefusedError
+   */
   goOn(turn: Turn): void {
     try {
       this.#work.goOn(turn)
@@ -100,7 +112,7 @@ export class EpochChange {
 
   // ---------------------------------------------------------------- closing
 
-  /** All votes of the epoch that this turn has cast are signed. */
+  /** Enters the next epoch. All votes that this turn cast in the old epoch must already be signed. */
   enter(next: CertifiedManifest, turn: Turn): void {
     const { membership, driver } = this.#parts
     const closed = membership.current
@@ -121,14 +133,20 @@ export class EpochChange {
     this.trySettle(turn)
   }
 
-  /** Its votes are not all known here, or nobody needs its CLOSE any more. */
+  /**
+   * Gives up closing an epoch, and erases its voting key. This happens if the member's disk lacks some of its own
+   * votes, or if its close is no longer needed.
+   */
   #neverClose({ epoch }: Manifest, turn: Turn): void {
     const { driver, membership } = this.#parts
     membership.onClosed(epoch)
     if (!keepsKeys(driver.planted)) turn.afterDurable.push(() => driver.keys.erase(epoch))
   }
 
-  /** Writes the CLOSE of an epoch in which this member votes no more, or begins to, if there are many names. */
+  /**
+   * Signs the close of an epoch in which this member votes no more. With many names, it only starts the task that does
+   * so.
+   */
   #close(closed: Manifest, turn: Turn): void {
     const { driver, membership, openSlots, certified } = this.#parts
     const member = membership.self(closed)
@@ -149,9 +167,10 @@ export class EpochChange {
   }
 
   /**
-   * Writes, signs and says CLOSE, and erases its key once that is durable.
-   * @param locked the locks as they stood when it began
-   * @param begun the turn in which that was
+   * Builds, signs and broadcasts the epoch close over several turns, and erases the voting key once the close is on
+   * disk.
+   * @param locked The member's locks when the task was created.
+   * @param startTurn The turn in which the task was created.
    */
   *#writeClosing(closed: Manifest, member: number, locked: readonly Lock[], begun: Turn): Work {
     const { store } = this.#parts.driver
@@ -161,12 +180,13 @@ export class EpochChange {
       this.#work.progress = { doing: 'closing', names, of }
     }
     let first = yield
-    // What that turn has decided left no lock, and is in the store in the next.
+    // Slots decided in the starting turn have left no lock, and their certificates are in the store only in the next
+    // turn.
     while (first === begun) first = yield
     const parts = { store, epoch, member, locked, onNames }
     const { cover, names, turn } = yield* ownCover(parts, this.#portions, first)
     this.#closing = undefined
-    // It may have learned meanwhile that its disk is an old copy.
+    // The member may have learned in the meantime that its disk is an old copy.
     if (!this.#parts.membership.isRefused(epoch)) {
       const isLate = this.#parts.driver.planted === 'closes-with-late-locks'
       const { locks } = isLate ? closingCover([], this.#parts.openSlots.all) : cover
@@ -196,7 +216,9 @@ export class EpochChange {
     this.#others.onOurs(turn)
   }
 
-  /** A crash may have come between a durable CLOSE and the erasing of its key. */
+  /**
+   * Erases the voting keys of closed epochs. A crash may have come between storing an epoch close and erasing its key.
+   */
   #eraseClosedKeys(): void {
     const { driver, membership } = this.#parts
     if (keepsKeys(driver.planted)) return
@@ -206,7 +228,7 @@ export class EpochChange {
     }
   }
 
-  /** Of the epoch before. */
+  /** Our own close of the previous epoch, if there is one. */
   get #ours(): CoveredClosing | undefined {
     const { membership } = this.#parts
     const before = membership.chain.at(-2)?.manifest
@@ -214,7 +236,10 @@ export class EpochChange {
     return self === undefined ? undefined : this.#settling.of(self)
   }
 
-  /** @param isHere whether all its names are certified here */
+  /**
+   * Stores a verified epoch close and counts it towards settling.
+   * @param isHere Whether all its names are known to be certified on this node.
+   */
   #keep(covered: CoveredClosing, { isHere }: { readonly isHere: boolean }, turn: Turn): void {
     this.#settling.add(covered, isHere)
     turn.closings.push(covered)
@@ -222,12 +247,18 @@ export class EpochChange {
 
   // ---------------------------------------------------------------- settling
 
-  /** Of the epoch before the current one. @throws RefusedError */
+  /**
+   * Handles a peer's close of the previous epoch that arrived without its content.
+   * @throws RefusedError
+   */
   onClosing(closing: Closing, from: NodeId, turn: Turn): void {
     this.#others.onClosing(closing, from, turn)
   }
 
-  /** @throws RefusedError */
+  /**
+   * Handles a peer's epoch close that arrived with its content.
+   * @throws RefusedError
+   */
   onCover(closing: Closing, cover: Cover, from: NodeId, turn: Turn): void {
     this.#others.onCover(closing, cover, from, turn)
   }
@@ -237,7 +268,7 @@ export class EpochChange {
     yield* this.#compareFrom(turn, { asks: true })
   }
 
-  /** Looks which names of the CLOSEs that are held are not certified here, and settles if it can. */
+  /** Finds the names in the collected epoch closes that are not certified on this node, then settles if possible. */
   *#compare(): Work {
     yield* this.#compareFrom(yield, { asks: false })
   }
@@ -281,15 +312,20 @@ export class EpochChange {
     this.trySettle(turn)
   }
 
-  /** Names that were missing have come, perhaps during other work: there is room to look for the next ones. */
+  /**
+   * Resumes the search for missing names. Only a limited number are awaited at a time, and some may have arrived while
+   * another task was running.
+   */
   #compareMore(): void {
     if (this.#parts.membership.settled || this.hasWork || !this.#settling.isComparable) return
     this.#work.add(this.#compare())
   }
 
   /**
-   * A member writes its own CLOSE first, or knows that it never will: once it votes in the new epoch it has
-   * locks that no CLOSE of the old one may show, and others may need its CLOSE to settle.
+   * Settles in the current epoch if a quorum of epoch closes is complete.
+   *
+   * The member first writes its own close, or learns that it never will. Once it votes in the new epoch, it has locks
+   * that no close of the old epoch may show, and other members may need its close to settle.
    */
   trySettle(turn: Turn): void {
     const { membership, driver, certified, openSlots, claimTiming } = this.#parts
@@ -327,8 +363,9 @@ export class EpochChange {
   }
 
   /**
-   * Whether the claims of a CLOSE's locks are valid as they came: what a claim carries beside its signed
-   * bytes is no part of its id, and a spoilt copy would be refused by everyone who asks for it later.
+   * Whether the claims in the locks of an epoch close are valid exactly as received. A claim's id covers only its
+   * signed bytes, so a copy can be corrupt and still match. Every peer that later requested such a copy would refuse
+   * it.
    */
   #holds({ closing, cover }: CoveredClosing, turn: Turn): boolean {
     const known = this.#valid.get(closing)
@@ -347,13 +384,16 @@ export class EpochChange {
     return holds
   }
 
-  /** While not settled: what is missing is asked for, and what is held is sent. */
+  /**
+   * Until this member has settled, requests what it lacks and resends the epoch closes that it has.
+   * @param to One peer, or undefined for all peers at the tick.
+   */
   sendAgain(turn: Turn, to: NodeId | undefined): void {
     const { membership } = this.#parts
     if (to === undefined) {
       this.#served.clear()
       this.#servedOthers = 0
-      // It may have learned meanwhile that it will never be sure of its votes.
+      // The member may have learned in the meantime that it will never be sure of its votes.
       this.trySettle(turn)
     }
     if (membership.settled) return

@@ -1,4 +1,7 @@
-/** What other nodes say about epochs: where they stand, manifests, and CLOSEs. docs/protocol/epochs.md. */
+/**
+ * Handles the messages of peers about epochs: their epoch status, manifests and epoch closes. See
+ * docs/protocol/epochs.md.
+ */
 import { type CertifiedManifest, extendChain } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import type { MessageOf, Standing } from '../messages.js'
@@ -16,8 +19,8 @@ export interface EpochMessagesParts {
 export class EpochMessages {
   readonly #parts: EpochMessagesParts
   /**
-   * Nodes that were sent manifests and CLOSEs since the last tick, with the epoch that they named. These are large
-   * answers to a small message, so each node gets them once a tick.
+   * The nodes that were sent manifests and epoch closes since the last tick, with the epoch that each reported. These
+   * are large answers to a small message, so each node gets them only once per tick.
    */
   readonly #answered = new Map<NodeId, number>()
 
@@ -25,13 +28,16 @@ export class EpochMessages {
     this.#parts = parts
   }
 
-  /** At the slow tick, or when a node has just come into reach: it may be sent all of it once more. */
+  /**
+   * Allows manifests and epoch closes to be sent again: to all nodes at the resend tick, or to one that has just
+   * connected.
+   */
   forgetAnswered(to?: NodeId): void {
     if (to === undefined) this.#answered.clear()
     else this.#answered.delete(to)
   }
 
-  /** Sends a node the manifests that it lacks, and the CLOSEs that it may need to settle. */
+  /** Sends a node the manifests that it lacks, and the epoch closes that it may need to settle. */
   onStanding({ epoch, settled }: Standing, from: NodeId, turn: Turn): void {
     const { membership, epochChange } = this.#parts
     if (!membership.knowsEpoch(epoch, from, turn)) return
@@ -43,7 +49,10 @@ export class EpochMessages {
     epochChange.sendClosings(turn, from)
   }
 
-  /** The next epoch begins at the end of the turn. @throws RefusedError */
+  /**
+   * Verifies the next manifest. Its epoch begins at the end of the turn.
+   * @throws RefusedError
+   */
   onManifest(next: CertifiedManifest, from: NodeId, turn: Turn): void {
     const { membership, signatures } = this.#parts
     const { epoch } = next.manifest
@@ -53,7 +62,10 @@ export class EpochMessages {
     turn.manifest = next
   }
 
-  /** @throws RefusedError */
+  /**
+   * Handles an epoch close, with or without its content.
+   * @throws RefusedError
+   */
   onClosing({ closing, cover }: MessageOf<'closing'>, from: NodeId, turn: Turn): void {
     const { membership, epochChange } = this.#parts
     if (!membership.knowsEpoch(closing.epoch + 1, from, turn)) return

@@ -1,6 +1,6 @@
 /**
- * The CLOSEs of the epoch before, until q of them can be settled by: each counts once everything that it
- * names as certified is held here. docs/protocol/epochs.md, "Settling".
+ * Collects the closes of the previous epoch until a quorum of them is complete. A close is complete once this node has
+ * every certificate that it lists. See docs/protocol/epochs.md, "Settling".
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
@@ -9,25 +9,27 @@ import type { Hex } from '../rules/slot.js'
 
 interface Held {
   readonly covered: CoveredClosing
-  /** Its names before this index are certified here, or among the missing. */
+  /**
+   * The number of listed names that have been looked up. Each of them is either certified on this node or in `missing`.
+   */
   compared: number
-  /** What of them is not certified here yet, by slot: up to `missingMax`. */
+  /** The looked-up names that are not yet certified on this node, by slot. There are at most `missingMax`. */
   readonly missing: Map<Hex, CertifiedSlot>
 }
 
-/** The id certified for a slot here; undefined: none. */
+/** Returns the id that is certified for a slot on this node, or undefined if there is none. */
 export type IdOf = (slot: Uint8Array) => Uint8Array | undefined
 
 /**
- * Names of one CLOSE that are awaited at a time; the next ones are looked for when some of them have come. A liar's may
- * name what nobody has.
+ * The maximum number of missing names awaited per epoch close; the search continues when some have arrived. The limit
+ * is needed because a faulty member's close may list certificates that do not exist.
  */
 const missingMax = 1_024
 
 export class Settling {
   readonly #held = new Map<number, Held>()
 
-  /** All that is held, complete or not. */
+  /** All collected epoch closes, complete or not. */
   get closings(): CoveredClosing[] {
     return [...this.#held.values()].map(({ covered }) => covered)
   }
@@ -37,8 +39,8 @@ export class Settling {
   }
 
   /**
-   * A second CLOSE of one member is evidence, and changes nothing here.
-   * @param isOurs then all that it names is certified here
+   * Adds a member's epoch close. A second close by the same member is evidence, and is ignored here.
+   * @param isOurs Whether it lists the same names as our own close, so that all of them are certified on this node.
    */
   add(covered: CoveredClosing, isOurs: boolean): void {
     const { member } = covered.closing
@@ -53,29 +55,30 @@ export class Settling {
     })
   }
 
-  /** Whether there are names to look for now. */
+  /** Whether some epoch close has names that can be looked up now. */
   get isComparable(): boolean {
     return this.#comparable !== undefined
   }
 
-  /** The CLOSE whose names are being looked for: how many were, of how many. */
+  /** The progress in the epoch close that is being compared: how many names were looked up, and how many it lists. */
   get progress(): { readonly names: number; readonly of: number } | undefined {
     const held = this.#comparable
     return held && { names: held.compared, of: held.covered.cover.certified.length }
   }
 
-  /** Looks whether up to so many names are certified here. */
+  /** Looks up at most `namesMax` further names, and records those that are not certified on this node. */
   compare(idOf: IdOf, namesMax: number): void {
     const held = this.#comparable
     if (held === undefined) return
     const names = held.covered.cover.certified.slice(held.compared, held.compared + namesMax)
-    // What cannot be read does not count.
+    // An epoch close whose names cannot be read never becomes complete.
     if (names.length === 0) held.compared = Number.POSITIVE_INFINITY
     for (const { slot, id } of names) {
       if (held.missing.size >= missingMax) return
       held.compared += 1
       const ours = idOf(slot)
-      // Another id than ours can never be held: such a CLOSE does not count.
+      // If we have certified a different id, the listed one can never arrive, so this epoch close never becomes
+      // complete.
       if (ours === undefined || !equalBytes(ours, id)) {
         held.missing.set(bytesToHex(slot), { slot, id })
       }
@@ -97,7 +100,9 @@ export class Settling {
       .map((one) => one.covered)
   }
 
-  /** What to ask for, and of which member of the closed epoch. */
+  /**
+   * Returns the slots whose certificates must be requested, grouped by the member of the closed epoch that listed them.
+   */
   missing(): { readonly slots: readonly Uint8Array[]; readonly member: number }[] {
     return [...this.#held].map(([member, { missing }]) => ({
       slots: [...missing.values()].map(({ slot }) => slot),

@@ -1,18 +1,21 @@
 /**
- * What takes long when there are many names, done a little in each turn, so that look-ups are answered between them.
- * Nothing of it is sent before it is whole; after a crash it begins again.
+ * Runs tasks that take long when there are many names, one slice per turn, so that lookups are answered in between. A
+ * task sends nothing before it is complete, and begins again after a crash.
  */
 import type { EpochWork } from '../ports.js'
 import type { Turn } from '../state/turn.js'
 
-/** Begins with a `yield`; each one ends its part of a turn, and gives the turn in which it goes on. */
+/**
+ * A task that spans several turns. It must begin with a `yield`. Each `yield` ends a slice and evaluates to the turn in
+ * which the task resumes.
+ */
 export type Work = Generator<undefined, undefined, Turn>
 
 export class LongWork {
   #works: Work[] = []
   #progress: EpochWork | undefined
 
-  /** How far it has come; undefined: there is nothing that takes long. */
+  /** The progress of the running task, or undefined if none is running. */
   get progress(): EpochWork | undefined {
     return this.isUnderWay ? this.#progress : undefined
   }
@@ -25,20 +28,26 @@ export class LongWork {
     return this.#works.length > 0
   }
 
-  /** Its turn comes when all that was added before is done. */
+  /** Queues a task. It runs after all earlier tasks have finished. */
   add(work: Work): void {
     work.next()
     this.#works.push(work)
   }
 
-  /** The same; if nothing is before it, it begins in this turn. @throws as `goOn` */
+  /**
+   * Queues a task, and runs its first slice in this turn if no other task is ahead of it.
+   * @throws Any error that the task throws.
+   */
   start(work: Work, turn: Turn): void {
     const isFirst = !this.isUnderWay
     this.add(work)
     if (isFirst) this.goOn(turn)
   }
 
-  /** @throws whatever the work throws, which ends it */
+  /**
+   * Runs one slice of the oldest task.
+   * @throws Any error that the task throws, which also ends the task.
+   */
   goOn(turn: Turn): void {
     const [work] = this.#works
     if (work === undefined) return

@@ -1,21 +1,26 @@
-/** Who may connect: members always have room, strangers share what is set aside for them. */
+/** Decides which peers may connect. Members always have space, while strangers share a fixed number of connections. */
 import type { Connection, ConnectionGater, PeerId } from '@libp2p/interface'
 import { membersMax } from '../../proto/limits.js'
 import type { NodeId } from '../ports.js'
 import { nodeIdOf } from './identity.js'
 
-/** Nodes that are neither members nor known: mirrors that come in, and whoever else. */
+/**
+ * The maximum number of connections with strangers: nodes that are neither members nor dialled by this node, such as
+ * mirrors that dial in.
+ */
 export const strangersMax = 32
-/** Two nodes may dial each other at once, and a lost connection may linger. */
+/**
+ * The maximum number of connections per node. Two nodes may dial each other at once, and a lost connection may linger.
+ */
 const connectionsPerNodeMax = 4
-/** Before anybody has shown an identity: handshakes that may be under way. */
+/** The maximum number of inbound handshakes in progress, in which the peer's identity is not known yet. */
 export const pendingMax = 64
 export const connectionsMax = strangersMax + connectionsPerNodeMax * membersMax + pendingMax
 
 export interface ConnectionLimitsParts {
-  /** A member, or a node that this one dials by itself. */
+  /** Whether the node is a member, or one that this node dials itself. */
   readonly isExpected: (node: NodeId) => boolean
-  /** Blocked, or cut off. */
+  /** Whether the node is blocked, or banned for misbehaviour. */
   readonly isRefused: (node: NodeId) => boolean
   readonly connections: () => readonly Connection[]
 }
@@ -45,7 +50,7 @@ export function createConnectionLimits(parts: ConnectionLimitsParts): Connection
     denyDialPeer: isRefused,
     denyOutboundEncryptedConnection: isRefused,
     denyInboundEncryptedConnection: (peer) => isRefused(peer) || !hasRoom(peer),
-    // Asked again: many may have come to this point at once.
+    // Check the limit again, because many handshakes may have passed the first check at the same time.
     denyInboundUpgradedConnection: (peer) => !hasRoom(peer),
   }
 }

@@ -1,8 +1,10 @@
 /**
- * Keeps connections to the known nodes: dials them at the start, and again after a loss, ever less often, with
- * jitter, until a connection has been of use: whoever is refused gets a connection, too, and loses it. Of two
- * nodes that know each other's address, the one with the lower key dials and the other waits, so that they
- * seldom end with two connections.
+ * Keeps connections to the known nodes: dials them at the start, and again after a disconnect, with growing delays and
+ * jitter. The backoff resets only after a connection has been usable for a while, because a node that is refused also
+ * gets a connection before it is dropped.
+ *
+ * If two nodes know each other's address, the one with the lower key dials and the other waits, so that they seldom end
+ * up with two connections.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
@@ -15,12 +17,15 @@ const politeDelayMs = 1_000
 
 export interface DialerParts {
   readonly self: NodeId
-  /** Whether others may have an address of this node: it has no reason to wait for them otherwise. */
+  /** Whether other nodes may know an address of this node. If not, it has no reason to wait to be dialled. */
   readonly isDialled: boolean
   readonly known: () => readonly KnownNode[]
   readonly isConnected: (node: NodeId) => boolean
   readonly isRefused: (node: NodeId) => boolean
-  /** Settles when the connection stands. @throws what went wrong */
+  /**
+   * Resolves when the connection is established.
+   * @throws The error that prevented the connection.
+   */
   readonly dial: (node: NodeId, multiaddrs: readonly string[]) => Promise<void>
   readonly random: () => number
   readonly log: OverlayLog
@@ -46,7 +51,7 @@ export class Dialer {
     return this.#kept.has(node)
   }
 
-  /** Takes over what is known now. */
+  /** Reloads the known nodes: dials new ones and changed addresses, and stops dialling nodes that were removed. */
   update(): void {
     if (this.#closed) return
     const known = new Map(
@@ -72,7 +77,10 @@ export class Dialer {
     }
   }
 
-  /** A connection is lost. @param wasOfUse for a while: then it is worth dialling at once */
+  /**
+   * Schedules a redial after a connection was lost.
+   * @param wasOfUse Whether the connection was usable for a while. If so, the backoff is reset.
+   */
   lost(node: NodeId, { wasOfUse }: { readonly wasOfUse: boolean }): void {
     const kept = this.#kept.get(node)
     if (kept === undefined) return

@@ -1,4 +1,4 @@
-/** Frames on a stream: an unsigned varint with the length, then the frame. */
+/** Framing on a stream: each frame is preceded by its length as an unsigned varint. */
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 
@@ -15,16 +15,20 @@ export function framed(frame: Uint8Array): Uint8Array {
 const roomBytesMin = 1_024
 
 /**
- * Cuts what arrives into frames. It never holds more than one frame and what came with it, twice over while
- * it grows: in one buffer, for pieces of a byte would each cost a hundred.
- * @returns takes some bytes and gives the frames that they complete
- * @throws RefusedError `oversized` or `malformed`; nothing after that makes sense
+ * Creates a reader that splits incoming bytes into frames. It holds at most one frame and the bytes that arrived with
+ * it, in a buffer of up to twice that size. It uses a single buffer, because in a list each one-byte chunk would cost
+ * about a hundred bytes.
+ * @returns A function that takes bytes and returns the frames that they complete.
+ * @throws RefusedError `oversized` or `malformed`, from that function. The rest of the stream is then unusable.
  */
 export function frameReader(bytesMax: number): (bytes: Uint8Array) => Uint8Array[] {
   let held: Uint8Array = new Uint8Array()
-  /** What `held` is the beginning of, with room behind it; undefined: it is what came. */
+  /**
+   * The buffer that begins with `pending` and has spare capacity. Undefined if `pending` is a view that must not be
+   * written to.
+   */
   let room: Uint8Array | undefined
-  /** Of the frame and its prefix; undefined until the prefix is there. */
+  /** The length of the prefix, and of prefix and frame together. Undefined until the whole prefix has arrived. */
   let wanted: { readonly prefix: number; readonly total: number } | undefined
 
   function append(bytes: Uint8Array): void {
@@ -50,7 +54,7 @@ export function frameReader(bytesMax: number): (bytes: Uint8Array) => Uint8Array
       if (wanted === undefined || held.length < wanted.total) return frames
       frames.push(held.subarray(wanted.prefix, wanted.total))
       held = held.subarray(wanted.total)
-      // What has been given is not written to.
+      // Frames that were returned share this buffer, so it must not be written to again.
       room = undefined
       wanted = undefined
     }

@@ -1,8 +1,9 @@
 /**
- * Gossip: what is published to everyone. A frame goes to every peer that this node has, and the others learn of it
- * by the heartbeat's lists (IHAVE) and ask for it. No mesh: members are connected to each other, so handing
- * on at once would only make every frame arrive n - 1 times, and a mesh is something that strangers can push
- * members out of. docs/protocol/peer-wire.md, "Gossip".
+ * Broadcasts over gossipsub. A node sends each frame to all its peers; nodes that it cannot reach learn of the frame
+ * from the heartbeat's lists (IHAVE) and request it.
+ *
+ * There is no mesh. Members are connected to each other, so forwarding immediately would only make every frame arrive n
+ * - 1 times, and strangers could push members out of a mesh. See docs/protocol/peer-wire.md, "Gossip".
  */
 import { createHash } from 'node:crypto'
 import {
@@ -17,14 +18,14 @@ import { frameBytesTarget, frameMessagesMax, gossipFrameBytesMax } from '../../p
 import { encodePeerFrame } from '../wire/peer-frame.js'
 import { type Topic, topics } from '../wire/topics.js'
 
-/** How soon a peer that was not sent it directly learns what there is, ms. */
+/** The heartbeat interval. It determines how soon a peer learns of a frame that it was not sent directly. */
 const heartbeatMs = 250
-/** Heartbeats in which a frame is listed, and after which it is forgotten. */
+/** The number of heartbeats during which a frame is advertised, and the number after which it is forgotten. */
 const heartbeatsListed = 3
 const heartbeatsKept = 12
-/** Gossipsub's own envelope: answers to an IWANT come as one. */
+/** The maximum size of one gossipsub RPC. All frames that answer an IWANT arrive in a single RPC. */
 const envelopeBytesMax = 8_388_608
-/** What may wait for one peer before its stream is given up. */
+/** The maximum number of bytes queued for one peer before its stream is given up. */
 const waitingBytesMax = 8_388_608
 
 export function topicName(federationId: Uint8Array, topic: Topic): string {
@@ -35,7 +36,10 @@ function messageId(frame: Uint8Array): Uint8Array {
   return createHash('sha256').update(frame).digest()
 }
 
-/** @param appScore what this node thinks of a peer, by peer id */
+/**
+ * Configures the gossipsub service of a federation.
+ * @param appScore Returns this node's own score for a peer id.
+ */
 export function gossipService(federationId: Uint8Array, appScore: (peer: string) => number) {
   const names = topics.map((topic) => topicName(federationId, topic))
   return gossipsub({
@@ -44,7 +48,7 @@ export function gossipService(federationId: Uint8Array, appScore: (peer: string)
     allowedTopics: names,
     fallbackToFloodsub: false,
     emitSelf: false,
-    // To all peers that subscribe, encoded once.
+    // Send each frame to all subscribed peers, and encode it only once.
     floodPublish: true,
     batchPublish: true,
     allowPublishToZeroTopicPeers: true,
@@ -76,9 +80,9 @@ export function gossipService(federationId: Uint8Array, appScore: (peer: string)
     scoreParams: {
       appSpecificScore: appScore,
       appSpecificWeight: 1,
-      // Containers, test clusters and whole offices share an address.
+      // Do not penalise shared IP addresses: containers, test clusters and whole offices have them.
       IPColocationFactorWeight: 0,
-      // What was listed may be forgotten by the time that it is asked for.
+      // Penalise broken promises only mildly: an advertised frame may have expired by the time it is requested.
       behaviourPenaltyWeight: -1,
       behaviourPenaltyThreshold: 10,
       behaviourPenaltyDecay: 0.9,
@@ -94,7 +98,10 @@ export function gossipService(federationId: Uint8Array, appScore: (peer: string)
   })
 }
 
-/** Only what was rejected counts, and grows by the square: 11 of them are no longer heard for a while. */
+/**
+ * The scoring of each topic. Only rejected frames count, and the penalty grows with their square: after 11 of them, a
+ * peer is ignored for a while.
+ */
 const topicScore = {
   topicWeight: 1,
   timeInMeshWeight: 0,
@@ -117,7 +124,7 @@ const topicScore = {
 
 export type Verdict = 'accept' | 'ignore' | 'reject'
 
-/** `undecided` is to be judged again when somebody else brings it. */
+/** A frame that is `undecided` is ignored, but validated again if another peer delivers it. */
 type TopicVerdict = Verdict | 'undecided'
 
 const results: Readonly<Record<TopicVerdict, TopicValidatorResult>> = {
@@ -131,10 +138,13 @@ type PeerIdOf = Parameters<
   GossipSub['topicValidators'] extends Map<string, infer Check> ? Check : never
 >[0]
 
-/** Members decide for themselves: certificates are published to those who follow. */
+/** The topic to which only non-members subscribe. Members reach decisions themselves, so they need no certificates. */
 const forFollowers: Topic = 'certificates'
 
-/** Each frame is decoded and taken where it is judged, once unless it is undecided. Then `follow` is due. */
+/**
+ * Subscribes to all topics except `certificates`; call `updateCertificateSubscription` afterwards for that one. Each
+ * frame is decoded and handled inside its topic validator, and only once unless the verdict is `undecided`.
+ */
 export function listen(
   gossip: GossipSub,
   federationId: Uint8Array,
@@ -151,14 +161,20 @@ export function listen(
   }
 }
 
-/** @param isMember whether this node makes certificates itself; what it misses, it asks for */
+/**
+ * Subscribes a mirror to the `certificates` topic, and unsubscribes a member.
+ * @param isMember Whether this node makes certificates itself. A member requests those that it misses.
+ */
 export function follow(gossip: GossipSub, federationId: Uint8Array, isMember: boolean): void {
   const name = topicName(federationId, forFollowers)
   if (isMember) gossip.unsubscribe(name)
   else gossip.subscribe(name)
 }
 
-/** Gossipsub marks what it has seen before it asks; its cache is not in its interface, but of its class. */
+/**
+ * Removes a frame from gossipsub's cache of seen messages, to which it was added before validation. The cache is not in
+ * gossipsub's public interface, hence the cast.
+ */
 function forget(gossip: GossipSub, frame: Uint8Array): void {
   const { seenCache, msgIdToStrFn } = gossip as unknown as {
     readonly seenCache?: { readonly entries?: Map<string, unknown> }
@@ -174,7 +190,7 @@ export interface PublisherCounts {
   readonly bytesSent: number
 }
 
-/** Publishes to everyone what comes in one turn, in as few frames as it fits. */
+/** Broadcasts the messages of one turn in as few frames as possible. */
 export interface Publisher {
   publish(topic: Topic, message: Uint8Array): void
   readonly counts: PublisherCounts
@@ -185,7 +201,10 @@ interface Waiting {
   bytes: number
 }
 
-/** @param firstNumber of the frames: no two runs of a node should make the same one */
+/**
+ * Creates a publisher that batches messages by topic.
+ * @param firstNumber The start of the frame numbering. Two runs of a node should never produce the same frame.
+ */
 export function createPublisher(
   federationId: Uint8Array,
   firstNumber: number,
@@ -224,7 +243,7 @@ export function createPublisher(
       if (one.bytes >= frameBytesTarget || one.messages.length >= frameMessagesMax) {
         flush(topic, one)
       } else if (!isScheduled) {
-        // A driver sends all of a turn in one go.
+        // The driver sends all messages of a turn synchronously, so one microtask later the batch is complete.
         isScheduled = true
         queueMicrotask(flushAll)
       }

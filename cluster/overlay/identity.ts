@@ -1,23 +1,33 @@
-/** A node key is a libp2p identity: the one names the other. */
+/**
+ * Converts between node keys and libp2p peer ids. A node's key is its libp2p identity, so each determines the other.
+ */
 import { generateKeyPairFromSeed, publicKeyFromRaw } from '@libp2p/crypto/keys'
 import type { Ed25519PrivateKey, PeerId } from '@libp2p/interface'
 import { peerIdFromPublicKey } from '@libp2p/peer-id'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { NodeId } from '../ports.js'
 
-/** @param seed 32 bytes, of the node key */
+/**
+ * Derives the node's libp2p private key.
+ * @param seed The 32-byte seed of the node key.
+ */
 export function privateKeyOf(seed: Uint8Array): Promise<Ed25519PrivateKey> {
   return generateKeyPairFromSeed('Ed25519', seed)
 }
 
-/** @throws RangeError when these are not the 32 bytes of an Ed25519 key */
+/**
+ * Returns the libp2p peer id of a node.
+ * @throws RangeError if `node` is not a 32-byte Ed25519 key.
+ */
 export function peerIdOf(node: NodeId): PeerId {
   const key = publicKeyFromRaw(hexToBytes(node))
   if (key.type === 'Ed25519') return peerIdFromPublicKey(key)
   throw new RangeError(`Not a node key: ${node}`)
 }
 
-/** Undefined for a peer whose identity is no Ed25519 key, which no node has. */
+/**
+ * Returns the node id of a peer, or undefined if its identity is not an Ed25519 key, in which case it is not a node.
+ */
 export function nodeIdOf(peer: PeerId): NodeId | undefined {
   return peer.type === 'Ed25519' ? bytesToHex(peer.publicKey.raw) : undefined
 }

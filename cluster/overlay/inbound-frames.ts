@@ -1,4 +1,7 @@
-/** Frames of peers: decoded, checked and handed on. What no honest node sends counts as a fault of the peer. */
+/**
+ * Decodes and checks the frames of peers, and passes their messages on. A frame that no honest node would send counts
+ * as a fault of the peer.
+ */
 import { RefusedError } from '../../proto/errors.js'
 import { gossipFrameBytesMax, streamFrameBytesMax } from '../../proto/limits.js'
 import { decodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
@@ -20,32 +23,38 @@ import {
 export interface InboundFramesParts
   extends Pick<OverlayOptions, 'federationId' | 'isMember' | 'receive' | 'log'> {
   readonly conduct: PeerScores
-  /** Milliseconds of any clock that only goes on. */
+  /** Returns the time in milliseconds, from any monotonic clock. */
   readonly now: () => number
-  /** Members, and nodes that this one dials by itself. */
+  /** Whether the node is a member, or one that this node dials itself. Such nodes are not rate-limited. */
   readonly isExpected: (node: string) => boolean
-  /** One fault too many: its connections are to be closed. */
+  /** Called when a peer has committed too many faults, and its connections must be closed. */
   readonly cutOff: (peer: Peer) => void
 }
 
 export interface InboundFrames {
-  /** @param topic undefined: from a stream */
+  /**
+   * Handles a frame of peer messages.
+   * @param topic The gossip topic, or undefined if the frame came from a stream.
+   */
   take(topic: Topic | undefined, peer: Peer, frame: Uint8Array): Verdict
   /**
-   * A frame of a relay stream, of the kind that belongs there. Messages count against the allowance; outcomes
-   * are as many as was asked for.
-   * @returns undefined when it is refused, or its sender not heard
+   * Decodes a frame from a relay stream, which must be of the given kind. Messages count against the rate limit.
+   * Outcomes do not, because there is only one for each message that this node sent.
+   * @returns Undefined if the frame is refused or its sender is banned.
    */
   relayed<Kind extends RelayFrame['kind']>(
     kind: Kind,
     peer: Peer,
     frame: Uint8Array,
   ): Extract<RelayFrame, { kind: Kind }> | undefined
-  /** A frame of a ring stream. @returns the number, or undefined as `relayed` */
+  /**
+   * Decodes a frame from a push stream.
+   * @returns The push token, or undefined if the frame is refused or its sender is banned.
+   */
   rung(peer: Peer, frame: Uint8Array): Uint8Array | undefined
-  /** For how long nothing more is read from its stream. */
+  /** Returns how long reading from the peer's streams must pause to stay within the rate limits. */
   waitMs(peer: Peer): number
-  /** The peer did what no honest node does. */
+  /** Records that the peer did something that no honest node does, and disconnects it after too many faults. */
   fault(peer: Peer): void
 }
 
@@ -55,7 +64,7 @@ export function createInboundFrames(parts: InboundFramesParts): InboundFrames {
 
 class CheckedFrames implements InboundFrames {
   readonly #parts: InboundFramesParts
-  /** Of all strangers together. */
+  /** The rate limit that all strangers share. */
   readonly #shared: StrangerLimits
 
   constructor(parts: InboundFramesParts) {
@@ -81,7 +90,7 @@ class CheckedFrames implements InboundFrames {
       return 'reject'
     }
     conduct.good(peer.node)
-    // An ignored message was perhaps not checked: a node that hands it on could be blamed for it.
+    // An ignored message may not have been verified, so do not forward the frame: this node could be blamed for it.
     return verdicts.includes('ignore') ? 'ignore' : 'accept'
   }
 
@@ -100,7 +109,10 @@ class CheckedFrames implements InboundFrames {
     return this.#opened(peer, frame, () => decodeRing(frame))
   }
 
-  /** @returns undefined when it is refused, or its sender not heard */
+  /**
+   * Runs `decode`, and scores the peer by the result.
+   * @returns Undefined if the frame is refused or its sender is banned.
+   */
   #opened<One>(peer: Peer, frame: Uint8Array, open: () => One): One | undefined {
     const { conduct, log } = this.#parts
     if (conduct.isCutOff(peer.node)) return undefined
@@ -126,9 +138,13 @@ class CheckedFrames implements InboundFrames {
     if (this.#parts.conduct.fault(peer.node)) this.#parts.cutOff(peer)
   }
 
-  // ---------------------------------------------------------------- what strangers may send
+  // ---------------------------------------------------------------- rate limits for strangers
 
-  /** A stranger's stream waits. Its gossip is ignored, and counts as a fault if it has used up its own allowance. */
+  /**
+   * Charges a frame to the rate limits of strangers. Beyond the limit, a stream frame is still accepted, since the
+   * stream pauses afterwards. A gossip frame is ignored, and counts as a fault if the stranger has used up its own
+   * allowance.
+   */
   #isWithinAllowance(topic: Topic | undefined, peer: Peer, bytes: number): boolean {
     if (this.#parts.isExpected(peer.node)) return true
     const isOwnEnough = peer.allowance.take(bytes)
@@ -144,9 +160,12 @@ class CheckedFrames implements InboundFrames {
     this.#shared.take(bytes)
   }
 
-  // ---------------------------------------------------------------- what is in a frame
+  // ---------------------------------------------------------------- decoding
 
-  /** @returns undefined when it is refused */
+  /**
+   * Decodes the messages of a frame.
+   * @returns Undefined if the frame is refused.
+   */
   #decoded(
     topic: Topic | undefined,
     peer: Peer,
@@ -165,7 +184,10 @@ class CheckedFrames implements InboundFrames {
     }
   }
 
-  /** @throws RefusedError */
+  /**
+   * Decodes a relay frame.
+   * @throws RefusedError if it is malformed or of another kind.
+   */
   #openRelayed(frame: Uint8Array, kind: RelayFrame['kind']): RelayFrame {
     const one = decodeRelayFrame(frame, this.#parts.federationId)
     if (one.kind === kind) return one
@@ -186,7 +208,10 @@ function count({ received: heard }: Peer, messages: number, frame: Uint8Array): 
   heard.bytes += frame.length
 }
 
-/** Each kind of message has one topic, and gossip carries nothing that only its sender can say. */
+/**
+ * Throws unless the message belongs on this topic. Each kind of message has one topic, and gossip must not carry
+ * statements that hold only for their sender, such as the time at which a certificate was stored.
+ */
 function expectTopic(message: WireMessage, topic: Topic): void {
   const isTimed = message.kind === 'certificate' && message.storedAtMs !== undefined
   if (message.kind !== 'cover-part' && !isTimed && topicOf(message) === topic) return

@@ -1,13 +1,14 @@
 /**
- * What libp2p does for every few bytes, done less often: members say a few hundred bytes at a time. Its noise
- * gives the length of each message to the socket apart from the message, and throws an error with a stack when
- * it has read all that has come; its yamux answers every frame of data with one that opens the sender's window
- * again. Together that is four packets for one, and some tenth of a member's processor time.
+ * Patches that reduce libp2p's overhead per message, because members send only a few hundred bytes at a time.
+ *
+ * Unpatched, noise writes the length of each message to the socket separately from the message, and throws an error
+ * with a stack trace whenever it has read all available bytes. Yamux answers every data frame with a window update.
+ * Together that makes four packets instead of one, and costs about a tenth of a member's processor time.
  */
 import type { ConnectionEncrypter, MessageStream, SecuredConnection } from '@libp2p/interface'
 import { StreamState, YamuxStream } from '@libp2p/yamux/stream'
 
-/** Noise, of which a message is one packet. */
+/** Wraps noise so that it sends each message as one packet, and creates no error when it runs out of input. */
 export function thriftyNoise<Components>(
   create: (components: Components) => ConnectionEncrypter,
 ): (components: Components) => ConnectionEncrypter {
@@ -23,14 +24,14 @@ export function thriftyNoise<Components>(
   }
 }
 
-/** `subarray` of several pieces is a copy of all. */
+/** Makes the stream send each list of buffers in one write: `subarray` of such a list copies them into one buffer. */
 function joining(stream: MessageStream): MessageStream {
   const send = stream.send.bind(stream)
   stream.send = (data) => send(data.subarray())
   return stream
 }
 
-/** Not in its interface, but of its class. */
+/** The internals of noise's connection that are patched. They are not in its public interface. */
 interface Lengths {
   readonly decoder?: { lengthDecoder?: (bytes: Pieces) => number }
 }
@@ -40,7 +41,10 @@ interface Pieces {
   getUint16(at: number): number
 }
 
-/** The decoder's sign that the next length has not come; made once, since to make one costs a stack. */
+/**
+ * The error that tells the decoder that the next length has not arrived. It is created once, because each new error
+ * captures a stack trace.
+ */
 const noLength = new RangeError('The next length has not come')
 
 function readingCalmly(secured: SecuredConnection): SecuredConnection {
@@ -53,10 +57,10 @@ function readingCalmly(secured: SecuredConnection): SecuredConnection {
   return secured
 }
 
-/** Of a noise message: two bytes, the higher one first. */
+/** The size of the length prefix of a noise message: two bytes, big-endian. */
 const lengthBytes = 2
 
-/** Not in its interface, but of its class. */
+/** The internals of a yamux stream that the patch reads. They are not in its public interface. */
 interface Windows {
   readonly state: StreamState
   readonly recvWindow: number
@@ -64,8 +68,8 @@ interface Windows {
 }
 
 /**
- * From now on the sender's window is opened again when half of it is used, as go-yamux does. Whatever opens,
- * accepts or ends a stream is logged as before.
+ * Patches yamux to send a window update only when half of the window is used, as go-yamux does. Frames that open,
+ * accept or end a stream are not affected.
  */
 export function openWindowsSparingly(): void {
   const { prototype } = YamuxStream

@@ -1,4 +1,6 @@
-/** The overlay between nodes, over libp2p: tcp, noise, yamux, gossipsub, and streams of our own. */
+/**
+ * Builds the overlay network between nodes on libp2p: TCP, noise, yamux, gossipsub, and Rookery's own stream protocols.
+ */
 import './promise-with-resolvers.js'
 import { randomInt } from 'node:crypto'
 import { identify } from '@libp2p/identify'
@@ -25,16 +27,19 @@ export type {
   PeerStats,
 } from './options.js'
 
-/** Members are missed sooner than strangers. */
+/** How long a misbehaving peer is banned. The ban is shorter for members, because the federation needs them. */
 const memberCutOffMs = 10_000
 const strangerCutOffMs = 600_000
-/** Of one stream; a stream that is not read holds so much back. */
+/** The maximum receive window of one stream. A stream that is not being read buffers this much. */
 const windowBytesMax = 4_194_304
 const readBufferBytesMax = 8_388_608
 
 openWindowsSparingly()
 
-/** @throws Error when an address cannot be listened at */
+/**
+ * Starts libp2p, listens on the given addresses, and begins to dial the known nodes.
+ * @throws Error if an address cannot be listened on.
+ */
 export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay> {
   const privateKey = await privateKeyOf(options.nodeSeed)
   const self = bytesToHex(privateKey.publicKey.raw)
@@ -63,13 +68,13 @@ export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay>
     connectionManager: {
       maxConnections: connectionsMax,
       maxIncomingPendingConnections: pendingMax,
-      // Nodes of one test cluster, or behind one address, start together.
+      // Allow many new connections from one host: nodes of a test cluster, or behind one address, start together.
       inboundConnectionThreshold: pendingMax,
       inboundUpgradeTimeout: 5_000,
-      // The dialer tries again, without end.
+      // Our own dialer reconnects instead, and never gives up.
       reconnectRetries: 0,
     },
-    // A busy machine answers late; a dead one is noticed all the same.
+    // The timeout is long because a busy machine answers late. A dead peer is still detected.
     connectionMonitor: { pingInterval: 10_000, pingTimeout: { minTimeout: 15_000 } },
     services: {
       identify: identify(),

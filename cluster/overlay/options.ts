@@ -1,12 +1,12 @@
-/** What opens an overlay, and what an open one offers. */
+/** The options of `openOverlay`, and the interface of an open overlay. */
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { PeerMessage } from '../messages.js'
 import type { NodeId, Overlay } from '../ports.js'
 
 export interface KnownNode {
-  /** 32 bytes: Ed25519, the libp2p identity. */
+  /** The node's 32-byte Ed25519 public key, which is also its libp2p identity. */
   readonly nodeKey: Uint8Array
-  /** With or without /p2p/; those of another identity are passed over. */
+  /** The node's addresses, with or without a /p2p/ suffix. Addresses that name another identity are skipped. */
   readonly multiaddrs: readonly string[]
 }
 
@@ -18,56 +18,68 @@ export interface OverlayLog {
 }
 
 export interface RelayTaking {
-  /** Answers what has become of a message. Rejects when this node is at fault; then its bringer asks again. */
+  /**
+   * Handles a client message that a peer relayed, and resolves to its outcome. It rejects if this node is at fault; the
+   * peer then sends the message again.
+   */
   take(from: NodeId, message: RelayedMessage): Promise<RelayOutcome>
-  /** How long a peer that was brought messages may answer none of them, ms. */
+  /** How long a peer may leave all messages that were relayed to it unanswered before they fail. */
   readonly silenceMs?: number | undefined
 }
 
 export interface OverlayOptions {
   readonly federationId: Uint8Array
-  /** 32 bytes: the Ed25519 seed of the node key. */
+  /** The 32-byte Ed25519 seed of the node key. */
   readonly nodeSeed: Uint8Array
-  /** Multiaddrs; none: this node dials and is not dialled. */
+  /** The multiaddrs to listen on. If there are none, this node only dials out. */
   readonly listen: readonly string[]
-  /** What others should dial instead. */
+  /** The multiaddrs that other nodes should dial instead of those in `listen`. */
   readonly announce?: readonly string[] | undefined
-  /** Members of the newest manifest and nodes known by presence: dialled, kept, dialled again. */
+  /**
+   * Returns the nodes to dial and stay connected to: the members of the newest manifest, and nodes known by their
+   * presence.
+   */
   readonly known: () => readonly KnownNode[]
-  /** Of the current or the previous epoch. */
+  /** Whether a node is a member of the current or the previous epoch. */
   readonly isMember: (node: NodeId) => boolean
   /**
-   * Takes what was decoded, from gossip and streams alike; `from` has handed it on and need not have written it
-   * first. `ignore` keeps it from being handed on, `reject` also counts against the peer. Never throws.
+   * Handles a decoded message from gossip or a stream. `from` is the peer that delivered it, which need not be its
+   * author. Returning `ignore` stops the message from being forwarded; `reject` also counts against the peer. Must not
+   * throw.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: a driver's `receive` fits as it is.
   readonly receive: (from: NodeId, message: PeerMessage) => void | 'ignore' | 'reject'
-  /** A node is usable in both directions from now on. */
+  /** Called when the connection to a peer has become usable in both directions. */
   readonly connected: (peer: NodeId) => void
-  /** Messages of clients that other nodes bring; undefined: this node takes none. */
+  /** The handler for client messages that other nodes relay. Undefined if this node accepts none. */
   readonly relay?: RelayTaking | undefined
-  /** Takes numbers of pages that other nodes ask to ring; undefined: this node takes none. */
+  /**
+   * Handles a peer's request to send a push notification; `number` is the push token. Undefined if this node accepts
+   * none.
+   */
   readonly ring?: ((from: NodeId, number: Uint8Array) => void) | undefined
   readonly log: OverlayLog
-  /** Allows `setBlocked`. */
+  /** Whether `setBlocked` may be called. */
   readonly faultInjection?: boolean | undefined
 }
 
 export interface PeerStats {
   readonly nodeKey: NodeId
   readonly isMember: boolean
-  /** Milliseconds since 1970; undefined: not usable in both directions. */
+  /**
+   * When the connection became usable in both directions, in milliseconds since 1970. Undefined if it is not usable.
+   */
   readonly connectedSinceMs: number | undefined
   readonly framesReceived: number
   readonly messagesReceived: number
   readonly bytesReceived: number
-  /** Frames that were refused since the peer was last cut off. */
+  /** The number of frames that were refused since the peer was last banned. */
   readonly faults: number
-  /** By gossipsub's reckoning. */
+  /** The peer's gossipsub score. */
   readonly score: number
-  /** By stream; gossip counts for all. */
+  /** The number of messages sent to this peer by stream. Gossip is counted for all peers together. */
   readonly messagesSent: number
-  /** For this peer, because it does not read, or could not be reached. */
+  /** The number of messages for this peer that were dropped because it does not read or could not be reached. */
   readonly messagesDropped: number
   readonly bytesWaiting: number
 }
@@ -78,27 +90,30 @@ export interface OverlayStats {
   readonly gossipFramesSent: number
   readonly gossipMessagesSent: number
   readonly gossipBytesSent: number
-  /** Known nodes at whose address somebody else answers. */
+  /** The known nodes at whose address a node with a different identity answers. */
   readonly wrongIdentity: readonly NodeId[]
 }
 
 export interface OpenOverlay extends Overlay {
   /**
-   * Brings a message of a client to a peer.
-   * @returns what the peer has made of it
-   * @throws RelayError when that is not known: it may be brought again, there or elsewhere
+   * Relays a client's message to a peer.
+   * @returns The outcome that the peer reported.
+   * @throws RelayError if the outcome is unknown. The message may then be relayed again, to the same node or another.
    */
   relay(to: NodeId, message: RelayedMessage): Promise<RelayOutcome>
-  /** Asks a peer to ring the page that has left it this number. @returns false: the peer cannot be asked now */
+  /**
+   * Asks a peer to send a push notification to the browser that registered the push token `number` there.
+   * @returns False if the peer cannot be asked at the moment.
+   */
   ring(to: NodeId, number: Uint8Array): Promise<boolean>
-  /** With /p2p/: what this node can be dialled at. */
+  /** The addresses at which this node can be dialled, with their /p2p/ suffix. */
   readonly multiaddrs: readonly string[]
   readonly stats: () => OverlayStats
-  /** `known` may give other nodes or addresses now: they are dialled soon. */
+  /** Notifies the overlay that `known` may return different nodes or addresses. They are dialled soon. */
   knownChanged(): void
   /**
-   * Closes and refuses connections with these nodes, and with no others.
-   * @throws Error without `faultInjection`
+   * Replaces the set of blocked nodes, whose connections are closed and refused.
+   * @throws Error unless `faultInjection` is enabled.
    */
   setBlocked(nodes: readonly NodeId[]): void
   close(): Promise<void>

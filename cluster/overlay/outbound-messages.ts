@@ -1,21 +1,30 @@
-/** What is to be sent, as messages that fit: encoded now, or when their turn comes. */
+/**
+ * Splits outgoing messages so that each fits the size limit. They are encoded immediately, or lazily just before
+ * sending.
+ */
 import { votesMax } from '../../proto/limits.js'
 import type { EncodedCertificate, MessageOf, PeerMessage } from '../messages.js'
 import { coverParts } from '../wire/cover-parts.js'
 import { encodePeerMessage, type WireMessage } from '../wire/peer-message.js'
 
 export interface OutboundMessage {
-  /** As it weighs on memory while it waits. */
+  /** The memory that the message occupies while it is queued. */
   readonly bytes: number
   readonly encode: () => Uint8Array
 }
 
-/** A part of a cover waits as a reference to what is on disk. */
+/** The memory charged for a queued part of an epoch close's content, which is only a reference to data on disk. */
 const partWaitingBytes = 1_024
-/** Of certificates in one message: what waits behind it does not wait long. */
+/**
+ * The target size of one `certificates` message. It is small enough not to delay the messages queued behind it for
+ * long.
+ */
 const pageBytesTarget = 262_144
 
-/** @throws RangeError for what is too large to be sent */
+/**
+ * Splits a message into as many outbound messages as its size requires.
+ * @throws RangeError if it is too large to be sent.
+ */
 export function outboundMessagesOf(message: PeerMessage): readonly OutboundMessage[] {
   if (message.kind === 'votes') return votesApart(message).map(outboundMessageOf)
   if (message.kind === 'certificates') return certificatesApart(message).map(outboundMessageOf)
@@ -30,7 +39,7 @@ function outboundMessageOf(message: WireMessage): OutboundMessage {
   return { bytes: bytes.length, encode: () => bytes }
 }
 
-/** All that is known of a slot may be more votes than one message has. */
+/** Splits a list of votes, since a slot may have more known votes than one message can carry. */
 function votesApart({ kind, votes }: MessageOf<'votes'>): MessageOf<'votes'>[] {
   return Array.from({ length: Math.ceil(votes.length / votesMax) }, (_, i) => ({
     kind,
@@ -38,7 +47,9 @@ function votesApart({ kind, votes }: MessageOf<'votes'>): MessageOf<'votes'>[] {
   }))
 }
 
-/** In a federation of many members a full page is more than a message may hold. */
+/**
+ * Splits a list of certificates by size. In a federation with many members, a full page exceeds the message size limit.
+ */
 function certificatesApart(message: MessageOf<'certificates'>): MessageOf<'certificates'>[] {
   const { kind, certificates } = message
   const pages: EncodedCertificate[][] = [[]]

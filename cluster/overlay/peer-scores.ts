@@ -1,33 +1,45 @@
 /**
- * How peers behave, by counts alone: a peer that sends what no honest node can send is cut off for a while. Being
- * busy is no fault.
+ * Counts the good and invalid frames of each peer, and temporarily bans a peer that keeps sending what no honest node
+ * would send. Heavy traffic alone is not a fault.
  */
 import type { NodeId } from '../ports.js'
 
-/** Faults that are borne without anything good beside them. */
+/** The number of faults that are tolerated when no good frames make up for them. */
 const faultsBorne = 16
-/** Good frames that make up for one fault: versions differ, and a page of memory turns bad. */
+/**
+ * The number of good frames that cancel one fault. Honest peers cause occasional faults too, through version
+ * differences or bad memory.
+ */
 const goodPerFault = 256
-/** Identities cost nothing, so only so many are remembered; the one longest silent is forgotten first. */
+/**
+ * The maximum number of peers tracked, since identities cost nothing. The peer that was silent longest is forgotten
+ * first.
+ */
 const peersRemembered = 4_096
 
 interface Record {
   good: number
   faults: number
-  /** Undefined: heard. */
+  /** The end of the peer's latest ban, or undefined if it was never banned. */
   cutOffUntilMs: number | undefined
 }
 
 export interface PeerScores {
   good(node: NodeId): void
-  /** @returns whether the node is cut off by this one */
+  /**
+   * Records a fault.
+   * @returns Whether this fault caused the node to be banned.
+   */
   fault(node: NodeId): boolean
   cutOff(node: NodeId, ms: number): void
   isCutOff(node: NodeId): boolean
   faults(node: NodeId): number
 }
 
-/** @param cutOffMs how long a node is refused after one fault too many */
+/**
+ * Creates an empty table of peer scores.
+ * @param banMs Returns how long a node is banned after one fault too many.
+ */
 export function createPeerScores(
   now: () => number,
   cutOffMs: (node: NodeId) => number,

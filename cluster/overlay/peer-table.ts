@@ -1,4 +1,4 @@
-/** Who is connected, and what is known of each. */
+/** The table of connected peers, with the state that is kept for each. */
 import type { Connection, PeerId } from '@libp2p/interface'
 import type { NodeId } from '../ports.js'
 import { type CoverJoiner, createCoverJoiner } from '../wire/cover-parts.js'
@@ -8,11 +8,17 @@ import { createStrangerLimits, type StrangerLimits, strangerRate } from './stran
 export interface Peer {
   readonly node: NodeId
   readonly peerId: PeerId
-  /** Newest first. */
+  /** The connections to this peer, newest first. */
   connections: readonly Connection[]
-  /** Usable in both directions since, ms since 1970; undefined: not yet. */
+  /**
+   * When the connection became usable in both directions, in milliseconds since 1970. Undefined if it is not usable
+   * yet.
+   */
   usableSinceMs: number | undefined
-  /** It is being looked now and then whether it is: by one who looks, however often it subscribes. */
+  /**
+   * Whether a timer is polling for the peer to become usable. It prevents a second poll loop when the peer subscribes
+   * again.
+   */
   isAwaited: boolean
   readonly received: { frames: number; messages: number; bytes: number }
   readonly allowance: StrangerLimits
@@ -21,12 +27,15 @@ export interface Peer {
 
 export interface PeerTable {
   get(node: NodeId): Peer | undefined
-  /** By the name that gossipsub has for it. */
+  /** Finds a peer by its peer id string, which is how gossipsub identifies it. */
   named(peerId: string): Peer | undefined
   readonly all: Iterable<Peer>
-  /** Undefined for a connection of no node. */
+  /** Records a new connection and returns its peer, or undefined if the remote identity is not a node key. */
   opened(connection: Connection): Peer | undefined
-  /** @returns the peer, when that was its last connection */
+  /**
+   * Removes a closed connection.
+   * @returns The peer, if that was its last connection.
+   */
   closed(connection: Connection): Peer | undefined
 }
 

@@ -1,4 +1,7 @@
-/** libp2p needs `Promise.withResolvers`, which Node has from 22 on. Import this before it. */
+/**
+ * A polyfill for `Promise.withResolvers`, which libp2p needs and Node.js has only from version 22. Import it before
+ * libp2p.
+ */
 
 interface Resolvers<Value> {
   readonly promise: Promise<Value>

@@ -1,6 +1,6 @@
 /**
- * What the streams of every protocol between nodes have in common: who opens one, from whom they are taken, and how
- * frames are read from them. What they carry, and what becomes of it when one ends, is each protocol's own.
+ * Helpers that all stream protocols between nodes share: opening and accepting streams, and reading frames from them.
+ * Each protocol defines its own payload, and what happens to it when a stream ends.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { frameReader } from './framing.js'
@@ -8,7 +8,7 @@ import type { Peer } from './peer-table.js'
 
 const openTimeoutMs = 10_000
 
-/** Takes the streams that other nodes open. */
+/** Accepts the streams that other nodes open for a protocol. Streams from unknown peers are aborted. */
 export async function takeStreams(
   libp2p: Pick<Libp2p, 'handle'>,
   protocol: string,
@@ -22,20 +22,23 @@ export async function takeStreams(
       if (from === undefined) stream.abort(new Error('Not a node'))
       else take(stream, from)
     },
-    // The one in use, and one that takes over.
+    // Allow the stream in use and one that replaces it.
     { maxInboundStreams: 2, maxOutboundStreams: 2 },
   )
 }
 
-/** @throws whatever libp2p does: `UnsupportedProtocolError` when the peer does not support it */
+/**
+ * Opens a stream for a protocol.
+ * @throws Any error of libp2p, such as `UnsupportedProtocolError` if the peer does not support the protocol.
+ */
 export function openStream(connection: Connection, protocol: string): Promise<Stream> {
   return connection.newStream(protocol, { signal: AbortSignal.timeout(openTimeoutMs) })
 }
 
 /**
- * Reads whole frames of a stream, and ends it for what nobody honest sends.
- * @param take returns whether to go on
- * @param broken is called with a frame that is too long, and of what `take` throws
+ * Reads whole frames from a stream, and aborts the stream if the peer violates the framing.
+ * @param handle Returns whether to continue with the next frame.
+ * @param onViolation Called with the error if a frame is too long, or if `handle` throws.
  */
 export function readFrames(
   stream: Stream,
@@ -54,7 +57,7 @@ export function readFrames(
   })
 }
 
-/** The sender's window runs full, and it waits. */
+/** Stops reading a stream for `ms` milliseconds. The sender's window fills up, which makes it wait. */
 export function pause(stream: Stream, ms: number): void {
   stream.pause()
   setTimeout(() => {

@@ -1,6 +1,6 @@
 /**
- * One stream on which a peer brings messages of clients: each is taken, and its outcome goes back on the same
- * stream. What cannot be taken yet is not read: the peer waits, and nothing is lost.
+ * The receiving side of one relay stream. It handles each client message that the peer sends, and returns the outcome
+ * on the same stream. When it cannot handle more, it stops reading, so the peer waits and nothing is lost.
  */
 import type { Stream } from '@libp2p/interface'
 import { concatBytes } from '../../proto/basics/bytes.js'
@@ -9,20 +9,32 @@ import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js
 import { framed, frameReader } from './framing.js'
 import { abort } from './protocol-streams.js'
 
-/** Of one stream: a transaction's worth of a node that takes from several. */
+/**
+ * The maximum number of messages from one stream that are handled at once. This is about one transaction's worth for a
+ * node that receives from several peers.
+ */
 export const takingMax = 64
-/** A frame may be a byte long: of what has come, so much is cut into frames at once. */
+/**
+ * The maximum number of bytes that are split into frames at once. The limit is needed because a frame may be one byte
+ * long.
+ */
 const cutBytesMax = 65_536
 
 export interface IntakeParts {
-  /** @returns undefined when the frame was refused, and counted as a fault */
+  /**
+   * Decodes a frame.
+   * @returns Undefined if the frame was refused and counted as a fault.
+   */
   readonly open: (frame: Uint8Array) => RelayedMessage | undefined
-  /** Rejects when this node is at fault: then the stream ends, and the peer asks again. */
+  /**
+   * Handles a message. If it rejects, this node is at fault: the stream is aborted, and the peer sends the message
+   * again.
+   */
   readonly take: (message: RelayedMessage) => Promise<RelayOutcome>
   readonly encode: (outcome: RelayOutcome) => Uint8Array
-  /** Until the peer may bring more, ms; undefined: it is no longer heard. */
+  /** Returns how long to wait before reading more from the peer, or undefined if the peer is banned. */
   readonly waitMs: () => number | undefined
-  /** The peer has broken the framing itself. */
+  /** Called when the peer has violated the framing. */
   readonly broken: (error: unknown) => void
   readonly failed: (error: unknown) => void
 }
@@ -35,10 +47,10 @@ class RelayIntake {
   readonly #stream: Stream
   readonly #parts: IntakeParts
   readonly #cut = frameReader(relayFrameBytesMax)
-  /** What has come and is not yet cut. */
+  /** The received bytes that are not yet split into frames. */
   #rest: Uint8Array = new Uint8Array()
   #frames: Uint8Array[] = []
-  /** Of the frame that comes next. */
+  /** The index of the next frame to handle. */
   #at = 0
   #taking = 0
   #hasEnded = false
@@ -60,7 +72,7 @@ class RelayIntake {
     })
   }
 
-  /** Takes what has come, as far as there is room, and reads on when that is done. */
+  /** Handles as many received frames as the limits allow, and resumes reading once none are left. */
   #work(): void {
     const stream = this.#stream
     if (stream.status !== 'open') return
@@ -80,7 +92,10 @@ class RelayIntake {
     else stream.pause()
   }
 
-  /** @returns whether there is a frame at `#at` */
+  /**
+   * Splits more of the received bytes into frames if necessary.
+   * @returns Whether there is a next frame to handle.
+   */
   #cutMore(): boolean {
     while (this.#at === this.#frames.length && this.#rest.length > 0) {
       this.#frames = this.#cut(this.#rest.subarray(0, cutBytesMax))
@@ -90,7 +105,7 @@ class RelayIntake {
     return this.#at < this.#frames.length
   }
 
-  /** @returns whether there is nothing to wait for before more is taken */
+  /** Whether another frame may be handled now. If the peer is rate-limited, this also schedules the next attempt. */
   #isReady(): boolean {
     if (this.#timer !== undefined || this.#taking >= takingMax || this.#stream.writableNeedsDrain) {
       return false

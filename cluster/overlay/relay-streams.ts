@@ -1,6 +1,6 @@
 /**
- * Messages of clients on their way to other nodes: a stream for each direction of asking, opened when there is
- * something to bring. Outcomes come back on it, so with a stream ends whatever was asked on it.
+ * Relays client messages to other nodes. Each node opens its own stream to a peer when it first has something to relay.
+ * Outcomes return on the same stream, so all pending messages fail when that stream ends.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -16,10 +16,15 @@ import type { Peer } from './peer-table.js'
 import { openStream, readFrames, takeStreams } from './protocol-streams.js'
 import { takeFrom } from './relay-intake.js'
 
-/** What may be on its way to one peer: a second's worth for a stranger's share of a line. */
+/**
+ * The maximum number of messages, and of bytes, in flight to one peer: about a second's worth at a stranger's share of
+ * the bandwidth.
+ */
 export const onTheWayMax = 64
 export const onTheWayBytesMax = 1_048_576
-/** A peer that has answered nothing for so long is not waited for, though it may have taken what it was brought. */
+/**
+ * The default time after which pending messages fail if the peer has answered none, although it may have accepted them.
+ */
 const silenceDefaultMs = 60_000
 
 export function relayProtocol(federationId: Uint8Array): string {
@@ -27,10 +32,11 @@ export function relayProtocol(federationId: Uint8Array): string {
 }
 
 /**
- * The message has perhaps not arrived: it may be brought again, there or elsewhere.
- * - not-connected, cut, silent: the peer is away, or went away before it answered
- * - not-supported: it does not relay, as nodes of version 0.1
- * - busy: too much is on its way there
+ * The error for a relayed message that may not have arrived. It may be relayed again, to the same node or another.
+ *
+ * - `not-connected`, `cut`, `silent`: the peer is unreachable, or went away before it answered.
+ * - `not-supported`: the peer does not relay, like nodes of version 0.1.
+ * - `busy`: too many messages are in flight to the peer.
  */
 export class RelayError extends Error {
   override readonly name = 'RelayError'
@@ -54,7 +60,7 @@ interface OnTheWay {
 interface Outgoing {
   readonly to: NodeId
   stream: Stream | undefined
-  /** By recipient and id. */
+  /** The messages that await an outcome, by recipient and message id. */
   readonly onTheWay: Map<string, OnTheWay>
   bytes: number
   silence: NodeJS.Timeout | undefined
@@ -64,17 +70,20 @@ export interface RelayStreamParts {
   readonly federationId: Uint8Array
   readonly connectionTo: (node: NodeId) => Connection | undefined
   readonly peerOf: (connection: Connection) => Peer | undefined
-  /** Undefined: this node takes nothing. */
+  /** Handles a message that a peer relayed. Undefined if this node accepts none. */
   readonly take: ((from: NodeId, message: RelayedMessage) => Promise<RelayOutcome>) | undefined
-  /** @returns undefined when the frame was refused, and counted as a fault */
+  /**
+   * Decodes a message frame.
+   * @returns Undefined if the frame was refused and counted as a fault.
+   */
   readonly openMessage: (from: Peer, frame: Uint8Array) => RelayedMessage | undefined
   readonly openOutcome: (from: Peer, frame: Uint8Array) => RelayOutcome | undefined
-  /** Until the peer may bring more, ms; undefined: it is no longer heard. */
+  /** Returns how long to wait before reading more from the peer, or undefined if the peer is banned. */
   readonly waitMs: (from: Peer) => number | undefined
-  /** The peer did what nobody honest does. */
+  /** Called when the peer did something that no honest node does. */
   readonly fault: (from: Peer, error: unknown) => void
   readonly failed: (from: Peer, error: unknown) => void
-  /** How long a peer may answer nothing. */
+  /** How long a peer may leave all pending messages unanswered before they fail. */
   readonly silenceMs?: number | undefined
 }
 
@@ -88,7 +97,7 @@ export class RelayStreams {
     this.#protocol = relayProtocol(parts.federationId)
   }
 
-  /** Takes streams that others open. */
+  /** Accepts the relay streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { take, peerOf } = this.#parts
     if (take === undefined) return
@@ -110,8 +119,8 @@ export class RelayStreams {
   }
 
   /**
-   * Brings a message to a peer. The same message on the way there twice is brought once.
-   * @returns what the peer has made of it
+   * Relays a message to a peer. If the same message is already in flight to that peer, it is not sent again.
+   * @returns The outcome that the peer reported.
    * @throws RelayError
    */
   async relay(to: NodeId, message: RelayedMessage): Promise<RelayOutcome> {
@@ -121,7 +130,10 @@ export class RelayStreams {
     return new Promise((resolve, reject) => one.waiting.push({ resolve, reject }))
   }
 
-  /** @throws RelayError */
+  /**
+   * Adds a message to those in flight, and sends it if the stream is open.
+   * @throws RelayError `busy`
+   */
   #put(out: Outgoing, key: string, message: RelayedMessage): OnTheWay {
     const { federationId } = this.#parts
     const frame = framed(encodeRelayFrame(federationId, { kind: 'message', message }))
@@ -132,18 +144,21 @@ export class RelayStreams {
     out.onTheWay.set(key, one)
     out.bytes += frame.length
     if (out.onTheWay.size === 1) this.#watch(out)
-    // What waits in the stream is bounded by what may be on its way.
+    // No backpressure is needed here: the in-flight limits already bound what the stream buffers.
     if (out.stream?.status === 'open') out.stream.send(frame)
     return one
   }
 
-  /** The peer is gone, and what was on its way with it. */
+  /** Fails all messages in flight to a peer that has disconnected. */
   forget(node: NodeId): void {
     const out = this.#outgoing.get(node)
     if (out !== undefined) this.#end(out, new RelayError('cut', 'The connection has ended.'))
   }
 
-  /** @throws RelayError */
+  /**
+   * Creates the outgoing state for a peer, and starts opening its stream.
+   * @throws RelayError `not-connected`
+   */
   #begin(to: NodeId): Outgoing {
     const connection = this.#parts.connectionTo(to)
     if (connection === undefined) {

@@ -1,6 +1,6 @@
 /**
- * Rings of sleeping pages on their way to the nodes that have their push addresses: a stream for each direction, opened with the
- * first one. Nothing comes back on it.
+ * Forwards push requests for sleeping browser pages to the nodes that have their push addresses. Each node opens its
+ * own stream to a peer with the first request, and gets no replies. `ring` is the wire name of a push request.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -19,13 +19,16 @@ export interface RingStreamParts {
   readonly federationId: Uint8Array
   readonly connectionTo: (node: NodeId) => Connection | undefined
   readonly peerOf: (connection: Connection) => Peer | undefined
-  /** Undefined: this node takes none. */
+  /** Handles a peer's push request for the given push token. Undefined if this node accepts none. */
   readonly take: ((from: NodeId, number: Uint8Array) => void) | undefined
-  /** @returns undefined when the frame was refused, and counted as a fault */
+  /**
+   * Decodes the push token in a frame.
+   * @returns Undefined if the frame was refused and counted as a fault.
+   */
   readonly open: (from: Peer, frame: Uint8Array) => Uint8Array | undefined
-  /** Until the peer may send more, ms; undefined: it is no longer heard. */
+  /** Returns how long to wait before reading more from the peer, or undefined if the peer is banned. */
   readonly waitMs: (from: Peer) => number | undefined
-  /** The peer has broken the framing itself. */
+  /** Called when the peer has violated the framing. */
   readonly fault: (from: Peer, error: unknown) => void
 }
 
@@ -39,7 +42,7 @@ export class RingStreams {
     this.#protocol = ringProtocol(parts.federationId)
   }
 
-  /** Takes streams that others open. */
+  /** Accepts the push streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { take, peerOf, open, waitMs, fault } = this.#parts
     if (take === undefined) return
@@ -59,7 +62,10 @@ export class RingStreams {
     })
   }
 
-  /** @returns false: the node is away, does not know rings, or does not read them */
+  /**
+   * Sends a push request to a peer.
+   * @returns False if the peer is unreachable, does not support the protocol, or is not reading its stream.
+   */
   async ring(to: NodeId, number: Uint8Array): Promise<boolean> {
     try {
       const stream = await this.#streamTo(to)
@@ -71,7 +77,7 @@ export class RingStreams {
     }
   }
 
-  /** The peer is gone. */
+  /** Drops the stream to a peer that has disconnected. */
   forget(node: NodeId): void {
     this.#outgoing.delete(node)
   }

@@ -1,4 +1,7 @@
-/** The parts of the overlay, put together: what is sent, and who is there. */
+/**
+ * The overlay on libp2p. It connects the components of this folder, routes outgoing messages, and tracks which peers
+ * are usable.
+ */
 import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
 import type { Connection, IdentifyResult, Libp2p } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
@@ -20,22 +23,22 @@ import { Streams, syncProtocol } from './streams.js'
 
 export type LibP2P = Libp2p<{ gossip: GossipSub }>
 
-/** Of a node of another federation: it will hardly change. */
+/** How long a node of another federation is banned. It is unlikely to change its federation. */
 const foreignCutOffMs = 60_000
 const housekeepingMs = 1_000
 const dialTimeoutMs = 10_000
-/** After that a connection that is still of no use is given up. */
+/** The time after which a connection that has not become usable is closed. */
 const uselessAfterMs = 20_000
-/** Until gossipsub has opened its own stream, which it announces to nobody. */
+/** The interval for polling whether gossipsub has opened its outbound stream, for which it emits no event. */
 const readyPollMs = 5
 const readyPollsMax = 200
-/** A second connection after so long means that the node at the other end knows of no first one. */
+/** A connection is stale if a second one opens this much later: the peer evidently no longer knows of the first. */
 const staleAfterMs = 2_000
-/** A connection that was usable for so long was of use. */
+/** A connection that was usable for this long counts as stable, and its loss resets the dial backoff. */
 const ofUseAfterMs = 5_000
-/** What may wait on gossip for somebody who is no member. */
+/** The maximum number of gossip bytes queued for a non-member before it is disconnected. */
 const strangerWaitingBytesMax = 4_194_304
-/** Gossipsub's score of a member: worth keeping, whatever gossip thinks of it. */
+/** The application score that members get in gossipsub, so that they are kept even if their gossip score is poor. */
 const memberScore = 50
 export class RunningOverlay implements OpenOverlay {
   readonly #options: OverlayOptions
@@ -128,13 +131,18 @@ export class RunningOverlay implements OpenOverlay {
     })
   }
 
-  /** Until a peer may send more, ms; undefined: it is no longer heard. */
+  /**
+   * Returns how long to wait before reading more from a peer, or undefined if it is refused or the overlay is closed.
+   */
   #waitMs(peer: Peer): number | undefined {
     if (this.#isClosed || this.isRefused(peer.node)) return undefined
     return this.#inboundFrames.waitMs(peer)
   }
 
-  /** @param firstFrameNumber of what is published to everyone: no two runs should begin near each other */
+  /**
+   * Starts libp2p, the stream protocols, gossip and the dialer.
+   * @param firstFrameNumber The start of the numbering of gossip frames. Two runs should not start near each other.
+   */
   async start(libp2p: LibP2P, firstFrameNumber: number): Promise<void> {
     this.#libp2p = libp2p
     const { gossip } = libp2p.services
@@ -159,7 +167,8 @@ export class RunningOverlay implements OpenOverlay {
       const peer = this.#table.named(from.toString())
       if (peer === undefined || this.#isClosed) return 'undecided'
       const verdict = this.#inboundFrames.take(topic, peer, frame)
-      // Or a peer that is ignored could hand on what members publish, sooner than they, and so suppress it.
+      // Do not mark a stranger's ignored frame as seen. Otherwise a stranger could suppress members' frames by
+      // delivering them first.
       return verdict === 'ignore' && !this.isExpected(peer.node) ? 'undecided' : verdict
     })
     this.#follow()
@@ -181,7 +190,7 @@ export class RunningOverlay implements OpenOverlay {
       }
       return
     }
-    // When it was stored is the sender's own word, and gossip is handed on.
+    // Strip the stored time of a certificate: it holds only for this sender, and other nodes forward gossip.
     const timeless =
       message.kind === 'certificate'
         ? { kind: message.kind, certificate: message.certificate }
@@ -198,7 +207,10 @@ export class RunningOverlay implements OpenOverlay {
     for (const outbound of this.#outboundMessages(message)) this.#streams.send(to, outbound)
   }
 
-  /** Nodes of earlier versions refuse a whole frame for a message that they do not know. */
+  /**
+   * Whether a peer subscribes to a topic. Nodes of older versions refuse a whole frame if it has a message that they do
+   * not know.
+   */
   #takesPartIn(topic: Topic, node: NodeId): boolean {
     const name = topicName(this.#options.federationId, topic)
     const subscribers = this.#libp2p?.services.gossip.getSubscribers(name) ?? []
@@ -224,7 +236,7 @@ export class RunningOverlay implements OpenOverlay {
     }
   }
 
-  // ---------------------------------------------------------------- who is there
+  // ---------------------------------------------------------------- peers and connections
 
   peers(): readonly NodeId[] {
     return [...this.#table.all].flatMap(({ node, usableSinceMs }) =>
@@ -244,7 +256,7 @@ export class RunningOverlay implements OpenOverlay {
     return this.#libp2p?.getConnections() ?? []
   }
 
-  /** Gossipsub's question, by its name for the peer. */
+  /** Returns the application score that gossipsub requests for a peer id. */
   appScore(peerId: string): number {
     const peer = this.#table.named(peerId)
     return peer !== undefined && this.#options.isMember(peer.node) ? memberScore : 0
@@ -307,7 +319,7 @@ export class RunningOverlay implements OpenOverlay {
       ({ timeline }) => timeline.open + staleAfterMs < connection.timeline.open,
     )
     if (stale.length === 0) return
-    // It has restarted, or lost us: whatever was sent to it may not have arrived.
+    // The peer has restarted or lost its connection to us, so messages sent to it may not have arrived.
     this.#lose(peer)
     for (const old of stale) old.abort(new Error('A newer connection has come'))
   }
@@ -341,7 +353,10 @@ export class RunningOverlay implements OpenOverlay {
     this.#drop(peer, 'Not of this federation')
   }
 
-  /** Gossip of a peer has come; it is usable once ours goes there too. */
+  /**
+   * Polls a peer whose gossip subscriptions have arrived. It becomes usable once our own gossip stream to it is open
+   * too.
+   */
   #awaitUsable(peer: Peer, polls: number): void {
     peer.isAwaited = false
     const isGone = this.#isClosed || this.#openTo(peer).length === 0 || this.isRefused(peer.node)
@@ -365,7 +380,10 @@ export class RunningOverlay implements OpenOverlay {
     )
   }
 
-  /** What libp2p lets lie: connections of no use, and peers that do not read. */
+  /**
+   * Closes connections that libp2p would leave open: those that are not usable, and those of non-members that do not
+   * read.
+   */
   #keepHouse(): void {
     for (const peer of [...this.#table.all]) {
       const connections = this.#openTo(peer)
@@ -390,7 +408,7 @@ export class RunningOverlay implements OpenOverlay {
     for (const connection of peer.connections) connection.abort(new Error(why))
   }
 
-  // ---------------------------------------------------------------- the rest
+  // ---------------------------------------------------------------- statistics and shutdown
 
   readonly stats = (): OverlayStats => {
     const counts = this.#publisher?.counts
@@ -406,7 +424,7 @@ export class RunningOverlay implements OpenOverlay {
 
   #statsOf({ node, peerId, received: heard, usableSinceMs }: Peer): PeerStats {
     const { sent, dropped, bytesWaiting } = this.#streams.counts(node)
-    // Not in gossipsub's interface, but of its class.
+    // `getScore` exists on gossipsub's class, but not in its public interface.
     const gossip = this.#libp2p?.services.gossip as
       | (GossipSub & { getScore?: (peer: string) => number })
       | undefined
@@ -434,7 +452,7 @@ export class RunningOverlay implements OpenOverlay {
   }
 }
 
-/** Our own stream of gossip: theirs shows in their subscriptions. */
+/** Returns our outbound gossip stream on a connection. The peer's own stream is evident from its subscriptions. */
 function gossipStreamOf({ streams }: Connection) {
   return streams.find(
     ({ protocol, direction, status }) =>
@@ -442,7 +460,10 @@ function gossipStreamOf({ streams }: Connection) {
   )
 }
 
-/** libp2p keeps only the sentence of what noise has found; a test would miss it if it changed. */
+/**
+ * Whether a dial failed because another identity answered. libp2p keeps only the text of noise's error, so this matches
+ * the text; a test would fail if it changed.
+ */
 function isWrongIdentity(error: unknown): boolean {
   if (error instanceof AggregateError) return error.errors.some(isWrongIdentity)
   return error instanceof Error && /does not match expected remote identity/.test(error.message)

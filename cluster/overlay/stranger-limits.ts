@@ -1,7 +1,9 @@
 /**
- * What strangers may send in a while: buckets that fill with time, one for each and one for all together.
- * Members have none. What strangers send costs signature checks before it turns out to be worth nothing, some
- * 2,000 a second of the shortest; members must have the machine for themselves.
+ * Token buckets that limit the traffic of strangers (nodes that are neither members nor dialled by this node): one
+ * bucket for each, and one for all together. Members are not limited.
+ *
+ * A stranger's messages cost signature checks before they turn out to be worthless, about 2,000 a second for the
+ * shortest ones, and the machine must stay available for members.
  */
 
 export interface Rate {
@@ -9,20 +11,23 @@ export interface Rate {
   readonly bytesAtOnce: number
 }
 
-/** A mirror asks much and says little: questions, ranges, what it hands on of gossip. */
+/** The rate for one stranger. A mirror receives much but sends little: requests, ranges and forwarded gossip. */
 export const strangerRate: Rate = { bytesPerSecond: 131_072, bytesAtOnce: 4_194_304 }
 export const allStrangersRate: Rate = { bytesPerSecond: 524_288, bytesAtOnce: 8_388_608 }
 
 /**
- * What a message on a stream counts beside its bytes: a question of forty is answered with thousands, and costs
- * a tenth of a millisecond. Gossip carries no questions.
+ * The surcharge for each message on a stream, in addition to its size. A request of 40 bytes is answered with
+ * thousands, and costs a tenth of a millisecond. Gossip carries no requests, so it has no surcharge.
  */
 export const messageCostBytes = 512
 
 export interface StrangerLimits {
-  /** @returns whether there was something left; the bytes are counted in either case, up to one bucket owed */
+  /**
+   * Charges bytes to the bucket even if it is empty, up to a debt of one full bucket.
+   * @returns Whether the bucket had enough left.
+   */
   take(bytes: number): boolean
-  /** Until there is something again, ms. */
+  /** The time until the bucket is out of debt. */
   readonly waitMs: number
 }
 

@@ -1,6 +1,7 @@
 /**
- * Streams between two nodes: one for each direction, opened when there is something to send, closed with the
- * connection. What waits for a peer is bounded; what does not fit is lost, as the port allows.
+ * The sync protocol, which carries messages to a single peer. There is one stream per direction, opened on the first
+ * send and closed with the connection. The queue for each peer is bounded, and messages that do not fit are dropped, as
+ * the `Overlay` interface allows.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -12,7 +13,7 @@ import type { OutboundMessage } from './outbound-messages.js'
 import type { Peer } from './peer-table.js'
 import { abort, openStream, pause, readFrames, takeStreams } from './protocol-streams.js'
 
-/** What may wait for one peer. */
+/** The maximum number of bytes, and of messages, queued for one peer. */
 const waitingBytesMax = 16_777_216
 const waitingMessagesMax = 65_536
 
@@ -40,9 +41,12 @@ export interface StreamParts {
   readonly federationId: Uint8Array
   readonly connectionTo: (node: NodeId) => Connection | undefined
   readonly peerOf: (connection: Connection) => Peer | undefined
-  /** A whole frame. @returns how long nothing more is read, ms; undefined: the peer is cut off */
+  /**
+   * Handles a complete frame.
+   * @returns How many milliseconds to pause reading, or undefined if the peer is banned.
+   */
   readonly take: (from: Peer, frame: Uint8Array) => number | undefined
-  /** The peer has broken the framing itself. */
+  /** Called when the peer has violated the framing. */
   readonly broken: (from: Peer, error: unknown) => void
   readonly unreachable: (node: NodeId, error: unknown) => void
 }
@@ -57,7 +61,7 @@ export class Streams {
     this.#protocol = syncProtocol(parts.federationId)
   }
 
-  /** Takes streams that others open. */
+  /** Accepts the sync streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
     const { peerOf } = this.#parts
     await takeStreams(libp2p, this.#protocol, peerOf, (stream, from) => this.#read(stream, from))
@@ -80,7 +84,7 @@ export class Streams {
     out.waiting.push(outbound)
     out.bytes += outbound.bytes
     if (out.isScheduled) return
-    // A driver sends all of a turn in one go.
+    // The driver sends all messages of a turn synchronously, so one microtask later the batch is complete.
     out.isScheduled = true
     queueMicrotask(() => {
       out.isScheduled = false
@@ -88,7 +92,7 @@ export class Streams {
     })
   }
 
-  /** The peer is gone: what waits for it is lost, and it is counted anew when it comes back. */
+  /** Drops the queue of a peer that has disconnected. Its counters start from zero when it reconnects. */
   forget(node: NodeId): void {
     const out = this.#outgoing.get(node)
     this.#outgoing.delete(node)
@@ -107,7 +111,7 @@ export class Streams {
         out.stream.send(framed(this.#frame(messages)))
       }
     } catch (error) {
-      // Closing under our hands: its `close` event follows, or has been.
+      // The stream is closing concurrently. Its `close` event has fired already, or will follow.
       abort(out.stream, error)
       out.stream = undefined
       lose(out)
@@ -175,7 +179,7 @@ function lose(out: Outgoing): void {
   out.bytes = 0
 }
 
-/** As many messages as fill a frame, at least one. */
+/** Dequeues and encodes as many messages as fill one frame, and at least one. */
 function takeFrame(out: Outgoing): readonly Uint8Array[] {
   const messages: Uint8Array[] = []
   let bytes = 0

@@ -1,4 +1,4 @@
-/** A slot while a step works on it, and what the step has to say. */
+/** The mutable state of a slot during one step of the rules, and the output of that step. */
 import { isHopeless, isNamed } from './opening.js'
 import type {
   Cast,
@@ -17,7 +17,7 @@ import type {
 } from './slot.js'
 import { keptVotes } from './tally.js'
 
-/** Two statements of one member that no honest member makes together. */
+/** An equivocation: two statements by one member that no honest member would both make. */
 export type Conflict =
   | { readonly kind: 'votes'; readonly first: KnownVote; readonly second: KnownVote }
   | { readonly kind: 'proposals'; readonly first: KnownProposal; readonly second: KnownProposal }
@@ -27,15 +27,15 @@ export interface StepOutput {
   readonly casts: readonly Cast[]
   readonly proposes: readonly Propose[]
   readonly timers: readonly Timer[]
-  /** Claims that are named and not known. */
+  /** The claims that a vote or proposal references, but that this member does not have and must request. */
   readonly wants: readonly Want[]
   readonly conflicts: readonly Conflict[]
   readonly decided: Decided | undefined
-  /** Whether what was decided here must be on disk before anything is sent. */
+  /** Whether the step's changes must be on disk before anything is sent. */
   readonly durable: boolean
 }
 
-/** Mutable, and gone with the step: inputs.ts and rounds.ts work on it. */
+/** A working copy of a slot that lives for one step. inputs.ts and rounds.ts modify it. */
 export class Draft {
   readonly before: Slot
   readonly context: Context
@@ -43,7 +43,10 @@ export class Draft {
   step: Step
   locked: Polka | undefined
   valid: Polka | undefined
-  /** Those of `before`, until one is added or they are put in another order. */
+  /**
+   * A copy of the claims, made when one is added or their order changes. While it is undefined, those of `before`
+   * apply.
+   */
   claims: Map<Hex, ValidClaim> | undefined
   votes: readonly KnownVote[]
   votesChanged = false
@@ -78,14 +81,14 @@ export class Draft {
     return { epoch: this.before.epoch, round: this.round }
   }
 
-  /** Somebody names a claim, which may not be known here. */
+  /** Requests a claim from the member that referenced it, unless the claim is already known. */
   want(value: Hex | undefined, member: number): void {
     if (value === undefined || this.known.has(value)) return
     if (member === this.context.epoch.self) return
     this.wants.push({ value, member })
   }
 
-  /** Starts the timer of a step. */
+  /** Starts the timeout of a step in the current round. */
   start(waiting: Step): void {
     const { firstMs, growthMs } = this.context.timeouts
     const afterMs = firstMs + growthMs * this.round
@@ -95,7 +98,7 @@ export class Draft {
   output(): StepOutput {
     const votes =
       this.votesChanged || this.#hasMoved ? keptVotes(this.votes, this.round) : this.votes
-    // Property by property: spreading an object costs as much as all the rest of a step.
+    // Copy property by property, because spreading an object costs as much as the whole rest of a step.
     const next: Slot = {
       slot: this.before.slot,
       key: this.before.key,
@@ -127,12 +130,12 @@ export class Draft {
   }
 
   /**
-   * What nothing names any more is forgotten; a slot keeps its first claim, the one voted for. Where none of the others can win,
-   * it keeps one that can.
+   * Drops the claims that nothing references any more. The first claim, for which this member voted, is always kept. If
+   * none of the remaining claims can win, one that can is kept too.
    */
   #namedClaims(slot: Slot): ReadonlyMap<Hex, ValidClaim> {
     const { isTimely } = this.context
-    // What is proposed is handed back later, signed.
+    // Keep the claims just proposed: the signed proposal that references them comes back only in a later step.
     const proposed = new Set(this.proposes.map(({ value }) => value))
     const kept = [...slot.claims].filter(
       ([value], i) => i === 0 || proposed.has(value) || isNamed(slot, value),
@@ -146,7 +149,10 @@ export class Draft {
   }
 }
 
-/** The current round's, and each proposer's newest above (docs/protocol/deciding.md, "Bounds"). */
+/**
+ * Returns the proposals to keep: that of the current round, and each proposer's newest of a later round
+ * (docs/protocol/deciding.md, "Bounds").
+ */
 export function keptProposals(proposals: readonly KnownProposal[], round: number): KnownProposal[] {
   const newest = new Map<number, number>()
   for (const { proposal, round: its } of proposals) {

@@ -1,4 +1,4 @@
-/** What comes to a slot, and where it is noted; what follows from it is in rounds.ts. */
+/** The inputs to a slot, and how each is recorded. rounds.ts derives their consequences. */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { type Draft, keptProposals } from './draft.js'
 import { adopt, cast, enter } from './rounds.js'
@@ -12,19 +12,21 @@ import {
 } from './slot.js'
 
 export type SlotInput =
-  /** `takesClaim` said yes. */
+  /** A claim for which `acceptsClaim` returned true. */
   | { readonly kind: 'claim'; readonly claim: ValidClaim }
-  /** Verified, of the slot's epoch. */
+  /** Verified votes of the slot's epoch. */
   | { readonly kind: 'votes'; readonly votes: readonly KnownVote[] }
-  /** Verified as one proof; of the slot's epoch or an earlier one. */
+  /** A quorum of prevotes, verified as one proof, from the slot's epoch or an earlier one. */
   | { readonly kind: 'polka'; readonly polka: Polka }
-  /** Verified: by its round's proposer, and its valid round proved by a polka that was an input before. */
+  /**
+   * A verified proposal by the proposer of its round. Its valid round is proved by a polka that was an earlier input.
+   */
   | { readonly kind: 'proposal'; readonly proposal: KnownProposal }
   | { readonly kind: 'timeout'; readonly timer: Timer }
-  /** Something outside the slot has changed: this member votes from now on, or was started again. */
+  /** A change outside the slot: this member has begun to vote, or was restarted. */
   | { readonly kind: 'wake' }
 
-/** Notes one input. */
+/** Records one input in the slot's state. */
 export function take(draft: Draft, input: SlotInput): void {
   switch (input.kind) {
     case 'claim':
@@ -55,9 +57,9 @@ function addClaim(draft: Draft, claim: ValidClaim): void {
 }
 
 /**
- * Rule 8, Count double votes: a member's second vote in one round and phase counts for its value too, and exposes the
- * member. If only the first counted, the order in which they come would decide whether a quorum holds: one member would
- * show q prevotes that another refuses. A third vote says nothing new.
+ * Rule 8, Count double votes: a member's second vote in one round and phase also counts for its value, and is evidence
+ * against the member. If only the first counted, the order of arrival would decide whether a quorum exists, and one
+ * member could show q prevotes that another refuses. A third vote adds nothing, and is ignored.
  */
 function addVote(draft: Draft, vote: KnownVote): void {
   let earlier: KnownVote | undefined
@@ -70,11 +72,11 @@ function addVote(draft: Draft, vote: KnownVote): void {
   }
   if (same > 1) return
   if (earlier !== undefined) draft.conflicts.push({ kind: 'votes', first: earlier, second: vote })
-  // The array that the slot came with stays as it is.
+  // Copy on first write, so that the input slot's array is not modified.
   if (!draft.votesChanged) draft.votes = [...draft.votes]
   draft.votesChanged = true
   ;(draft.votes as KnownVote[]).push(vote)
-  // Our own vote's proof is what a restart gives back; an old one is not kept.
+  // Store our own vote, so that its proof is available after a restart. Votes of old rounds are not kept.
   const isOwn = vote.member === draft.context.epoch.self
   if (isOwn && vote.round >= draft.round - 1) draft.durable = true
   draft.want(vote.value, vote.member)
@@ -115,7 +117,10 @@ function onTimeout(draft: Draft, { epoch, round, step: waiting }: Timer): void {
   if (waiting === 'precommit') enter(draft, round + 1)
 }
 
-/** Timers do not survive a restart; those of prevotes and precommits follow from votes. */
+/**
+ * Restarts the propose timeout, since timers do not survive a restart. The prevote and precommit timers follow from the
+ * votes.
+ */
 function startTimerAgain(draft: Draft): void {
   if (draft.round > 0 && draft.step === 'propose') draft.start('propose')
 }

@@ -1,8 +1,9 @@
 /**
- * What is true of a slot after every step, and what never happens. Only this program can break it: nothing that others
- * say does, be it ever so false. So a failing assertion stops the node before it has written or sent anything.
+ * The invariants that hold for a slot after every step. Only a bug in this program can break them; no message from a
+ * peer can, however false it is. So a failing assertion stops the node before it writes or sends anything.
  *
- * Planted faults are not looked at here. The simulator is to find them by what they do to the federation.
+ * The assertions are skipped when a fault is planted, because the simulator must detect it by its effect on the
+ * federation.
  */
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
@@ -12,10 +13,13 @@ import type { Decided, Epoch, Hex, Slot, Step } from './slot.js'
 
 const order: Record<Step, number> = { propose: 0, prevote: 1, precommit: 2 }
 
-/** Of each member: two phases of three rounds and the prevotes of round 0, each for two values (rule 8). */
+/**
+ * The maximum number of votes kept per member: two phases of three rounds and the prevotes of round 0, each for two
+ * values (rule 8).
+ */
 const votesOfMemberMax = 14
 
-/** A slot as it is written to disk, sent in a CLOSE, and stepped again. */
+/** Asserts the invariants of a slot that is written to disk, reported in an epoch close, or stepped again. */
 export function assertSlot({ locked, valid, claims }: Slot): void {
   assert(claims.size > 0, 'a slot has a claim')
   assert(valid === undefined || claims.has(valid.value), 'the claim of the valid value is known')
@@ -40,7 +44,7 @@ export function assertStep(before: Slot, output: StepOutput, epoch: Epoch): void
   if (decided !== undefined) assertDecision(decided, epoch.quorum)
 }
 
-/** Whoever goes back votes a second time where it has voted. */
+/** Asserts that the round, step and lock only move forward. A member that went back would vote twice in one step. */
 function assertRise(before: Slot, after: Slot): void {
   const rounds = after.round - before.round
   assert(
@@ -63,7 +67,7 @@ function assertDecision({ precommits }: Decided, quorum: number): void {
   }
 }
 
-/** Before a vote is cast: `draft` stands in the step in which it is cast. */
+/** Asserts that a vote may be cast. Call it before `state` advances to the step of that vote. */
 export function assertCast(draft: Draft, phase: Phase, value: Hex | undefined): void {
   const { locked, step } = draft
   const isFirst = step === (phase === 'prevote' ? 'propose' : 'prevote')

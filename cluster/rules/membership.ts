@@ -1,4 +1,4 @@
-/** Closing an epoch and settling in the next. docs/protocol/epochs.md. */
+/** The rules for closing an epoch and settling in the next. See docs/protocol/epochs.md. */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot, ClosingCover, Lock } from '../../proto/decisions/closing.js'
@@ -18,7 +18,10 @@ import {
   valueOfClaim,
 } from './slot.js'
 
-/** A manifest as the rules see it. @param self own index; undefined for a mirror */
+/**
+ * Summarises a manifest for the consensus rules.
+ * @param self This node's index among the members, or undefined for a mirror.
+ */
 export function epochOf(manifest: Manifest, self: number | undefined, votes: boolean): Epoch {
   const members = manifest.members.length
   return {
@@ -32,9 +35,9 @@ export function epochOf(manifest: Manifest, self: number | undefined, votes: boo
 }
 
 /**
- * What a CLOSE covers: the certified set as it stands, and the lock of each name's slot without a
- * certificate. The next manifest is decided when anyone closes, so no lock on it is left.
- * @param certified by rising slot
+ * Returns the content of an epoch close: the current certified set, and the lock of each name slot without a
+ * certificate. No lock on the next manifest remains, because it is decided before any member closes.
+ * @param certified The certified slots in ascending order.
  */
 export function closingCover(
   certified: readonly CertifiedSlot[],
@@ -62,8 +65,8 @@ export interface HeldLock {
 }
 
 /**
- * Of each slot the lock of the highest round that these CLOSEs show. Their covers are verified, and q
- * prevotes prove a claim valid: an honest member found it so.
+ * Returns, for each slot, the lock of the highest round in these epoch closes. Their contents must be verified. The
+ * claims count as valid, because their q prevotes show that an honest member found them valid.
  */
 export function highestLocks(covers: Iterable<Pick<ClosingCover, 'locks'>>): Map<Hex, HeldLock> {
   const highest = new Map<Hex, HeldLock>()
@@ -85,9 +88,9 @@ function heldLock({ registration, epoch, round, prevotes }: Lock): HeldLock {
 }
 
 /**
- * The undecided slots of a member that settles: each with the highest lock of all, its own included, at
- * (epoch, 0).
- * @param isDecided whether a certificate of the slot is held: then no lock is needed
+ * Restarts the undecided slots of a settling member in round 0 of the new epoch. Each gets the highest lock among
+ * `locks` and the member's own. Slots with nothing left to decide are dropped.
+ * @param isDecided Whether this node has a certificate for the slot, in which case no lock is needed.
  */
 export function settledSlots(
   slots: ReadonlyMap<Hex, Slot>,

@@ -1,13 +1,16 @@
-/** How a slot begins, in an epoch and in the next, and what may come into it. docs/protocol/deciding.md, "Bounds". */
+/**
+ * The rules for opening a slot, restarting it in the next epoch, and admitting claims to it. See
+ * docs/protocol/deciding.md, "Bounds".
+ */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { claimSlot } from '../../proto/names/claim.js'
 import { type Hex, type Polka, type Slot, type ValidClaim, valueOfClaim } from './slot.js'
 
-/** Claims that a member keeps of a slot in which it has not voted yet. */
+/** The maximum number of claims that a member keeps for a slot in which it has not voted yet. */
 const unvotedClaimsMax = 4
 
-/** A slot that a claim opens in an epoch; the claim is its first. */
+/** Creates a slot in round 0 of an epoch, with `claim` as its first claim. */
 export function openSlot(claim: ValidClaim, epoch: number): Slot {
   const slot = claimSlot(claim)
   const value = valueOfClaim(claim)
@@ -27,8 +30,8 @@ export function openSlot(claim: ValidClaim, epoch: number): Slot {
 }
 
 /**
- * Whether a claim that is not known here is worth verifying: something names it, or nothing has been voted
- * yet (docs/protocol/deciding.md, "Bounds").
+ * Whether an unknown claim is worth verifying: a vote, proposal, lock or valid value references it, or this member has
+ * not voted yet and has space for it (docs/protocol/deciding.md, "Bounds").
  */
 export function takesClaim(slot: Slot, value: Hex): boolean {
   if (slot.claims.has(value)) return false
@@ -41,8 +44,8 @@ function isUnvoted(slot: Slot): boolean {
 }
 
 /**
- * Whether nothing that the slot knows can be voted for, though something was: where names are by invitation, a voucher may
- * turn out to be worth nothing. Then it takes another claim, or nobody could get the name in this epoch.
+ * Whether none of the slot's claims can be voted for any more. This happens if names are by invitation and a voucher
+ * turns out to be invalid. The slot must then accept another claim, or the name could not be registered in this epoch.
  */
 export function isHopeless(
   { locked, valid, claims }: Pick<Slot, 'locked' | 'valid' | 'claims'>,
@@ -51,7 +54,7 @@ export function isHopeless(
   return locked === undefined && valid === undefined && ![...claims.values()].some(isTimely)
 }
 
-/** Whether the slot has to know a claim, for something that it keeps says it. */
+/** Whether the slot needs a claim because its lock, its valid value, a vote or a proposal references it. */
 export function isNamed(slot: Slot, value: Hex): boolean {
   return (
     slot.locked?.value === value ||
@@ -62,10 +65,10 @@ export function isNamed(slot: Slot, value: Hex): boolean {
 }
 
 /**
- * An undecided slot at the start of an epoch in which this member has settled: at (epoch, 0), with the lock
- * of the highest round as locked and valid value (docs/protocol/epochs.md, "Settling").
- * @param lock that lock, our own included; undefined: nobody has shown one
- * @returns undefined when neither lock, valid value nor a claim that passes is left
+ * Restarts an undecided slot in round 0 of the epoch in which this member has settled. The lock of the highest round
+ * becomes its locked and valid value (docs/protocol/epochs.md, "Settling").
+ * @param lock The highest lock from the epoch closes, or undefined to keep the slot's own.
+ * @returns Undefined if the slot has no lock, no valid value, and no claim that passes the time and policy checks.
  */
 export function restartSlot(
   slot: Slot,
@@ -94,7 +97,7 @@ export function restartSlot(
     locked,
     valid,
     claims,
-    // Others that settled earlier have voted already.
+    // Keep the votes of the new epoch: members that settled earlier have voted already.
     votes: slot.epoch === epoch ? slot.votes : [],
     proposals: slot.epoch === epoch ? slot.proposals : [],
     timers: { prevote: false, precommit: false },

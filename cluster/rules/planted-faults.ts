@@ -1,6 +1,6 @@
 /**
- * Faults that the simulator plants to prove that it can find them (docs/protocol/deciding.md and epochs.md say what
- * each rule is for). Production never names one: the parameter that carries it is absent.
+ * Deliberate bugs that the simulator enables to prove that it can detect them. Each breaks a rule that
+ * docs/protocol/deciding.md or epochs.md explains. Production code never sets the parameter that enables one.
  */
 export const plantedFaults = [
   'vote-before-durable',

@@ -1,50 +1,59 @@
 /**
- * Sets of certified (slot, id) pairs, and digests over ranges of them. docs/protocol/peer-wire.md, "Digest of a
- * range": hashes over sorted content, never XOR or sums of ids, which owners choose.
+ * Sets of certified (slot, id) pairs, and digests over ranges of them. Digests are hashes over sorted content, never an
+ * XOR or sum of ids, because owners choose their ids. See docs/protocol/peer-wire.md, "Digest of a range".
  */
 import { type CertifiedSlot, certifiedLeaf } from '../../proto/decisions/closing.js'
 import { merkleRoot } from '../../proto/decisions/merkle.js'
 import { hashBytes } from '../../proto/limits.js'
 import type { Hex } from './slot.js'
 
-/** Into how many a range splits: one hex digit. */
+/** The number of subranges into which a range splits: one for each hex digit. */
 export const fanOut = 16
 export const prefixDigitsMax = 2 * hashBytes
 
-/** Up to 64 lower-case hex digits: the range of all slots that begin with them. */
+/** Up to 64 lower-case hex digits, which identify the range of all slots that begin with them. */
 export type RangePrefix = Hex
 
-/** What a range holds. Equal digests mean equal pairs. */
+/** The number and digest of the pairs in a range. Equal digests mean equal pairs. */
 export interface RangeSummary {
   readonly count: number
   /**
-   * 32 bytes: the root of a binary tree over the leaf hashes of the pairs (as a CLOSE has them), that forks
-   * where the bits of the slots do; a side without pairs adds no level. So it depends on the pairs alone,
-   * and a store that keeps digests of parts has those of the wholes for a few hashes.
+   * The 32-byte root of a binary tree over the leaf hashes of the pairs (the same leaves as in an epoch close). The
+   * tree forks where the bits of the slots differ, and an empty side adds no level. So the digest depends only on the
+   * pairs, and a store that caches the digests of subranges can compute that of a larger range with a few hashes.
    */
   readonly digest: Uint8Array
 }
 
-/** What of a set of pairs is needed to reconcile it. */
+/** The view of a set of pairs that reconciliation needs. */
 export interface RangeSet {
   readonly count: number
   summary(prefix: RangePrefix): RangeSummary
-  /** By rising slot. Asked only for ranges of few pairs: `comparedPairsMax` (proto/limits.ts). */
+  /**
+   * Returns the pairs of a range in ascending slot order. It is called only for ranges of at most `comparedPairsMax`
+   * pairs (proto/limits.ts).
+   */
   pairs(prefix: RangePrefix): readonly CertifiedSlot[]
 }
 
-/** Of a range without pairs: SHA-256 of nothing. */
+/** The summary of an empty range. Its digest is the SHA-256 of no bytes. */
 export const emptySummary: RangeSummary = { count: 0, digest: merkleRoot([]) }
 
 // ---------------------------------------------------------------- a set in memory
 
-/** A set that is kept in memory. Sets share what they have in common, digests included. */
+/** An immutable range set in memory. Derived sets share their common subtrees, including the digests. */
 export interface GrowingRangeSet extends RangeSet {
-  /** @throws RangeError when the slot is there already, whatever its id */
+  /**
+   * Returns a new set that also contains `pair`.
+   * @throws RangeError if the slot is already in the set, with any id.
+   */
   with(pair: CertifiedSlot): GrowingRangeSet
 }
 
-/** @throws RangeError when a slot is there twice */
+/**
+ * Builds an in-memory range set.
+ * @throws RangeError if a slot occurs twice.
+ */
 export function rangeSetOf(pairs: Iterable<CertifiedSlot>): GrowingRangeSet {
   let tree: Tree | undefined
   for (const pair of pairs) tree = withPair(tree, pair)
@@ -67,7 +76,7 @@ function setOf(tree: Tree | undefined): GrowingRangeSet {
   }
 }
 
-/** The tree of which `RangeSummary` speaks. Digests are computed when they are first asked for. */
+/** The digest tree that `RangeSummary` describes. Digests are computed lazily. */
 type Tree = Leaf | Fork
 
 interface Leaf {
@@ -78,7 +87,7 @@ interface Leaf {
 
 interface Fork {
   readonly count: number
-  /** The first bit in which slots below differ: 0 on the left. */
+  /** The first bit in which the slots of this subtree differ. Slots with a 0 there are on the left. */
   readonly bit: number
   readonly left: Tree
   readonly right: Tree
@@ -104,7 +113,10 @@ function withPair(tree: Tree | undefined, pair: CertifiedSlot): Tree {
   return grafted(tree, leaf, bit)
 }
 
-/** @param bit the first in which the leaf differs from the slots that are nearest to it */
+/**
+ * Returns a copy of the tree with the leaf inserted.
+ * @param bit The first bit in which the leaf's slot differs from the nearest slot in the tree.
+ */
 function grafted(tree: Tree, leaf: Leaf, bit: number): Tree {
   const isRight = bitOf(leaf.pair.slot, 'pair' in tree ? bit : Math.min(bit, tree.bit)) === 1
   if ('pair' in tree || tree.bit > bit) return fork(bit, isRight ? [tree, leaf] : [leaf, tree])
@@ -119,7 +131,7 @@ function fork(bit: number, [left, right]: readonly [Tree, Tree]): Fork {
   return { count: left.count + right.count, bit, left, right, digest: undefined }
 }
 
-/** The slot to which the given bits lead; bits in which no slots differ are not asked for. */
+/** Follows the given bits down the tree, and returns the slot at the leaf. Only the bits at forks are read. */
 function nearestSlot(tree: Tree, bitAt: (bit: number) => number): Uint8Array {
   let here = tree
   while (!('pair' in here)) here = bitAt(here.bit) === 1 ? here.right : here.left

@@ -1,13 +1,14 @@
 /**
- * Range-based set reconciliation over certified (slot, id) pairs (Meyer, arXiv 2212.13567), by which a node
- * that was away learns what it missed. docs/protocol/peer-wire.md, "Compare".
+ * Range-based set reconciliation over certified (slot, id) pairs (Meyer, arXiv 2212.13567), by which a node that was
+ * offline learns what it missed. See docs/protocol/peer-wire.md, "Compare".
  *
- * A range is all slots that begin with the same hex digits. The asker says count and digest of what it has
- * in some ranges. Whoever is asked says the same where it has the same; lists its pairs where they are few;
- * and otherwise says count and digest of the sixteen ranges below, of which those that differ are asked
- * about next. So the asker alone keeps a state and learns what it lacks, one level of digits after another;
- * what the other lacks, that one asks for itself. The cost grows with the difference: equal sets cost one
- * question. Everything is bounded by what is asked about at once, also among liars.
+ * A range is all slots that begin with the same hex digits. The requester sends its count and digest for some ranges.
+ * For each, the responder echoes the summary if its own is equal, lists its pairs if they are few, and otherwise sends
+ * the summaries of the sixteen subranges. The requester then asks about the subranges that differ.
+ *
+ * So only the requester keeps state, and it learns what it lacks one digit at a time; the responder runs its own
+ * comparison. The cost grows with the difference, and equal sets cost one request. All work is bounded by the size of a
+ * request, even if the peer lies.
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
@@ -33,22 +34,22 @@ import {
   type RangeSummary,
 } from './range-set.js'
 
-/** What the sender has in a range: in short, or all of it. */
+/** The sender's content of a range, as a summary or as a full list of pairs. */
 export type SlotRange =
   | ({ readonly kind: 'summary'; readonly prefix: RangePrefix } & RangeSummary)
   | {
       readonly kind: 'pairs'
       readonly prefix: RangePrefix
-      /** By rising slot. */
+      /** The pairs in ascending slot order. */
       readonly pairs: readonly CertifiedSlot[]
     }
 
 export interface RangeMessage {
-  /** By rising prefix, none inside another. */
+  /** The ranges in ascending prefix order. None contains another. */
   readonly ranges: readonly SlotRange[]
 }
 
-/** Two certificates for one slot: a promise is broken, and no exchange mends it. */
+/** Two different certified ids for one slot. This violates the agreement guarantee, and syncing cannot repair it. */
 export interface Contradiction {
   readonly slot: Uint8Array
   readonly here: Uint8Array
@@ -56,32 +57,35 @@ export interface Contradiction {
 }
 
 export interface RangeFindings {
-  /** By rising prefix: what to ask about next. */
+  /** The ranges to ask about next, in ascending order. */
   readonly differing: readonly RangePrefix[]
-  /** What to fetch from the peer. */
+  /** The pairs whose certificates must be fetched from the peer. */
   readonly missingHere: readonly CertifiedSlot[]
-  /** What the peer does not have, as far as it was looked at. */
+  /** The pairs that the peer lacks, among those that were compared. */
   readonly missingThere: readonly CertifiedSlot[]
-  /** Whether the peer lacks more than that. */
+  /** Whether the peer lacks more pairs than `missingThere` lists. */
   readonly muchMissingThere: boolean
   readonly contradictions: readonly Contradiction[]
 }
 
-// ---------------------------------------------------------------- asking and answering
+// ---------------------------------------------------------------- requests and answers
 
-/** @param prefixes by rising prefix, up to `askedRangesMax` */
+/**
+ * Builds a request with this set's summary of each range.
+ * @param prefixes Up to `askedRangesMax` prefixes in ascending order.
+ */
 export function askAbout(set: RangeSet, prefixes: readonly RangePrefix[]): RangeMessage {
   return { ranges: prefixes.map((prefix) => summaryRange(set, prefix)) }
 }
 
-/** What a set has where it is asked about: one message, whatever the peer says that it has there. */
+/** Answers a range request from this set. The answer always fits one message, whatever the peer claims to have. */
 export function answer(set: RangeSet, asked: Verified<RangeMessage>): RangeMessage {
   const ranges = asked.ranges.flatMap((range) => answerRange(set, range))
   assert(ranges.length <= messageRangesMax, 'an answer always fits one message')
   return { ranges }
 }
 
-/** A range of all 64 digits is never split: it holds at most one pair. */
+/** Answers for one range. A range with all 64 digits is never split, because it holds at most one pair. */
 function answerRange(set: RangeSet, theirs: SlotRange): SlotRange[] {
   const { prefix } = theirs
   const mine = summaryRange(set, prefix)
@@ -94,9 +98,9 @@ function answerRange(set: RangeSet, theirs: SlotRange): SlotRange[] {
 }
 
 /**
- * What an answer tells, held against the set as it is now. A range that was the same when it was asked
- * about tells nothing.
- * @throws RefusedError `malformed` when it is no answer to what was asked
+ * Compares a peer's answer with the current state of the set. Ranges that were equal at the time of the request are
+ * skipped.
+ * @throws RefusedError `malformed` if the answer does not match the request.
  */
 export function compare(
   set: RangeSet,
@@ -138,7 +142,7 @@ interface FoundPairs {
   readonly contradictions: Contradiction[]
 }
 
-/** Both by rising slot. */
+/** Adds the differences between two lists to `found`. Both lists must be in ascending slot order. */
 function comparePairs(
   ours: readonly CertifiedSlot[],
   theirs: readonly CertifiedSlot[],
@@ -163,8 +167,9 @@ function comparePairs(
 }
 
 /**
- * For each range that was asked about, in order: the same summary, its pairs, or its sixteen ranges below.
- * @returns the same summaries
+ * Checks that the answer has, for each requested range in order, the echoed summary, its pairs, or its sixteen
+ * subranges.
+ * @returns The echoed summaries.
  */
 function expectAnswer(
   asked: RangeMessage,
@@ -207,9 +212,12 @@ function childrenOf(prefix: RangePrefix): RangePrefix[] {
   return Array.from({ length: fanOut }, (_, digit) => prefix + digit.toString(16))
 }
 
-// ---------------------------------------------------------------- what a peer may say
+// ---------------------------------------------------------------- validating a peer's messages
 
-/** @throws RefusedError `malformed` */
+/**
+ * Validates a peer's range request, which may contain only summaries.
+ * @throws RefusedError `malformed`
+ */
 export function readAskedRanges(message: RangeMessage): Verified<RangeMessage> {
   if (message.ranges.length > askedRangesMax)
     throw malformed(`${message.ranges.length} asked about.`)
@@ -219,7 +227,8 @@ export function readAskedRanges(message: RangeMessage): Verified<RangeMessage> {
 }
 
 /**
- * Checks a message of a peer. Not checked: whether what it says of its set is true, which harms only itself.
+ * Validates the structure of a peer's range message. It does not check that the peer describes its set truthfully,
+ * since a lie harms only that peer.
  * @throws RefusedError `malformed`
  */
 export function readRangeMessage(message: RangeMessage): Verified<RangeMessage> {

@@ -1,4 +1,4 @@
-/** What is sent again of a slot that is not decided, because it may have been lost. */
+/** Selects the messages of an undecided slot that are sent again because they may have been lost. */
 import type {
   Context,
   Hex,
@@ -10,7 +10,10 @@ import type {
   Want,
 } from './slot.js'
 
-/** Claims that votes and proposals name and that are not known: the answer to an earlier want was lost. */
+/**
+ * Returns requests for the claims that votes and proposals reference but the slot lacks. The answers to earlier
+ * requests may have been lost.
+ */
 export function unknownClaims(slot: Slot): Want[] {
   const wants = new Map<Hex, number>()
   for (const { value, member } of slot.votes) {
@@ -24,17 +27,17 @@ export function unknownClaims(slot: Slot): Want[] {
 
 export interface RepeatedMessages {
   readonly votes: readonly KnownVote[]
-  /** That the votes name. */
+  /** The claims that the votes or the valid value reference. */
   readonly claims: readonly ValidClaim[]
-  /** Behind the valid value. */
+  /** The prevotes that prove the valid value. */
   readonly polka: Polka | undefined
   readonly proposal: KnownProposal | undefined
 }
 
 /**
- * Rule 7, Send again: all votes that this member knows of its current and previous round, whoever cast them. If members
- * sent only their own latest vote: B misses A's prevote, A has moved on to its precommit, nobody sends the prevote
- * again, and the slot hangs.
+ * Rule 7, Send again: returns all votes of the current and the previous round that this member knows, including those
+ * of other members. If each member resent only its own latest vote, a slot could hang: B misses A's prevote, A moves on
+ * to its precommit, and the prevote is never sent again.
  */
 export function repeatedMessages(slot: Slot, { epoch, planted }: Context): RepeatedMessages {
   if (planted === 'resends-own-latest-only') {
@@ -55,7 +58,7 @@ function claimsOf(slot: Slot, votes: readonly KnownVote[]): ValidClaim[] {
   const named = new Set(votes.map(({ value }) => value))
   if (slot.valid !== undefined) named.add(slot.valid.value)
   const claims = [...slot.claims].filter(([value]) => named.has(value))
-  // Where only nil was voted lately, the claim still tells a newcomer what the slot is about.
+  // If all recent votes are nil, still send one claim, so that a peer that is new to the slot can open it.
   if (claims.length === 0) claims.push(...[...slot.claims].slice(0, 1))
   return claims.map(([, claim]) => claim)
 }

@@ -1,9 +1,12 @@
 /** How long a member waits in each step of a voting round. */
 export interface Timeouts {
   readonly firstMs: number
-  /** Added for each round. */
+  /** The time that is added to the timeout with each round. */
   readonly growthMs: number
 }
 
-/** Several gossip hops and a disk; an uncontested registration never waits for a timeout. */
+/**
+ * The default timeouts, which allow for several gossip hops and a disk write. An uncontested registration never waits
+ * for one.
+ */
 export const defaultTimeouts: Timeouts = { firstMs: 2_000, growthMs: 1_000 }

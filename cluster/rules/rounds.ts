@@ -1,6 +1,6 @@
 /**
- * What follows from what a slot knows: decisions, rounds, votes and waits. Rules have the numbers and names of
- * docs/protocol/deciding.md.
+ * Derives decisions, round changes, votes and timeouts from the state of a slot. The rules have the numbers and names
+ * of docs/protocol/deciding.md.
  */
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
@@ -11,7 +11,10 @@ import { proposerOf } from './proposer.js'
 import type { Cast, Hex, KnownVote, Polka } from './slot.js'
 import { countFor, precommitQuorum, prevoteQuorum, votersOf } from './tally.js'
 
-/** Until nothing more follows; each turn of the loop moves (round, step) or valid value forward. */
+/**
+ * Applies the rules until none fires. The loop ends because each iteration advances the round, the step or the valid
+ * value.
+ */
 export function advance(draft: Draft): void {
   decide(draft)
   if (draft.decided !== undefined || !draft.context.epoch.votes) return
@@ -24,8 +27,8 @@ export function advance(draft: Draft): void {
 }
 
 /**
- * Rule 4, Decide: q precommits of one round decide their value, whatever round this member is in. If only its own
- * round counted, a member that has gone on would never learn from votes that come late that the name is taken.
+ * Rule 4, Decide: q precommits of one round decide their value, whatever round this member is in. If only its own round
+ * counted, a member that has moved on would never learn from late votes that the name is taken.
  */
 function decide(draft: Draft): void {
   const quorum = precommitQuorum(draft.votes, draft.context.epoch.quorum)
@@ -37,8 +40,8 @@ function decide(draft: Draft): void {
 }
 
 /**
- * Rule 2, Lock, its first half: q prevotes of any round make a valid value. If those of earlier rounds did not count, a
- * member that missed them could not propose the value on which others are locked, and they would answer nil for ever.
+ * Rule 2, Lock, first half: q prevotes of any round make a valid value. If those of earlier rounds did not count, a
+ * member that missed them could not propose the value on which others are locked, and they would prevote nil for ever.
  */
 function adoptTallied(draft: Draft): void {
   const { quorum } = draft.context.epoch
@@ -55,7 +58,10 @@ export function adopt(draft: Draft, polka: Polka): void {
   plantLatePrecommit(draft, polka)
 }
 
-/** Never in production: what rule 2 forbids, for the simulator to find. */
+/**
+ * A planted fault that never runs in production: it precommits on a late polka, which rule 2 forbids, for the simulator
+ * to detect.
+ */
 function plantLatePrecommit(draft: Draft, polka: Polka): void {
   if (draft.context.planted !== 'late-quorum-precommits' || !draft.context.epoch.votes) return
   if (polka.epoch !== draft.before.epoch || polka.round >= draft.round) return
@@ -69,9 +75,9 @@ function plantLatePrecommit(draft: Draft, polka: Polka): void {
 }
 
 /**
- * Rule 6, Skip rounds: enter the round that f+1 members have reached. Else a member that was cut off would vote in
- * rounds that the others have left, and no round would get q votes. With fewer than f+1, liars alone could drive
- * everybody ahead.
+ * Rule 6, Skip rounds: enter the round that f+1 members have reached. Otherwise a member that was disconnected would
+ * vote in rounds that the others have left, and no round would get q votes. With fewer than f+1, faulty members alone
+ * could drive all others ahead.
  */
 function skip(draft: Draft): boolean {
   const { faults, members } = draft.context.epoch
@@ -90,7 +96,7 @@ function skip(draft: Draft): boolean {
   return true
 }
 
-/** Lock and valid value go along. */
+/** Enters a later round. The lock and the valid value carry over. */
 export function enter(draft: Draft, round: number): void {
   assert(round > draft.round, 'a member never enters a round again')
   draft.round = round
@@ -102,15 +108,15 @@ export function enter(draft: Draft, round: number): void {
 }
 
 /**
- * Rule 5, Propose and answer: the proposer's valid value, else the claim with most prevotes of round 0, with equal
- * numbers the lowest id. If it proposed only what somebody has prevoted, a slot would hang whose claims have come in
- * time for no prevote: it would never get a proposal.
+ * Rule 5, Propose and answer: the proposer proposes its valid value, or else the claim with the most prevotes in round
+ * 0, with ties going to the lowest id. If it proposed only claims that have a prevote, a slot whose claims all arrived
+ * too late for one would never get a proposal, and would hang.
  */
 function propose(draft: Draft): void {
   const { epoch } = draft.context
   if (proposerOf(draft.before.slot, draft.round, epoch.members) !== epoch.self) return
   if (draft.proposals.some(({ round }) => round === draft.round)) return
-  // Whoever shows q prevotes of this round shows that it was proposed in already.
+  // A quorum of prevotes in this round shows that the round already had a proposal.
   if (draft.valid !== undefined && compareRounds(draft.valid, draft.now) >= 0) return
   const value = draft.valid?.value ?? favourite(draft)
   const claim = value === undefined ? undefined : draft.known.get(value)
@@ -133,7 +139,10 @@ function favourite(draft: Draft): Hex | undefined {
   return best?.value
 }
 
-/** By rule 1 or 5, at most one a round. @returns whether one was cast */
+/**
+ * Casts a prevote by rule 1 or 5, at most once per round.
+ * @returns Whether a prevote was cast.
+ */
 function prevote(draft: Draft): boolean {
   if (draft.step !== 'propose') return false
   const prevote = draft.round === 0 ? openingPrevote(draft) : answerToProposal(draft)
@@ -143,9 +152,9 @@ function prevote(draft: Draft): boolean {
 }
 
 /**
- * Rule 1, First vote: the lock, else the valid value, else the first valid claim that passes. After a change of epoch
- * all slots begin again in round 0. Without the lock, members that had decided `a` would prevote a rival `b`, and `b`
- * would get a second certificate.
+ * Rule 1, First vote: prevote the lock, or else the valid value, or else the first valid claim that passes the time and
+ * policy checks. After an epoch change all slots begin again in round 0. Without the lock, members that had decided `a`
+ * would prevote a rival `b`, and `b` would get a second certificate.
  */
 function openingPrevote(draft: Draft): Hex | undefined {
   const ignoresLock = draft.context.planted === 'round-zero-ignores-lock' && draft.before.epoch > 0
@@ -158,9 +167,10 @@ function openingPrevote(draft: Draft): Hex | undefined {
 }
 
 /**
- * Rule 5, Propose and answer: whoever is locked prevotes another value only for a proof of later prevotes. Else `a` is
- * decided in round 0, some members miss it, a proposal of `b` wins round 1, and the name has two owners.
- * @returns undefined while there is nothing to judge
+ * Rule 5, Propose and answer: a locked member prevotes another value only if the proposal proves later prevotes for it.
+ * Otherwise `a` is decided in round 0, some members miss it, a proposal of `b` wins round 1, and the name has two
+ * owners.
+ * @returns Undefined while the proposal or its claim is missing.
  */
 function answerToProposal(draft: Draft): Hex | 'nil' | undefined {
   const proposed = draft.proposals.find(({ round }) => round === draft.round)
@@ -177,13 +187,13 @@ function answerToProposal(draft: Draft): Hex | 'nil' | undefined {
 }
 
 /**
- * Rule 2, Lock, its second half: q prevotes of the current round are locked and precommitted, while this member has
- * cast only its prevote. If late prevotes counted too, it would precommit the value after it has precommitted nil,
- * and two votes of one round would expose an honest member.
+ * Rule 2, Lock, second half: a value with q prevotes in the current round is locked and precommitted, provided that
+ * this member has cast only its prevote. If late prevotes counted too, it would precommit the value after it has
+ * precommitted nil, and two votes in one round would be evidence against an honest member.
  *
- * Rule 3, Precommit nil: where no value can get q prevotes. Else members whose prevotes are split between rivals would
- * wait for ever for a quorum that cannot come.
- * @returns whether a precommit was cast
+ * Rule 3, Precommit nil: precommit nil if no value can get q prevotes. Otherwise members whose prevotes are split
+ * between rivals would wait for ever for a quorum that cannot come.
+ * @returns Whether a precommit was cast.
  */
 function precommit(draft: Draft): boolean {
   if (draft.step !== 'prevote') return false
@@ -204,9 +214,9 @@ function precommit(draft: Draft): boolean {
 }
 
 /**
- * Rule 4, Decide: with all n precommits in and no q of them for a value, the next round begins at once. The lock stays:
- * others may have decided `a` by precommits that have not come here. If a round of nil unlocked this member, it would
- * help to decide `b`.
+ * Rule 4, Decide: if all n precommits are in and no value has q of them, the next round begins at once. The lock stays,
+ * because others may have decided `a` by precommits that this member has not received. If a round of nil unlocked this
+ * member, it would help to decide `b`.
  */
 function giveUp(draft: Draft): boolean {
   const { members } = draft.context.epoch
@@ -239,7 +249,10 @@ export function cast(draft: Draft, phase: Phase, value: Hex | undefined): void {
   draft.durable = true
 }
 
-/** The first claim is always kept: more inputs may follow before the vote is signed and names it. */
+/**
+ * Moves a claim to the front, where it is never pruned. More inputs may follow before the vote is signed and references
+ * it.
+ */
 function putFirst(draft: Draft, value: Hex): void {
   const [first] = draft.known.keys()
   const claim = draft.known.get(value)
@@ -247,7 +260,7 @@ function putFirst(draft: Draft, value: Hex): void {
   draft.claims = new Map([[value, claim], ...draft.known])
 }
 
-/** Rules 3 and 4: q votes of anything start the wait for the rest, which might still make a quorum. */
+/** Rules 3 and 4: q votes for any values start the timeout for the remaining votes, which might still form a quorum. */
 function startTimers(draft: Draft): void {
   const { quorum, members } = draft.context.epoch
   if (!draft.timers.prevote && draft.step === 'prevote') {

@@ -1,6 +1,7 @@
 /**
- * What a member knows of one undecided slot, and of the epoch in which it is being decided.
- * docs/protocol/deciding.md, "Rounds and steps". Values and slots are hex here, which compares and keys fast.
+ * The state of one undecided slot, and of the epoch in which it is being decided. A slot is one consensus instance: it
+ * decides a name's registration with one sequence number, or the next manifest. Values and slots are hex strings here,
+ * which are fast to compare and to use as keys. See docs/protocol/deciding.md, "Rounds and steps".
  */
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -15,26 +16,26 @@ import type { Timeouts } from './round-timeouts.js'
 /** 32 bytes as 64 hex digits. */
 export type Hex = string
 
-/** A claim of which valid(v) holds (validity.ts, or `verifyApprovedManifest`). */
+/** A claim that satisfies valid(v), as checked by validity.ts or `verifyApprovedManifest`. */
 export type ValidClaim = Verified<Claim>
 
 export type Step = 'propose' | 'prevote' | 'precommit'
 
 /** A verified vote of the slot's epoch. */
 export interface KnownVote {
-  /** Index in the epoch's manifest. */
+  /** The voter's index in the epoch's manifest. */
   readonly member: number
   readonly round: number
   readonly phase: Phase
-  /** Undefined: nil. */
+  /** The id of the claim voted for, or undefined for a nil vote. */
   readonly value: Hex | undefined
   readonly proof: VoteProof
 }
 
-/** q prevotes of one value in one (epoch, round): what a lock and a valid value rest on. */
+/** A quorum of prevotes for one value in one (epoch, round). It is the proof behind a lock or a valid value. */
 export interface Polka extends RoundId {
   readonly value: Hex
-  /** Exactly q, by rising member. */
+  /** Exactly q prevotes, in ascending member order. */
   readonly prevotes: readonly VoteProof[]
 }
 
@@ -49,62 +50,71 @@ export interface KnownProposal {
 export interface Slot {
   readonly slot: Uint8Array
   readonly key: Hex
-  /** The epoch in which it is being decided. */
+  /** The epoch in which the slot is being decided. */
   readonly epoch: number
   readonly round: number
   readonly step: Step
   readonly locked: Polka | undefined
-  /** Its round is never below the lock's. */
+  /** Tendermint's valid value: the polka of the highest known round. Its round is never below that of the lock. */
   readonly valid: Polka | undefined
-  /** By value: the claim voted for, and those that votes, proposals, lock or valid value name. */
+  /**
+   * The claims by id: the one that this member voted for, and those that a vote, proposal, lock or valid value
+   * references.
+   */
   readonly claims: ReadonlyMap<Hex, ValidClaim>
-  /** Of this epoch: current and previous round, round 0's prevotes, and each member's newest above. */
+  /**
+   * The kept votes of this epoch: the current and the previous round, the prevotes of round 0, and each member's newest
+   * later round.
+   */
   readonly votes: readonly KnownVote[]
-  /** Of this epoch: of the current round, and each proposer's newest above. */
+  /** The kept proposals of this epoch: that of the current round, and each proposer's newest of a later round. */
   readonly proposals: readonly KnownProposal[]
-  /** Timers of the current round that were started; none survives a restart. */
+  /** Which timers of the current round have been started. None survives a restart. */
   readonly timers: { readonly prevote: boolean; readonly precommit: boolean }
 }
 
-/** What the rules need to know of the epoch that a member is in. */
+/** The parameters of an epoch that the rules need, and this node's role in it. */
 export interface Epoch {
   readonly number: number
   readonly members: number
   readonly quorum: number
-  /** f: how many of the members may be Byzantine. */
+  /** The number f of members that may be Byzantine. */
   readonly faults: number
-  /** Own index; undefined for a mirror. */
+  /** This node's index among the members, or undefined for a mirror. */
   readonly self: number | undefined
-  /** Settled, not closed, holding the voting key, and sure of its batch number. */
+  /**
+   * Whether this node votes: it has settled, has not closed the epoch, has its voting key, and knows that its disk has
+   * all its votes.
+   */
   readonly votes: boolean
 }
 
-/** Everything beside the slot on which a step depends. */
+/** Everything besides the slot on which a step depends. */
 export interface Context {
   readonly epoch: Epoch
   readonly timeouts: Timeouts
   /**
-   * Whether time and present policy allow a first prevote for a claim now (docs/protocol/names.md, "What members
-   * check"): it names the current or the previous epoch, and its name's quarantine is over or does not concern its
-   * owner.
+   * Whether the clock and the current policy allow a first prevote for a claim (docs/protocol/names.md, "What members
+   * check"). The claim must name the current or the previous epoch, any quarantine must be over or not apply to its
+   * owner, and it must have a voucher if one is required.
    */
   readonly isTimely: (claim: ValidClaim) => boolean
   readonly planted?: PlantedFault | undefined
 }
 
-/** A vote that this member casts; the driver signs it, and hands it back as a vote. */
+/** A vote that this member casts. The driver signs it and feeds it back as an input. */
 export interface Cast {
   readonly round: number
   readonly phase: Phase
   readonly value: Hex | undefined
 }
 
-/** A proposal that this member makes; the driver signs it, and hands it back as a proposal. */
+/** A proposal that this member makes. The driver signs it and feeds it back as an input. */
 export interface Propose {
   readonly round: number
   readonly value: Hex
   readonly claim: ValidClaim
-  /** Of its valid round, if it has one. */
+  /** The prevotes that prove the proposal's valid round, if it has one. */
   readonly polka: Polka | undefined
 }
 
@@ -118,13 +128,13 @@ export interface Timer {
 export interface Decided {
   readonly claim: ValidClaim
   readonly round: number
-  /** Exactly q, by rising member. */
+  /** Exactly q precommits, in ascending member order. */
   readonly precommits: readonly VoteProof[]
 }
 
 export interface Want {
   readonly value: Hex
-  /** Whose vote or proposal names it. */
+  /** The member whose vote or proposal references the claim, and which is asked for it. */
   readonly member: number
 }
 

@@ -1,7 +1,7 @@
 /**
- * The rules of one slot: Tendermint consensus (arXiv 1807.04938) whose round 0 has no leader.
- * docs/protocol/deciding.md, "The rules". A step is a function of its arguments alone: the driver makes its output
- * durable, signs its casts, and hands them back as votes.
+ * The entry point to the rules of one slot: Tendermint consensus (arXiv 1807.04938) with a leaderless round 0. A step
+ * is a pure function. The driver makes its output durable, signs the votes that it casts, and feeds them back as
+ * inputs. See docs/protocol/deciding.md, "The rules".
  */
 import { Draft, type StepOutput } from './draft.js'
 import { type SlotInput, take } from './inputs.js'
@@ -10,8 +10,8 @@ import { advance } from './rounds.js'
 import type { Context, Slot } from './slot.js'
 
 /**
- * One input, to the end of what follows from it.
- * @throws AssertionError when the rules contradict themselves: the node stops
+ * Applies one input to a slot, and then every rule that fires as a result.
+ * @throws AssertionError if an invariant is violated, which stops the node.
  */
 export function step(slot: Slot, input: SlotInput, context: Context): StepOutput {
   const draft = new Draft(slot, context)

@@ -1,10 +1,10 @@
-/** Counting the votes of one slot in one epoch. docs/protocol/deciding.md, "8. Count double votes". */
+/** Counts the votes of one slot in one epoch. See docs/protocol/deciding.md, "8. Count double votes". */
 import type { Phase, VoteProof } from '../../proto/decisions/votes.js'
 import type { Hex, KnownVote, Polka } from './slot.js'
 
 /**
- * How many members cast exactly this vote. No member is listed twice with one value; one that votes for two values
- * counts for both (rule 8, Count double votes).
+ * Counts the members that cast exactly this vote. No member is listed twice with one value, but a member that votes for
+ * two values counts for both (rule 8, Count double votes).
  */
 export function countFor(
   votes: readonly KnownVote[],
@@ -19,7 +19,10 @@ export function countFor(
   return count
 }
 
-/** How many members voted for anything. One that votes for two values counts once (rule 8). */
+/**
+ * Counts the members that voted for any value in a round and phase. A member that votes for two values counts once
+ * (rule 8).
+ */
 export function votersOf(
   votes: readonly KnownVote[],
   round: number,
@@ -36,7 +39,9 @@ export function votersOf(
   return count
 }
 
-/** The first q votes of this kind by rising member: what a certificate or a lock carries. */
+/**
+ * Returns the proofs of the first q matching votes in ascending member order, as a certificate or a lock carries them.
+ */
 export function proofsOf(
   votes: readonly KnownVote[],
   round: number,
@@ -51,7 +56,7 @@ export function proofsOf(
     .slice(0, quorum)
 }
 
-/** The highest round in which q members prevoted one value. */
+/** Returns the polka of the highest round in which q members prevoted one value, if any. */
 export function prevoteQuorum(
   votes: readonly KnownVote[],
   quorum: number,
@@ -63,7 +68,7 @@ export function prevoteQuorum(
   return { value, epoch, round, prevotes: proofsOf(votes, round, 'prevote', value, quorum) }
 }
 
-/** The highest round in which q members precommitted one value. */
+/** Returns the value and precommits of the highest round in which q members precommitted one value, if any. */
 export function precommitQuorum(
   votes: readonly KnownVote[],
   quorum: number,
@@ -89,8 +94,9 @@ function highestQuorum(
 }
 
 /**
- * docs/protocol/deciding.md, "Bounds": of each member the votes of the current and the previous round and of its newest
- * round above; beside them round 0's prevotes, by which proposers choose.
+ * Returns the votes to keep: for each member, those of the current and the previous round and of its newest later
+ * round. The prevotes of round 0 are kept too, because proposers choose by them. See docs/protocol/deciding.md,
+ * "Bounds".
  */
 export function keptVotes(votes: readonly KnownVote[], round: number): readonly KnownVote[] {
   const newest = new Map<number, number>()

@@ -1,9 +1,9 @@
 /**
- * What may be certified. docs/protocol/names.md, "What members check".
+ * Decides which registrations may be certified. See docs/protocol/names.md, "What members check".
  *
- * valid(v) depends only on v, the manifest of the epoch that v names, and the certified registration that
- * v supersedes: every member answers it alike, for ever. Questions of time and of present policy change
- * their answer, so they are functions of their own and are asked before a first vote only.
+ * valid(v) depends only on v, the manifest of the epoch that v names, and the certified registration that v supersedes,
+ * so every member always gets the same result. Checks of time and current policy can change their result, so they are
+ * separate functions and apply only before a first vote.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -17,21 +17,20 @@ import {
 } from '../../proto/names/registration.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
 
-/** A predecessor that exists is fetched in less. */
+/** The retry delay when a predecessor is missing. One that exists is fetched in less time. */
 const missingRetryMs = 2_000
 
-/** What of the named epoch's manifest validity depends on. */
+/** The fields of the manifest, of the epoch that a claim names, on which validity depends. */
 export type NamedEpoch = Pick<Manifest, 'federationId' | 'epoch' | 'policy'>
 
 /**
- * valid(v), the cheap rules first and signatures last.
- * @param claim with the shape that `readRegistration` checked
- * @param manifest of the epoch that the claim names
- * @param superseded the certified registration right before it, of the same name; undefined at sequence 0,
- *   and while it is not known here
- * @throws RefusedError `wrong-federation`, `insufficient-work`, `invalid-name`, `invalid-registration`,
- *   `not-owner`, `bad-signature`; `not-ready` while its predecessor is missing: what is missing is fetched,
- *   not refused for good
+ * Checks valid(v), with the cheap rules first and the signatures last.
+ * @param claim A registration whose shape `readRegistration` has checked.
+ * @param manifest The manifest of the epoch that the claim names.
+ * @param superseded The preceding certified registration of the same name. Undefined at sequence 0, and while this node
+ *   does not have it.
+ * @throws RefusedError `wrong-federation`, `insufficient-work`, `invalid-name`, `invalid-registration`, `not-owner` or
+ *   `bad-signature`; `not-ready` while the predecessor is missing, which is temporary because it is then fetched.
  */
 export function expectValid(
   claim: Registration,
@@ -48,7 +47,10 @@ export function expectValid(
   return verified
 }
 
-/** The federation is the manifest's; handing in another epoch's manifest is the caller's mistake. */
+/**
+ * Refuses a claim for another federation. Passing the manifest of the wrong epoch is a bug in the caller, and throws a
+ * RangeError.
+ */
 function expectNamedEpoch(claim: Registration, manifest: NamedEpoch): void {
   if (!equalBytes(claim.federationId, manifest.federationId)) {
     throw new RefusedError('wrong-federation', 'The registration is for another federation.')
@@ -58,7 +60,10 @@ function expectNamedEpoch(claim: Registration, manifest: NamedEpoch): void {
   }
 }
 
-/** @throws RefusedError `insufficient-work` */
+/**
+ * Checks the claim's proof of work against the policy.
+ * @throws RefusedError `insufficient-work`
+ */
 export function expectWork(claim: Registration, { policy }: NamedEpoch): void {
   const bits = workBits(claim, claim.admissionCounter)
   if (bits >= policy.admissionBits) return
@@ -68,12 +73,15 @@ export function expectWork(claim: Registration, { policy }: NamedEpoch): void {
   )
 }
 
-/** The grammar is asked once, of a name's first claim: a later one cannot lose a name that it has. */
+/** Checks the name grammar for a name's first claim only, so that a later policy cannot take a name from its owner. */
 function expectFirstName(claim: Registration, { policy }: NamedEpoch): void {
   if (claim.sequence === 0) expectName(claim.name, policy.names)
 }
 
-/** @throws RefusedError `not-ready`, `invalid-registration`, `not-owner` */
+/**
+ * Checks that a claim may follow the registration that it supersedes.
+ * @throws RefusedError `not-ready`, `invalid-registration` or `not-owner`
+ */
 export function expectSuccession(claim: Registration, superseded: Registration | undefined): void {
   if (claim.sequence === 0) {
     if (superseded !== undefined) throw new RangeError('Sequence 0 supersedes nothing')
@@ -128,11 +136,11 @@ function invalid(sentence: string): RefusedError {
   return new RefusedError('invalid-registration', sentence)
 }
 
-// ---------------------------------------------------------------- questions of time and present policy
+// ---------------------------------------------------------------- checks of time and current policy
 
 /**
- * Whether a claim names the current epoch or the one before it.
- * @throws RefusedError `old-epoch`; `unknown-epoch` for one that is not known here yet
+ * Checks that a claim names the current or the previous epoch.
+ * @throws RefusedError `old-epoch`, or `unknown-epoch` for an epoch that this node does not know yet.
  */
 export function expectLiveEpoch(claim: Pick<Registration, 'epoch'>, currentEpoch: number): void {
   if (claim.epoch > currentEpoch) {
@@ -150,8 +158,8 @@ export function expectLiveEpoch(claim: Pick<Registration, 'epoch'>, currentEpoch
 }
 
 /**
- * Whether a claim brings a retired name back to whom it had last: the quarantine keeps it from others. Members of
- * earlier versions keep it from everyone (docs/protocol/names.md, "Retired names").
+ * Whether a claim returns a retired name to its last owner, to whom the quarantine does not apply. Members of older
+ * versions apply it to that owner too (docs/protocol/names.md, "Retired names").
  */
 export function isFormerOwner(
   claim: Pick<Registration, 'ownerKey'>,
@@ -161,9 +169,9 @@ export function isFormerOwner(
 }
 
 /**
- * Whether a retired name may be claimed by anyone, by this member's own clock.
- * @param retiredAtMs when the RETIRE's certificate was first stored here
- * @throws RefusedError `quarantined`, with how long is left
+ * Checks that the quarantine of a retired name is over, by this member's own clock.
+ * @param retiredAtMs When this node first stored the certificate of the RETIRE.
+ * @throws RefusedError `quarantined`, with the remaining time.
  */
 export function expectQuarantineOver(
   retiredAtMs: number,

@@ -1,8 +1,8 @@
 /**
- * Names by invitation: when a voucher lets a first claim pass. docs/protocol/names.md, "Vouchers".
+ * Decides whether a voucher admits a first claim, if names are by invitation. See docs/protocol/names.md, "Vouchers".
  *
- * The answer depends on the voucher alone. Members never count how many a member has given: they get them in different
- * orders, each would refuse others, and names would stay undecided for ever.
+ * The result depends only on the voucher. Members never count how many vouchers a member has issued: they receive them
+ * in different orders, so each would refuse different ones, and names would stay undecided for ever.
  */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -11,16 +11,17 @@ import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 
-/** Members take a voucher from a day before its own until a week after. */
+/** Members accept a voucher from one day before its date until a week after it. */
 const daysAhead = 1
 export const voucherDays = 7
-/** Before a claim without its voucher is worth another look: both are sent again together. */
+/** The retry delay for a claim whose voucher is missing. The two are sent again together. */
 const missingRetryMs = 2_000
 
 /**
- * @param manifest of the epoch that the claim names: whoever was a member then may vouch for it
- * @param voucher for this claim; undefined: none has come
- * @throws RefusedError `not-ready` while there is none; `not-invited`
+ * Checks that a claim has a current voucher from a member.
+ * @param manifest The manifest of the epoch that the claim names. Any of its members may vouch for the claim.
+ * @param voucher The claim's voucher, or undefined if none has arrived.
+ * @throws RefusedError `not-ready` while there is no voucher, or `not-invited`.
  */
 export function expectVoucher(
   manifest: Pick<Manifest, 'members' | 'epoch'>,
@@ -39,8 +40,9 @@ export function expectVoucher(
 }
 
 /**
- * @param days how old it may be. A node takes one from an owner for a day less than members do, so that it does not run out
- *   while they decide
+ * Checks that a voucher is neither expired nor dated too far ahead.
+ * @param days The maximum age. A node allows an owner one day less than members allow, so that the voucher does not
+ *   expire while they decide.
  * @throws RefusedError `not-invited`
  */
 export function expectVoucherDay({ day }: Pick<Voucher, 'day'>, nowMs: number, days: number): void {

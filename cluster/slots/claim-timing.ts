@@ -1,4 +1,7 @@
-/** Questions of time and present policy, asked before a first prevote. docs/protocol/names.md, "What members check". */
+/**
+ * Checks a claim against the clock and the current policy (epoch, quarantine, voucher) before a first prevote. See
+ * docs/protocol/names.md, "What members check".
+ */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError, refusedBy } from '../../proto/errors.js'
@@ -28,7 +31,10 @@ export class ClaimTiming {
     this.#parts = parts
   }
 
-  /** @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready` (without a voucher), `not-invited` */
+  /**
+   * Throws unless the claim may get a first prevote now.
+   * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready` (without a voucher) or `not-invited`
+   */
   expect(claim: Claim, turn: Turn): void {
     const { epoch, policy } = this.#membership.current
     if (claim.kind === 'manifest') {
@@ -43,13 +49,16 @@ export class ClaimTiming {
     if (this.#needsVoucher(claim, turn)) this.#vouchers.expect(claim.registration, turn.nowMs)
   }
 
-  /** Whether a claim waits for its voucher, which goes its own way from node to node. */
+  /** Whether a claim needs a voucher that has not arrived yet. Vouchers travel between nodes as separate messages. */
   lacksVoucher(claim: Claim, turn: Turn): boolean {
     if (claim.kind === 'manifest' || !this.#needsVoucher(claim, turn)) return false
     return this.#vouchers.of(bytesToHex(claim.registration.id)) === undefined
   }
 
-  /** Where names are by invitation, whoever has not had the name before needs one, under the present policy. */
+  /**
+   * Whether a claim needs a voucher: the current policy is by invitation, and the claimant is not the name's former
+   * owner.
+   */
   #needsVoucher(claim: Claim, turn: Turn): boolean {
     if (claim.kind === 'manifest' || claim.registration.action !== 'claim') return false
     if (this.#membership.current.policy.isByInvitation !== true) return false
@@ -58,7 +67,10 @@ export class ClaimTiming {
     return retired === undefined || !this.#mayComeBack(claim, retired)
   }
 
-  /** Whether a claim passes by its owner key alone: members of earlier versions would not take it yet. */
+  /**
+   * Whether the claimed name is still in quarantine, so that only its former owner can claim it. Members of older
+   * versions would not accept such a claim yet.
+   */
   isEarly(claim: Claim, turn: Turn): boolean {
     const retired = this.#retirementBefore(claim, turn)
     if (retired === undefined) return false

@@ -1,7 +1,10 @@
 /**
- * The q members that decide a slot among themselves: the one at which the owner asked, and the next ones in an order
- * that each slot has of its own ("thrifty": Moraru, Andersen and Kaminsky, There Is More Consensus in Egalitarian
- * Parliaments, SOSP 2013). Members need not agree on them: a wrong guess costs only time.
+ * Selects the first quorum of a slot: the q members that try to decide it among themselves. They are the coordinator
+ * (the member that the owner asked) and the next members in an order derived from the slot. Members need not agree on
+ * the selection, since a wrong guess costs only time.
+ *
+ * This is the "thrifty" mode of Moraru, Andersen and Kaminsky, There Is More Consensus in Egalitarian Parliaments, SOSP
+ * 2013.
  */
 
 import type { NodeId, Overlay } from '../ports.js'
@@ -15,7 +18,10 @@ export interface FirstQuorumParts {
   readonly overlay: Pick<Overlay, 'peers'>
 }
 
-/** @returns undefined when one of them cannot be reached, or the coordinator does not vote */
+/**
+ * Returns the first quorum of a slot, beginning with its coordinator.
+ * @returns Undefined if one of these members is unreachable, or the coordinator does not vote.
+ */
 export function firstQuorum(
   slot: Uint8Array,
   coordinator: NodeId,
@@ -32,8 +38,8 @@ export function firstQuorum(
 }
 
 /**
- * The q - 1 others that this member asks for their votes: those that can be reached, and the silent ones last.
- * @returns undefined when there are not enough
+ * Returns the q - 1 reachable members that this member asks for their votes. Recently silent members are chosen last.
+ * @returns Undefined if too few are reachable.
  */
 export function othersToAsk(
   slot: Uint8Array,
@@ -47,7 +53,7 @@ export function othersToAsk(
   return inOrder.length < count ? undefined : inOrder.slice(0, count)
 }
 
-/** All members that may vote, in the slot's order. */
+/** Returns all members that have a voting key and no evidence against them, in the slot's order. */
 function votersFrom(
   slot: Uint8Array,
   { membership, evidencePool }: FirstQuorumParts,

@@ -1,4 +1,4 @@
-/** Claims as they come: from owners at this node's own door, who wait for an answer, and from other nodes. */
+/** Handles incoming claims: those that owners submit to this node and wait on, and those that peers send. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { refusedBy } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
@@ -32,7 +32,7 @@ export class IncomingClaims {
     this.#parts = parts
   }
 
-  /** Of an owner at this node's door. */
+  /** Handles a claim that an owner submitted to this node, and calls `answer` once its outcome is known. */
   submit(
     claim: ValidClaim,
     answer: (answer: Answer) => void,
@@ -60,7 +60,7 @@ export class IncomingClaims {
     }
     const refusal = refusedBy(() => {
       const open = openSlots.get(key)
-      // Before it is taken: it may be decided within this very turn.
+      // Register the owner before adding the claim, because the slot may be decided within this turn.
       waitingOwners.add(key, { value, answer })
       if (open !== undefined && !openSlots.takes(open, claim, turn)) {
         this.#takeOver(key, membership.nodeId, turn)
@@ -74,7 +74,10 @@ export class IncomingClaims {
     if (refusal !== undefined) waitingOwners.refuse(key, refusal, turn)
   }
 
-  /** An owner has asked another member, too: perhaps the first one is silent. Then everyone should know. */
+  /**
+   * Broadcasts a slot if an owner has also asked a member other than its coordinator, since the coordinator may be
+   * unresponsive.
+   */
   #takeOver(key: Hex, asked: NodeId, turn: Turn): void {
     const { openSlots, voteRecipients } = this.#parts
     if (voteRecipients.forgetOther(key, asked)) openSlots.sendAgain(key, turn)
@@ -92,7 +95,10 @@ export class IncomingClaims {
     return { outcome: 'decided', manifest, won: bytesToHex(manifest.manifest.id) === value }
   }
 
-  /** Of another node. @throws RefusedError */
+  /**
+   * Handles a claim from a peer.
+   * @throws RefusedError
+   */
   onClaim({ claim, isDirect = false }: MessageOf<'claim'>, from: NodeId, turn: Turn): void {
     const { openSlots, slotMessages, voteRecipients } = this.#parts
     const slot = claimSlot(claim)
@@ -103,7 +109,7 @@ export class IncomingClaims {
       openSlots.sendAgain(key, turn)
     }
     if (isDirect) this.#takeOver(key, from, turn)
-    // A claim that somebody's vote has named may have been sent to anyone.
+    // If a vote has already referenced the claim, it may have been sent to any node, not only to the first quorum.
     const isFirst = open === undefined && !openSlots.hasOrphans(key)
     slotMessages.onClaim(claim, from, turn)
     const isNew = isFirst && openSlots.get(key) !== undefined

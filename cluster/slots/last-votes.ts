@@ -1,7 +1,7 @@
 /**
- * The last votes of this member that others have seen. It asks for them after every start: if there are later ones
- * than on its disk, that is an old copy, and the member must not vote where it may have voted before.
- * docs/protocol/deciding.md, "After a restart".
+ * Detects a restore from an old backup. After every start, a member asks the others for the last votes that they have
+ * seen from it. If any is later than those on its disk, the disk is an old copy, and the member must not vote where it
+ * may have voted before. See docs/protocol/deciding.md, "After a restart".
  */
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
@@ -16,7 +16,7 @@ export interface LastVotesParts {
   readonly membership: OwnMembership
   readonly numbers: BatchNumbers
   readonly signatures: Signatures
-  /** q members have answered for this epoch, and none has shown a later vote. */
+  /** Called when q members have answered for this epoch and none has shown a later vote. */
   readonly onSure: (asked: Manifest, turn: Turn) => void
 }
 
@@ -27,7 +27,10 @@ export class LastVotes {
     this.#parts = parts
   }
 
-  /** While this member is not sure of its votes. @param to undefined: everyone */
+  /**
+   * Asks for this member's last votes in each epoch in which it is not yet sure of them.
+   * @param to One peer, or undefined for all.
+   */
   ask(turn: Turn, to?: NodeId): void {
     const { membership } = this.#parts
     for (const manifest of membership.asking) {
@@ -37,13 +40,16 @@ export class LastVotes {
     }
   }
 
-  /** Another member asks for its own. */
+  /** Answers another member's request with the last vote that this node has seen from it. */
   onQuestion({ epoch, member }: MessageOf<'want-batch-number'>, from: NodeId, turn: Turn): void {
     const vote = this.#parts.numbers.of(epoch, member)?.vote
     turn.send({ kind: 'batch-number', epoch, member, vote }, from)
   }
 
-  /** @throws RefusedError for a vote that does not hold */
+  /**
+   * Compares the vote in a peer's answer with the last batch number on this member's disk.
+   * @throws RefusedError if the vote is invalid.
+   */
   onAnswer({ epoch, member, vote }: MessageOf<'batch-number'>, from: NodeId, turn: Turn): void {
     const { membership, numbers, signatures, onSure } = this.#parts
     const asked = membership.asking.find((manifest) => manifest.epoch === epoch)

@@ -1,6 +1,6 @@
 /**
- * The slots that this member has open: steps them, and carries out in the turn what the rules say. Votes
- * that the rules cast are signed here and handed back to them. docs/protocol/deciding.md.
+ * Holds this member's undecided slots, runs the rules on them, and records the rules' output in the turn. Votes that
+ * the rules cast are signed here and fed back to them. See docs/protocol/deciding.md.
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
@@ -39,12 +39,12 @@ import { OrphanVotes } from './orphan-votes.js'
 import { knownVote } from './signature-checks.js'
 
 /**
- * Names at a time that come back to their former owners by a claim that nobody has voted for. Where members of earlier
- * versions are needed to decide them, they stay open for long, and must not fill the table.
+ * The maximum number of open slots in which a former owner reclaims a quarantined name by a claim that has no votes
+ * yet. If a quorum needs members of older versions, such slots stay open for long, and they must not fill the table.
  */
 const comingBackMax = 64
 
-/** Slots that one tick sends again. */
+/** The maximum number of slots that are resent in one tick. */
 const slotsPerTick = 128
 
 export interface OpenSlotsParts {
@@ -53,13 +53,13 @@ export interface OpenSlotsParts {
   readonly claimTiming: ClaimTiming
   readonly evidencePool: EvidencePool
   readonly numbers: BatchNumbers
-  /** To whom votes of our own are sent; undefined: everyone. */
+  /** Returns the recipients of our own votes, or undefined to broadcast them. */
   readonly recipientsOf: (votes: readonly Vote[]) => ReadonlySet<NodeId> | undefined
-  /** The only member that a vote is for; undefined: there are more. */
+  /** Returns the coordinator if it is the only recipient of a vote, and otherwise undefined. */
   readonly gathererOf: (key: Hex, vote: Cast) => NodeId | undefined
-  /** To whom the prevotes behind a precommit of our own are handed out. */
+  /** Returns the members that get the polka behind one of our own precommits. */
   readonly polkaRecipientsOf: (vote: Vote) => readonly NodeId[]
-  /** The slot is still open when it is called. */
+  /** Called when the rules decide a slot. The slot is still open during the call. */
   readonly onDecided: (slot: Slot, decided: Decided, turn: Turn) => void
 }
 
@@ -67,11 +67,11 @@ export class OpenSlots {
   readonly #parts: OpenSlotsParts
   readonly #slots = new Map<Hex, Slot>()
   readonly #orphans = new OrphanVotes()
-  /** By voter, slots that were opened beyond the limit because of its vote. */
+  /** For each voter, the slots that were opened beyond the limit because of its vote. */
   readonly #sponsored = new Map<number, Set<Hex>>()
   #sponsoredEpoch = 0
   readonly #comingBack = new Set<Hex>()
-  /** Whose turn it is to be sent again. */
+  /** The slots that remain to be resent in the current cycle of ticks. */
   #toSendAgain: Hex[] = []
 
   constructor(parts: OpenSlotsParts) {
@@ -87,7 +87,7 @@ export class OpenSlots {
     return this.#slots.get(key)
   }
 
-  /** As they stand now: they may be changed and removed meanwhile. */
+  /** A snapshot of the open slots, so that the caller may change or remove slots while iterating. */
   get all(): readonly Slot[] {
     return [...this.#slots.values()]
   }
@@ -96,7 +96,7 @@ export class OpenSlots {
     return this.#slots
   }
 
-  /** Names that several claim, or whose first round decided nothing; the oldest first. */
+  /** Returns the names that have rival claims or whose first round reached no decision, oldest first. */
   contests(countMax: number): readonly NameContest[] {
     const found: NameContest[] = []
     for (const { claims, round, step, votes } of this.#slots.values()) {
@@ -115,13 +115,13 @@ export class OpenSlots {
     turn.keep(slot)
   }
 
-  /** Decided: its certificate takes its place on disk. */
+  /** Removes a decided slot from memory. On disk, its certificate replaces it. */
   remove(key: Hex): void {
     this.#slots.delete(key)
     this.#orphans.forget(key)
   }
 
-  /** Left without a decision. */
+  /** Removes an undecided slot from memory and from disk. */
   drop(key: Hex, turn: Turn): void {
     this.#slots.delete(key)
     turn.drop(key)
@@ -139,7 +139,7 @@ export class OpenSlots {
     }
   }
 
-  /** To a slot that may be decided by now. */
+  /** Applies an input to a slot, and records the output in the turn. Does nothing if the slot is no longer open. */
   feed(key: Hex, input: SlotInput, turn: Turn): void {
     const slot = this.#slots.get(key)
     if (slot === undefined) return
@@ -159,12 +159,15 @@ export class OpenSlots {
     if (output.decided !== undefined) this.#parts.onDecided(output.slot, output.decided, turn)
   }
 
-  /** Asks for a claim that somebody has named. */
+  /** Requests a claim from the peer that referenced it. */
   want(slot: Uint8Array, value: Hex, of: NodeId, turn: Turn): void {
     turn.send({ kind: 'want-claim', slot, value: hexToBytes(value) }, of)
   }
 
-  /** Whether a slot that is open takes a rival: one that votes name, or q prevotes; or the only one that can win. */
+  /**
+   * Whether an open slot accepts a rival claim: `acceptsClaim` allows it, it has a quorum of prevotes, or it is the
+   * only claim that can win.
+   */
   takes(slot: Slot, claim: Claim, turn: Turn): boolean {
     const value = valueOfClaim(claim)
     if (takesClaim(slot, value)) return true
@@ -174,8 +177,8 @@ export class OpenSlots {
   }
 
   /**
-   * What a claim must pass to open a slot, beside its validity: time, policy and room. It costs no signature.
-   * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready`, `not-invited`, `busy`
+   * Checks what a claim needs besides validity to open a slot: time, policy and free space. No signature is verified.
+   * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready`, `not-invited` or `busy`
    */
   expectOpening(claim: Claim, turn: Turn): void {
     const { driver, claimTiming } = this.#parts
@@ -187,7 +190,10 @@ export class OpenSlots {
     if (this.#slots.size >= driver.settings.slotsMax) this.#expectSponsor(key, claim)
   }
 
-  /** @throws RefusedError `busy` */
+  /**
+   * Counts a slot against the limit on names that former owners reclaim.
+   * @throws RefusedError `busy`
+   */
   #expectFewComingBack(key: Hex): void {
     const { epoch } = this.#parts.membership.current
     if (this.#comingBack.has(key) || this.#orphans.votersOf(key, epoch).length > 0) return
@@ -200,7 +206,10 @@ export class OpenSlots {
     this.#comingBack.add(key)
   }
 
-  /** Opens a slot, or adds to one that takes it. @throws RefusedError as `expectOpening` */
+  /**
+   * Opens a slot for a claim, or adds the claim to an open slot that accepts it.
+   * @throws RefusedError if the claim may not open a slot.
+   */
   takeClaim(claim: ValidClaim, turn: Turn): void {
     const key = bytesToHex(claimSlot(claim))
     if (this.#slots.has(key)) {
@@ -215,9 +224,9 @@ export class OpenSlots {
   }
 
   /**
-   * Beyond the limit a slot is opened only if a member has voted for it, and only so many for each voter. Without
-   * these, members whose tables are full of different names would wait for each other for ever. The next manifest
-   * always fits.
+   * Allows a slot beyond the limit only if a member has voted for it, and only a limited number per voter. Without this
+   * exception, members whose tables are full of different names would wait for each other for ever. The next manifest
+   * is always allowed.
    * @throws RefusedError `busy`
    */
   #expectSponsor(key: Hex, claim: Claim): void {
@@ -243,7 +252,7 @@ export class OpenSlots {
     )
   }
 
-  /** This member votes from now on: its slots go on, and hear what has waited for them. */
+  /** Resumes the slots of the current epoch once this member may vote, and feeds them the votes that were waiting. */
   wake(turn: Turn): void {
     if (this.#parts.membership.voting !== true) return
     for (const { key, epoch } of this.all) {
@@ -258,7 +267,7 @@ export class OpenSlots {
     if (votes.length > 0) this.feed(key, { kind: 'votes', votes }, turn)
   }
 
-  /** For a slot that no claim has opened here: they wait, and the claims are asked for. */
+  /** Buffers votes for a slot that no claim has opened on this node, and requests the claims that they reference. */
   keepVotes(from: NodeId, slot: Uint8Array, votes: readonly KnownVote[], turn: Turn): void {
     this.#orphans.addVotes(bytesToHex(slot), this.#parts.membership.current.epoch, votes)
     for (const value of new Set(votes.map((vote) => vote.value))) {
@@ -266,17 +275,19 @@ export class OpenSlots {
     }
   }
 
-  /** Whether votes for a slot that is not open wait for its claim. */
+  /** Whether votes are buffered for a slot that is not open yet. */
   hasOrphans(key: Hex): boolean {
     return this.#orphans.votersOf(key, this.#parts.membership.current.epoch).length > 0
   }
 
-  /** Whether q prevotes of a claim wait for it: no more questions are asked of it. */
+  /**
+   * Whether a quorum of prevotes for this claim is buffered. Such a claim is exempt from the time and policy checks.
+   */
   hasPolka(claim: Claim): boolean {
     return this.#orphans.hasPolka(bytesToHex(claimSlot(claim)), valueOfClaim(claim))
   }
 
-  /** A claim may pass now that did not before. */
+  /** Runs the rules again for the slots that hold this claim, because it may pass checks that it failed before. */
   lookAgainAt(value: Hex, turn: Turn): void {
     for (const { key, claims } of this.all) {
       const claim = claims.get(value)
@@ -288,7 +299,7 @@ export class OpenSlots {
     this.#orphans.addPolka(bytesToHex(slot), polka)
   }
 
-  /** Whether a timer still concerns the slot that it was started for. */
+  /** Whether a timer still applies: its slot is open, and in the epoch and round in which the timer was started. */
   awaits(key: Hex, { epoch, round }: Timer): boolean {
     const slot = this.#slots.get(key)
     return slot?.epoch === epoch && slot.round === round
@@ -296,10 +307,10 @@ export class OpenSlots {
 
   // ---------------------------------------------------------------- signing
 
-  /** Signs what the rules have cast and hands it back to them, until nothing more follows. */
+  /** Signs the votes and proposals that the rules have made, and feeds them back, until the rules make no more. */
   signAll(turn: Turn): void {
     while (turn.casts.length > 0 || turn.proposes.length > 0) {
-      // Something in this turn may have shown that this member must not vote.
+      // An input in this turn may have shown that this member must not vote.
       const mayVote = ({ epoch }: { epoch: number }) => this.#parts.membership.epoch(epoch).votes
       turn.casts = turn.casts.filter(mayVote)
       turn.proposes = turn.proposes.filter(mayVote)
@@ -312,7 +323,8 @@ export class OpenSlots {
     const [first] = turn.casts
     if (first === undefined) return
     const { epoch } = first
-    // Whoever receives a vote for a slot that it does not know asks for the claim, and votes as well.
+    // Batch only votes for the same coordinator. A member that receives a vote for an unknown slot requests the claim
+    // and votes too.
     const gathererOf = ({ key, statement }: typeof first) => this.#parts.gathererOf(key, statement)
     const gatherer = gathererOf(first)
     const batch = turn.casts
@@ -338,7 +350,9 @@ export class OpenSlots {
     }
   }
 
-  /** Asks more members for their votes: they get the first claim, and the prevotes behind the valid value. */
+  /**
+   * Asks further members for their votes by sending them the slot's first claim and the polka behind its valid value.
+   */
   askMore(key: Hex, members: readonly NodeId[], turn: Turn): void {
     const [claim] = this.#slots.get(key)?.claims.values() ?? []
     if (claim === undefined) return
@@ -379,16 +393,16 @@ export class OpenSlots {
     return { self, signer }
   }
 
-  // ---------------------------------------------------------------- sending again
+  // ---------------------------------------------------------------- resending
 
-  /** Rule 7, Send again, to a node that has just connected. */
+  /** Rule 7, Send again: resends all open slots to a peer that has just connected. */
   sendAllAgain(turn: Turn, to: NodeId): void {
     for (const slot of this.all) this.#sendSlotAgain(slot, turn, to)
   }
 
   /**
-   * Rule 7, Send again, at the slow tick to everyone. Only slots that were open at an earlier tick: most are decided
-   * long before. And only so many at a time, or many open slots would fill the network with repeats.
+   * Rule 7, Send again: rebroadcasts slots at the resend tick. Only slots that were open at an earlier tick are sent,
+   * since most are decided long before. The number per tick is limited, or many open slots would flood the network.
    */
   sendSomeAgain(turn: Turn): void {
     for (const key of this.#toSendAgain.splice(0, slotsPerTick)) {
@@ -398,7 +412,7 @@ export class OpenSlots {
     if (this.#toSendAgain.length === 0) this.#toSendAgain = [...this.#slots.keys()]
   }
 
-  /** Rule 7, Send again, to everyone, before the next tick. */
+  /** Rule 7, Send again: broadcasts one slot without waiting for the next tick. */
   sendAgain(key: Hex, turn: Turn): void {
     const slot = this.#slots.get(key)
     if (slot !== undefined) this.#sendSlotAgain(slot, turn, undefined)
@@ -425,7 +439,7 @@ export class OpenSlots {
     const { validRound } = proposal
     const isProved =
       validRound === undefined || (polka !== undefined && compareRounds(polka, validRound) === 0)
-    // Another valid value has come since: the proposal can no longer be proved from here.
+    // The valid value has changed since the proposal, so this node can no longer prove the proposal's valid round.
     if (!isProved) return
     const prevotes = validRound === undefined ? [] : (polka?.prevotes ?? [])
     const claim = slot.claims.get(proposal.value)

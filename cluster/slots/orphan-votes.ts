@@ -1,19 +1,19 @@
 /**
- * Votes and polkas for slots that no claim has opened here: a vote opens no slot, so they wait in a bounded
- * table per voter while the claim is asked for. docs/protocol/deciding.md, "Bounds".
+ * Buffers votes and polkas for slots that no claim has opened on this node. A vote cannot open a slot, so it waits in a
+ * bounded table per voter while the claim is requested. See docs/protocol/deciding.md, "Bounds".
  */
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Hex, KnownVote, Polka } from '../rules/slot.js'
 
-/** Slots that wait per voter; the oldest goes first. */
+/** The maximum number of slots buffered per voter. The oldest is evicted first. */
 const slotsPerVoterMax = 256
-/** A voter's votes for one slot: two phases of a few rounds, and what an equivocator adds. */
+/** The maximum number of one voter's votes per slot: enough for both phases of a few rounds, and for equivocations. */
 const votesPerSlotMax = 16
-/** Slots of which q prevotes are kept; the oldest goes first. */
+/** The maximum number of slots with a buffered polka. The oldest is evicted first. */
 const polkasMax = 1_024
 
 export class OrphanVotes {
-  /** Votes carry no epoch of their own: all of these are of this one. */
+  /** The epoch of all buffered votes, which do not record one themselves. */
   #epoch = 0
   readonly #votes = new Map<number, Map<Hex, KnownVote[]>>()
   readonly #polkas = new Map<Hex, Polka>()
@@ -25,13 +25,13 @@ export class OrphanVotes {
       this.#votes.set(vote.member, slots)
       const known = slots.get(key) ?? []
       if (known.some((one) => isSame(one, vote))) continue
-      // The newest rounds stay, whatever is sent again of old ones.
+      // Keep the newest rounds, so that resent votes of old rounds cannot evict them.
       const kept = [...known, vote].sort((a, b) => b.round - a.round).slice(0, votesPerSlotMax)
       put(slots, key, kept, slotsPerVoterMax)
     }
   }
 
-  /** The highest of each slot. */
+  /** Buffers a polka. Only that of the highest round is kept for each slot. */
   addPolka(key: Hex, polka: Polka): void {
     const known = this.#polkas.get(key)
     if (known !== undefined && compareRounds(known, polka) >= 0) return
@@ -43,12 +43,12 @@ export class OrphanVotes {
     this.#epoch = epoch
   }
 
-  /** Whether q prevotes of this value are known. */
+  /** Whether a quorum of prevotes for this value is buffered. */
   hasPolka(key: Hex, value: Hex): boolean {
     return this.#polkas.get(key)?.value === value
   }
 
-  /** The members of whom votes for a slot wait. */
+  /** Returns the members that have buffered votes for a slot. */
   votersOf(key: Hex, epoch: number): number[] {
     this.#enter(epoch)
     return [...this.#votes].flatMap(([member, slots]) => (slots.has(key) ? [member] : []))
@@ -60,7 +60,7 @@ export class OrphanVotes {
     return polka
   }
 
-  /** Everything that waited for a slot that is open now. */
+  /** Removes and returns everything that was buffered for a slot that has just opened. */
   take(key: Hex, epoch: number): { votes: readonly KnownVote[]; polka: Polka | undefined } {
     this.#enter(epoch)
     const votes = [...this.#votes.values()].flatMap((slots) => slots.get(key) ?? [])

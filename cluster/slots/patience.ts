@@ -1,7 +1,12 @@
-/** How long something is waited for, and who has let others wait. Both are counted, since members have no common clock. */
+/**
+ * An adaptive timeout, and a record of the members that failed to answer. Both work with counts instead of times, since
+ * members have no common clock.
+ */
 import type { NodeId } from '../ports.js'
 
-/** Twice as long after each time that it was too short, and shorter again while a quarter of it is enough. */
+/**
+ * A timeout that doubles each time it was too short, and shrinks by one each time less than a quarter of it was needed.
+ */
 export class Patience {
   readonly #min: number
   readonly #max: number
@@ -26,15 +31,15 @@ export class Patience {
   }
 }
 
-/** So many slots are decided without a member that was silent, if the others are enough. */
+/** The number of slots for which a silent member is not asked, provided that enough other members are available. */
 const slotsWithout = 32
 
-/** Members that can be reached and were silent when they were asked. */
+/** The members that are reachable but recently did not answer when asked for their votes. */
 export class SilentMembers {
   #slots = 0
   readonly #untilSlot = new Map<NodeId, number>()
 
-  /** Another slot begins. */
+  /** Counts a new slot, and forgets the members that have been skipped for long enough. */
   count(): void {
     this.#slots += 1
     for (const [node, until] of this.#untilSlot) {

@@ -1,6 +1,7 @@
 /**
- * The door for what other nodes say: shapes were checked by the decoders, signatures are checked here, once,
- * and behind it values are known to be verified. Everything throws RefusedError. docs/protocol/deciding.md.
+ * Verifies the signatures in consensus messages from peers. The decoders have already checked their shapes. Each
+ * signature is checked once, here, and later code relies on that. The checks throw RefusedError. See
+ * docs/protocol/deciding.md.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type ProposalOffer, verifyProposal } from '../../proto/decisions/proposal.js'
@@ -32,7 +33,10 @@ export interface CheckParts {
   readonly signatures: Signatures
 }
 
-/** @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature` */
+/**
+ * Verifies a signed batch and returns its votes with their proofs.
+ * @throws RefusedError `wrong-federation`, `unknown-epoch` or `bad-signature`
+ */
 export function openBatch(batch: VoteBatch, { chain, signatures }: CheckParts): ProvenVote[] {
   expectFederation(batch.federationId, chain, 'vote batch')
   const key = votingKeyOf(manifestOf(chain, batch.epoch), batch.member)
@@ -40,7 +44,10 @@ export function openBatch(batch: VoteBatch, { chain, signatures }: CheckParts): 
   return openVotes(batch, key, signatures)
 }
 
-/** @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature` */
+/**
+ * Verifies a single vote by its proof.
+ * @throws RefusedError `wrong-federation`, `unknown-epoch` or `bad-signature`
+ */
 export function expectVote({ vote, proof }: ProvenVote, { chain, signatures }: CheckParts): void {
   expectFederation(vote.federationId, chain, 'vote')
   const key = votingKeyOf(manifestOf(chain, vote.epoch), proof.member)
@@ -58,7 +65,10 @@ export function knownVote({ vote, proof }: ProvenVote): KnownVote {
   return { member: proof.member, round: vote.round, phase: vote.phase, value, proof }
 }
 
-/** @throws RefusedError `unknown-epoch`, `bad-signature`, `malformed` */
+/**
+ * Verifies that a polka has a quorum of valid prevotes.
+ * @throws RefusedError `unknown-epoch`, `bad-signature` or `malformed`
+ */
 export function openPolka(message: PolkaMessage, { chain, signatures }: CheckParts): Polka {
   const { slot, value, epoch, round, prevotes } = message
   const manifest = manifestOf(chain, epoch)
@@ -68,13 +78,16 @@ export function openPolka(message: PolkaMessage, { chain, signatures }: CheckPar
   return { value: bytesToHex(value), epoch, round, prevotes }
 }
 
-/** A proposal by its round's proposer, and the q prevotes that it proves, if it names a valid round. */
+/** A verified proposal by its round's proposer, with the polka that proves its valid round if it names one. */
 export interface OpenedProposal {
   readonly known: KnownProposal
   readonly polka: Polka | undefined
 }
 
-/** @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`, `malformed` */
+/**
+ * Verifies a proposal's proposer, signature and polka.
+ * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature` or `malformed`
+ */
 export function openProposal(offer: ProposalOffer, parts: CheckParts): OpenedProposal {
   const { proposal, prevotes } = offer
   const { slot, round, value, validRound, epoch, member } = proposal
@@ -89,10 +102,10 @@ export function openProposal(offer: ProposalOffer, parts: CheckParts): OpenedPro
 }
 
 /**
- * valid(v) for either kind of claim.
- * @param superseded the certified registration right before it, if it is known here
- * @throws RefusedError as `expectValid` and `verifyApprovedManifest`; `not-ready` while its predecessor is
- *   missing, `unknown-epoch`
+ * Checks valid(v) for a registration or a manifest.
+ * @param superseded The preceding certified registration, if this node has it.
+ * @throws RefusedError as `expectValidRegistration` and `verifyApprovedManifest` do; `not-ready` while the predecessor
+ *   is missing; `unknown-epoch`.
  */
 export function openClaim(
   claim: Claim,
@@ -108,7 +121,10 @@ export function openClaim(
   return verified(claim)
 }
 
-/** `openClaim` for one of many claims: a bad one does not spoil the others. */
+/**
+ * Like `validateClaim`, but returns false instead of throwing, so that one bad claim among many does not affect the
+ * others.
+ */
 export function isValid(
   claim: Claim,
   superseded: Registration | undefined,

@@ -1,6 +1,6 @@
 /**
- * What others say about slots: claims, votes, polkas and proposals are checked here and given to the slots
- * that they concern. docs/protocol/deciding.md.
+ * Verifies the claims, votes, polkas and proposals that peers send, and feeds them to their slots. See
+ * docs/protocol/deciding.md.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
@@ -44,7 +44,10 @@ export interface SlotMessagesParts {
   readonly planted: PlantedFault | undefined
 }
 
-/** Every method may throw a RefusedError: a wrong message has changed nothing. */
+/**
+ * The handlers for consensus messages. Every method may throw a RefusedError, in which case the invalid message has
+ * changed nothing.
+ */
 export class SlotMessages {
   readonly #parts: SlotMessagesParts
   readonly #waitingClaims = new WaitingClaims()
@@ -53,14 +56,17 @@ export class SlotMessages {
     this.#parts = parts
   }
 
-  /** What was waiting for this slot's certificate is heard again. */
+  /** Retries the claims that were waiting for this slot's certificate as their predecessor. */
   onCertified(key: Hex, turn: Turn): void {
     for (const registration of this.#waitingClaims.take(key)) {
       this.#tryClaim({ kind: 'registration', registration }, undefined, turn)
     }
   }
 
-  /** A claim that somebody else has sent. @throws RefusedError */
+  /**
+   * Handles a claim from a peer.
+   * @throws RefusedError
+   */
   onClaim(claim: Claim, from: NodeId | undefined, turn: Turn): void {
     const slot = claimSlot(claim)
     const open = this.#parts.openSlots.get(bytesToHex(slot))
@@ -74,12 +80,12 @@ export class SlotMessages {
       return
     }
     if (open === undefined && this.#awaitVoucher(claim, from, turn)) return
-    // A signature costs most to check: it comes last.
+    // Verify the signature last, because it is the most expensive check.
     if (open === undefined) this.#parts.openSlots.expectOpening(claim, turn)
     this.#parts.openSlots.takeClaim(openClaim(claim, superseded, this.#door), turn)
   }
 
-  /** For a claim that comes with something else: if it is refused, the rest still counts. */
+  /** Handles a claim and ignores a refusal, so that the rest of the message or list that it came with still counts. */
   #tryClaim(claim: Claim, from: NodeId | undefined, turn: Turn): void {
     refusedBy(() => this.onClaim(claim, from, turn))
   }
@@ -89,7 +95,10 @@ export class SlotMessages {
     return this.#parts.certified.at(name, sequence - 1, turn)?.certificate.registration ?? 'missing'
   }
 
-  /** Its work is checked first, before anything is kept. @throws RefusedError */
+  /**
+   * Buffers a claim and requests its missing predecessor. The proof of work is checked before anything is kept.
+   * @throws RefusedError
+   */
   #awaitPredecessor(claim: Claim, from: NodeId | undefined, turn: Turn): void {
     if (claim.kind === 'manifest' || from === undefined) return
     const { registration } = claim
@@ -100,7 +109,11 @@ export class SlotMessages {
     turn.send({ kind: 'want-certificate', slot }, from)
   }
 
-  /** @returns whether the claim waits: its voucher has not come @throws RefusedError as `#awaitPredecessor` */
+  /**
+   * Buffers a claim if its voucher has not arrived. The proof of work is checked before anything is kept.
+   * @returns Whether the claim has to wait.
+   * @throws RefusedError
+   */
   #awaitVoucher(claim: Claim, from: NodeId | undefined, turn: Turn): boolean {
     const { claimTiming, openSlots } = this.#parts
     if (claim.kind === 'manifest' || from === undefined) return false
@@ -117,7 +130,9 @@ export class SlotMessages {
     expectWork(registration, manifestOf(chain, registration.epoch))
   }
 
-  /** Claims that have waited for it are heard, and slots that are open look at them again. */
+  /**
+   * Stores a voucher, retries the claims that were waiting for it, and re-evaluates the open slots that hold its claim.
+   */
   onVoucher({ voucher }: MessageOf<'voucher'>, turn: Turn): void {
     if (!this.#parts.vouchers.take(voucher, turn)) return
     const value = bytesToHex(voucher.registrationId)
@@ -127,7 +142,10 @@ export class SlotMessages {
     this.#parts.openSlots.lookAgainAt(value, turn)
   }
 
-  /** @returns whether the slot is decided */
+  /**
+   * Sends a peer the certificate or manifest of a slot, if there is one.
+   * @returns Whether the slot is decided.
+   */
   sendDecision(slot: Uint8Array, to: NodeId | undefined, turn: Turn): boolean {
     const decision = this.#parts.certified.decision(slot, turn)
     if (decision === undefined) return false
@@ -187,7 +205,10 @@ export class SlotMessages {
     for (const [key, ofSlot] of bySlot) this.#onSlotVotes(key, ofSlot, from, again, turn)
   }
 
-  /** A later vote of this member than its disk has shows that the disk is an old copy. */
+  /**
+   * Records the batch number of a verified vote. If the vote is our own and later than any on our disk, the disk is an
+   * old copy.
+   */
   #onNumber(one: ProvenVote): void {
     const { membership, numbers } = this.#parts
     const { epoch } = one.vote
@@ -199,7 +220,7 @@ export class SlotMessages {
     this.onOwnProofs(epoch, [one.proof])
   }
 
-  /** Looks through verified proofs of votes for later ones of this member than its disk has. */
+  /** Searches verified vote proofs for one by this member that is later than any on its disk. */
   onOwnProofs(epoch: number, proofs: readonly VoteProof[]): void {
     const { membership, numbers } = this.#parts
     const self = membership.self(manifestOf(membership.chain, epoch))
@@ -210,7 +231,10 @@ export class SlotMessages {
     }
   }
 
-  /** Verified: the votes in it are also the last batches that are known of their voters. */
+  /**
+   * Records the batch numbers of the precommits in a verified certificate, which may be the latest known from their
+   * voters.
+   */
   onCertificate(certificate: Certificate): void {
     const vote = certifiedVote(certificate)
     for (const proof of certificate.precommits) this.#onNumber({ vote, proof })
@@ -228,7 +252,7 @@ export class SlotMessages {
     const { slot } = first.vote
     const open = this.#parts.openSlots.get(key)
     if (open === undefined && this.#parts.certified.isDecided(slot, turn)) {
-      // Only a member that lacks the decision sends votes again.
+      // Only a member that has missed the decision resends votes, so reply with the decision.
       if (again) this.sendDecision(slot, from, turn)
       return
     }
@@ -245,7 +269,7 @@ export class SlotMessages {
     const { slot } = message
     const key = bytesToHex(slot)
     const open = this.#parts.openSlots.get(key)
-    // A slot that has not settled yet takes no later epoch's quorum: it is sent again.
+    // A slot that is still in the old epoch ignores a polka of a later one. The polka will be resent.
     if (open !== undefined && message.epoch > open.epoch) return
     if (open?.valid !== undefined && compareRounds(open.valid, message) >= 0) return
     if (open === undefined && this.sendDecision(slot, from, turn)) return
@@ -262,7 +286,10 @@ export class SlotMessages {
     this.#parts.openSlots.want(slot, polka.value, from, turn)
   }
 
-  /** A coordinator may be the only one that was sent these votes: after a restart their voters ask others, too. */
+  /**
+   * Records the batch numbers in a polka. The voters may have sent these prevotes only to the coordinator, but after a
+   * restart they ask other members for their last votes too.
+   */
   #onPolkaNumbers({ slot, value, epoch, round, prevotes }: PolkaMessage): void {
     const { federationId } = this.#parts.membership
     const vote = { federationId, epoch, slot, round, phase: 'prevote', value } as const
@@ -285,7 +312,7 @@ export class SlotMessages {
     if (open === undefined && polka !== undefined) this.#parts.openSlots.keepPolka(slot, polka)
     if (open === undefined && offer.claim !== undefined) this.#tryClaim(offer.claim, from, turn)
     this.#parts.openSlots.feed(key, { kind: 'proposal', proposal: known }, turn)
-    // Named by the proposal, the claim is taken whatever has been voted for.
+    // Now that the proposal references the claim, the slot accepts it regardless of earlier votes.
     if (offer.claim !== undefined) this.#tryClaim(offer.claim, from, turn)
     else if (open === undefined) this.#parts.openSlots.want(slot, bytesToHex(value), from, turn)
     if (polka !== undefined) this.#parts.openSlots.feed(key, { kind: 'polka', polka }, turn)

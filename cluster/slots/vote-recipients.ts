@@ -1,13 +1,17 @@
 /**
- * To whom a claim, and the votes for it, are sent at once. While few slots are open, claims go to the first q members of
- * the slot only (first-quorum.ts), and the member that the owner asked, its coordinator, sends everyone the certificate.
+ * Chooses the initial recipients of a claim and of the votes for it. While few slots are open, a claim goes only to the
+ * slot's first quorum (first-quorum.ts). The member that the owner asked is the slot's coordinator, and sends the
+ * certificate to all nodes.
  *
- * In small federations the first q send their prevotes to each other. That is q(q - 1) messages, so in larger ones the
- * coordinator gathers the prevotes, and hands out the q that it has. Members of earlier versions do not: once one was late,
- * prevotes for its slots go to all first q until it hands out some.
+ * In small federations, the members of the first quorum send their prevotes to each other. That takes q(q - 1)
+ * messages, so in larger ones the coordinator gathers the prevotes and distributes the polka. Coordinators of older
+ * versions do not. Once a coordinator has been late, prevotes for its slots go to the whole first quorum until it
+ * distributes a polka.
  *
- * This saves messages and changes no decision: a slot that is contested, or not decided soon, is sent again to everyone
- * (rule 7, Send again), and so is all that follows.
+ * This saves messages and changes no decision: a slot that is contested or not decided soon is broadcast (rule 7, Send
+ * again), and so are all its later messages.
+ *
+ * Timeouts in this file are counted in half intervals, where an interval is the setting `firstQuorumMs`.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { ProvenVote, Vote } from '../../proto/decisions/votes.js'
@@ -18,49 +22,61 @@ import { type FirstQuorumParts, firstQuorum, othersToAsk } from './first-quorum.
 import type { OpenSlots } from './open-slots.js'
 import { Patience, SilentMembers } from './patience.js'
 
-/** With more slots open all goes to everyone: votes for many then share a frame. */
+/** With more open slots than this, everything is broadcast, because the votes for many slots then share a frame. */
 const slotsOpenMax = 8
 
-/** From this quorum on votes are gathered. In smaller ones that saves little, and takes a step more. */
+/**
+ * The smallest quorum for which the coordinator gathers votes. With a smaller one, that saves little and adds a network
+ * hop.
+ */
 const gatheredQuorumMin = 4
-/** Half intervals until a member that gathers asks those beyond the first q, too. */
+/**
+ * The bounds, in half intervals, of the time until a gathering coordinator also asks the members outside the first
+ * quorum.
+ */
 const firstPatience = { min: 2, max: 16 }
-/** Half intervals without a sign of its coordinator until whoever knows of a slot sends it to everyone. */
+/**
+ * The bounds, in half intervals, of the time without progress by its coordinator after which any member broadcasts a
+ * slot.
+ */
 const wholePatience = { min: 40, max: 100 }
 
-/** The same in small federations. */
+/** The time, in half intervals, after which a slot is broadcast in a small federation. */
 const smallPatience = 2
-/** There, so many slots in a row, of which this node is the coordinator, were not decided soon. */
+/**
+ * In a small federation, this node falls back to broadcasting after this many consecutive slots that it coordinated
+ * were late.
+ */
 const lateMax = 3
-/** After these, or a moment with many slots open, the next so many are sent to everyone. */
+/** The number of slots that are broadcast after such a fallback, or after a moment with many open slots. */
 const toEveryoneNext = 32
 
 export interface VoteRecipientsParts extends FirstQuorumParts {
   readonly openSlots: Pick<OpenSlots, 'size' | 'get'>
-  /** All is always sent to everyone at once. */
+  /** Whether the optimisation is disabled, so that everything is broadcast immediately. */
   readonly isOff: boolean
-  /** Where the federation is large enough. */
+  /** Whether coordinators gather the prevotes, provided that the federation is large enough. */
   readonly gathersVotes: boolean
 }
 
-/** A slot that was not sent to everyone. */
+/** A slot that has not been broadcast. */
 interface UnannouncedSlot {
   readonly coordinator: NodeId
-  /** Whether the coordinator hands out the prevotes, so that votes go to it alone. */
+  /** Whether the coordinator gathers and distributes the prevotes, so that votes go only to it. */
   readonly isGathered: boolean
-  /** Members that this node has asked for their votes, if it gathers them. */
+  /** The members that this node has asked for their votes, if it gathers them. */
   asked: readonly NodeId[]
-  /** Whether these are all that can be reached. */
+  /** Whether no further reachable members are left to ask. */
   areAllAsked: boolean
-  /** Whether the coordinator has handed out the prevotes here. */
+  /** Whether this node has received the polka from the coordinator. */
   hasPolka: boolean
-  /** In half intervals. */
+  /** The age of the slot, in half intervals. */
   age: number
-  /** Half intervals since its coordinator has brought any slot further. */
+  /** The number of half intervals since the slot's coordinator last made progress on any slot. */
   quiet: number
 }
 
-/** Members that are asked for their votes after the first q. */
+/** The members outside the first quorum that are also asked for their votes in a slot. */
 export interface MoreMembers {
   readonly key: Hex
   readonly members: readonly NodeId[]
@@ -71,7 +87,7 @@ export class VoteRecipients {
   readonly #slots = new Map<Hex, UnannouncedSlot>()
   #lateInRow = 0
   #toEveryone = 0
-  /** Coordinators that have not handed out prevotes in time. */
+  /** The coordinators that failed to distribute a polka in time. */
   readonly #withoutPolka = new Set<NodeId>()
   readonly #silent = new SilentMembers()
   readonly #firstPatience = new Patience(firstPatience.min, firstPatience.max)
@@ -81,14 +97,17 @@ export class VoteRecipients {
     this.#parts = parts
   }
 
-  /** Slots that were not sent to everyone. */
+  /** The number of slots that have not been broadcast. */
   get size(): number {
     return this.#slots.size
   }
 
-  // ---------------------------------------------------------------- whom
+  // ---------------------------------------------------------------- choosing recipients
 
-  /** An owner's claim opened a slot here. @returns to whom it is sent at once; undefined: everyone */
+  /**
+   * Makes this node the coordinator of a slot that an owner's claim has opened here.
+   * @returns The initial recipients of the claim, or undefined to broadcast it.
+   */
   begin(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
     if (this.#isLarge) return this.#gather(slot)
     if (this.#isBusy) this.#toEveryone = toEveryoneNext
@@ -104,7 +123,7 @@ export class VoteRecipients {
 
   #gather(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
     const { membership } = this.#parts
-    // Only who precommits hands out prevotes.
+    // A member distributes the polka when it precommits, so one that does not vote cannot gather.
     if (this.#isBusy || membership.voting !== true) return undefined
     this.#silent.count()
     const asked = othersToAsk(slot, (node) => this.#silent.has(node), this.#parts)
@@ -113,7 +132,7 @@ export class VoteRecipients {
     return new Set(asked)
   }
 
-  /** A slot was opened by a claim that its coordinator sent to a few. */
+  /** Tracks a slot that was opened by a claim that its coordinator sent to only a few members. */
   follow(slot: Uint8Array, coordinator: NodeId): void {
     if (this.#isBusy) return
     const { membership } = this.#parts
@@ -136,7 +155,7 @@ export class VoteRecipients {
     this.#slots.set(bytesToHex(slot), one)
   }
 
-  /** To whom our votes are sent at once; undefined: everyone. */
+  /** Returns the initial recipients of our own votes, or undefined to broadcast them. */
   recipientsOf(votes: readonly Vote[]): ReadonlySet<NodeId> | undefined {
     const recipients = new Set<NodeId>()
     for (const vote of votes) {
@@ -155,19 +174,19 @@ export class VoteRecipients {
     return firstQuorum(slot, coordinator, this.#parts)
   }
 
-  /** The member that gathers votes like this one, and the only one that is sent them. */
+  /** Returns the coordinator that gathers this vote and is its only recipient, if there is one. */
   gathererOf(key: Hex, { round, value }: Cast): NodeId | undefined {
     const slot = this.#slots.get(key)
     return slot?.isGathered && round === 0 && value !== undefined ? slot.coordinator : undefined
   }
 
-  /** To whom the prevotes behind a precommit of our own are handed out. */
+  /** Returns the members that get the polka behind one of our own precommits. */
   polkaRecipientsOf({ slot, round, phase, value }: Vote): readonly NodeId[] {
     if (round > 0 || phase !== 'precommit' || value === undefined) return []
     return this.#slots.get(bytesToHex(slot))?.asked ?? []
   }
 
-  /** Undefined when that is everyone anyway. */
+  /** Returns the given nodes without this one, or undefined if they are all our peers anyway. */
   #some(nodes: Iterable<NodeId> | undefined): ReadonlySet<NodeId> | undefined {
     const { membership, overlay } = this.#parts
     const others = new Set(nodes)
@@ -184,9 +203,9 @@ export class VoteRecipients {
     return gathersVotes && membership.current.quorum >= gatheredQuorumMin
   }
 
-  // ---------------------------------------------------------------- what others do
+  // ---------------------------------------------------------------- observing other members
 
-  /** Somebody has sent q prevotes: not to everyone, if it gathers them. */
+  /** Notes a polka from a peer. If it came by stream in round 0, the peer is a coordinator that gathers prevotes. */
   onPolka({ slot, round, isDirect = false }: PolkaMessage, from: NodeId): void {
     if (!isDirect || round > 0) return
     this.#withoutPolka.delete(from)
@@ -195,17 +214,17 @@ export class VoteRecipients {
     if (unannounced?.coordinator === from) unannounced.hasPolka = true
   }
 
-  /** A member has brought some slot further: it is at work, if perhaps slow. */
+  /** Notes that a coordinator has made progress on some slot, so it is working, even if slowly. */
   heard(coordinator: NodeId): void {
     for (const slot of this.#slots.values()) if (slot.coordinator === coordinator) slot.quiet = 0
   }
 
   /**
-   * Somebody sends votes again.
-   * @returns slots of which everyone knows by that, so that our votes have to go to everyone, too; they are forgotten here
+   * Handles votes that a peer has resent, which makes their slots known to all nodes.
+   * @returns The slots for which our votes must therefore be broadcast too. They are no longer tracked.
    */
   takeAnnounced(votes: readonly ProvenVote[]): readonly Hex[] {
-    // In small federations everyone's patience ends at once.
+    // This is not needed in small federations, where all members time out at the same moment.
     if (this.#slots.size === 0 || !this.#isLarge) return []
     const keys = new Set(votes.map(({ vote }) => bytesToHex(vote.slot)))
     return this.#take((key, slot) => {
@@ -215,15 +234,21 @@ export class VoteRecipients {
     })
   }
 
-  /** Its owner asks this node, too, or another one: perhaps the coordinator is silent. @returns as `forget` */
+  /**
+   * Stops tracking a slot if its owner has also asked a member other than its coordinator, which may be unresponsive.
+   * @returns Whether the slot was tracked and must now be broadcast.
+   */
   forgetOther(key: Hex, coordinator: NodeId): boolean {
     const slot = this.#isLarge ? this.#slots.get(key) : undefined
     return slot !== undefined && slot.coordinator !== coordinator && this.forget(key)
   }
 
-  // ---------------------------------------------------------------- what becomes of it
+  // ---------------------------------------------------------------- decisions and timeouts
 
-  /** @returns whether this node is its coordinator, and not everyone knows of the slot */
+  /**
+   * Stops tracking a decided slot, and adapts the timeouts.
+   * @returns Whether this node is its coordinator and the slot was never broadcast.
+   */
   decided(key: Hex): boolean {
     const slot = this.#slots.get(key)
     if (slot === undefined) return false
@@ -237,7 +262,7 @@ export class VoteRecipients {
     return true
   }
 
-  /** Slots that are contested, so that everyone should know of them now; they are forgotten here. */
+  /** Returns the contested slots, which must now be broadcast, and stops tracking them. */
   takeContested(): readonly Hex[] {
     return this.#take((key) => {
       const slot = this.#parts.openSlots.get(key)
@@ -245,7 +270,10 @@ export class VoteRecipients {
     })
   }
 
-  /** Half an interval is over. @returns slots whose whole time is; they are forgotten here */
+  /**
+   * Advances the time by half an interval.
+   * @returns The slots that have timed out and must be broadcast. They are no longer tracked.
+   */
   takeLate(): readonly Hex[] {
     const patience = this.#isLarge ? this.#wholePatience.length : smallPatience
     const late = this.#take((_, slot) => {
@@ -261,8 +289,8 @@ export class VoteRecipients {
   }
 
   /**
-   * Slots of which this node gathers the votes, and for which the first q have not been enough. Whoever is silent is
-   * left out of the next ones.
+   * Returns further members to ask, for slots whose votes this node gathers and that the first quorum has not decided
+   * in time. Members that stayed silent are left out of the next slots.
    */
   takeMoreMembers(): readonly MoreMembers[] {
     const { overlay, membership } = this.#parts
@@ -282,7 +310,7 @@ export class VoteRecipients {
     return found
   }
 
-  /** Of those that were asked, whose vote of the present step has not come. */
+  /** Returns the members that were asked and whose vote for the current step has not arrived. */
   #silentOf(key: Hex, { asked }: UnannouncedSlot): readonly NodeId[] {
     const slot = this.#parts.openSlots.get(key)
     if (slot === undefined) return []
@@ -293,12 +321,17 @@ export class VoteRecipients {
     return asked.filter((node) => !voters.includes(node))
   }
 
-  /** Everyone should know of this slot now. @returns whether it was not sent to everyone */
+  /**
+   * Stops tracking a slot that is about to be broadcast.
+   * @returns Whether it was tracked, that is, not yet broadcast.
+   */
   forget(key: Hex): boolean {
     return this.#slots.delete(key)
   }
 
-  /** An epoch begins: members may be others, and of other versions. */
+  /**
+   * Resets the tracked slots and members when an epoch begins, since the members and their versions may have changed.
+   */
   clear(): void {
     this.#slots.clear()
     this.#withoutPolka.clear()
@@ -322,7 +355,7 @@ export class VoteRecipients {
   }
 }
 
-/** More than one value is known, or round 0 has led to nothing. */
+/** Whether more than one value is known for a slot, or round 0 has reached no decision. */
 function isContested({ round, claims, votes }: Slot): boolean {
   const [first] = claims.keys()
   return round > 0 || claims.size > 1 || votes.some(({ value }) => value !== first)

@@ -1,19 +1,22 @@
 /**
- * Claims whose predecessor is not known here, or whose voucher has not come: what is missing is fetched, not refused.
- * docs/protocol/names.md, "What members check".
+ * Buffers claims whose predecessor or voucher this node does not have yet. They are not refused, but retried when the
+ * missing item arrives. See docs/protocol/names.md, "What members check".
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { NodeId } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 
-/** Of one sender; its oldest goes first, and whoever named it says it again. */
+/**
+ * The maximum number of buffered claims per sender. The oldest is evicted first; a member that references it will
+ * resend it.
+ */
 const waitingMax = 128
-/** Senders; the one that was heard first goes first. */
+/** The maximum number of senders. The one that was added first is evicted first. */
 const sendersMax = 256
 
 interface Waiting {
-  /** Slot of the predecessor, or id of the registration that a voucher is for. */
+  /** The slot of the missing predecessor, or the id of the registration whose voucher is missing. */
   readonly missing: Hex
   readonly claim: Registration
 }
@@ -30,7 +33,7 @@ export class WaitingClaims {
     if (oldest !== undefined) this.#bySender.delete(oldest)
   }
 
-  /** The claims that waited for this. */
+  /** Removes and returns the claims that were waiting for this predecessor or voucher. */
   take(missing: Hex): Registration[] {
     const taken: Registration[] = []
     for (const [from, waiting] of this.#bySender) {

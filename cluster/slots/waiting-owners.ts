@@ -1,11 +1,11 @@
-/** Owners who wait at this node for a slot's decision. */
+/** Tracks the owners that submitted a claim to this node and wait for the decision of its slot. */
 import type { RefusedError } from '../../proto/errors.js'
 import type { Answer } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 import type { Turn } from '../state/turn.js'
 
 export interface Waiter {
-  /** The claim that it has submitted. */
+  /** The id of the claim that the owner submitted. */
   readonly value: Hex
   readonly answer: (answer: Answer) => void
 }
@@ -19,7 +19,7 @@ export class WaitingOwners {
     else others.push(waiter)
   }
 
-  /** Once the turn is durable. */
+  /** Answers all owners that wait for a slot, once the turn is durable. */
   answer(key: Hex, turn: Turn, answerTo: (waiter: Waiter) => Answer): void {
     const waiters = this.#bySlot.get(key) ?? []
     this.#bySlot.delete(key)

@@ -1,6 +1,6 @@
 /**
- * The highest number of each member's vote batches, and the question that a member asks after every start:
- * has anybody seen a batch of mine that is not on my disk? docs/protocol/deciding.md, "After a restart".
+ * Tracks the highest number of each member's vote batches. After every start, a member asks its peers for its own, to
+ * find out whether they have seen a batch that is not on its disk. See docs/protocol/deciding.md, "After a restart".
  */
 import type { ProvenVote } from '../../proto/decisions/votes.js'
 import type { BatchNumber, MemberStore } from '../ports.js'
@@ -21,7 +21,7 @@ export class BatchNumbers {
     return known
   }
 
-  /** @returns the number of this member's next batch in the epoch */
+  /** Allocates the number of this member's next batch in the epoch. */
   next(epoch: number, self: number): number {
     const number = (this.of(epoch, self)?.number ?? 0) + 1
     this.#raise({ epoch, member: self, number, vote: undefined })
@@ -43,7 +43,7 @@ export class BatchNumbers {
     this.#risen.add(one)
   }
 
-  /** What has risen since the last commit. */
+  /** Returns the batch numbers that have increased since the last commit, and clears that list. */
   takeRisen(): BatchNumber[] {
     const risen = [...this.#risen]
     this.#risen.clear()
@@ -51,10 +51,12 @@ export class BatchNumbers {
   }
 }
 
-/** Who has answered the question; a member votes when q have, itself included. */
+/**
+ * The members that have answered our restart check for one epoch. A member votes once q have answered, itself included.
+ */
 export class StartCheck {
   readonly #answered = new Set<number>()
-  /** Why this member must not vote with its key of this epoch. */
+  /** The reason why this member must not vote with its key of this epoch, if there is one. */
   refusal: string | undefined
 
   answered(member: number): void {

@@ -1,4 +1,4 @@
-/** What is certified, as it stands within a turn: the turn's own decisions before the store's. */
+/** A view of the certified slots within a turn: it consults the turn's own decisions first, and then the store. */
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
 import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
@@ -11,7 +11,7 @@ import type { Turn } from './turn.js'
 export class CertifiedNames {
   readonly #store: MemberStore
   readonly #membership: OwnMembership
-  /** By slot; as long as the chain. */
+  /** The manifests of the chain by slot, filled in as the chain grows. */
   readonly #manifests = new Map<Hex, CertifiedManifest>()
 
   constructor(store: MemberStore, membership: OwnMembership) {
@@ -29,7 +29,10 @@ export class CertifiedNames {
     )
   }
 
-  /** All name slots by rising slot, as they stand in this turn; undefined when there are more than so many. */
+  /**
+   * Returns all certified name slots in ascending order, including those of this turn. Returns undefined if more than
+   * `countMax` are stored.
+   */
   slots(turn: Turn, countMax: number): readonly CertifiedSlot[] | undefined {
     const stored = this.#store.certifiedAfter(undefined, countMax + 1)
     if (stored.length > countMax) return undefined
@@ -41,13 +44,13 @@ export class CertifiedNames {
     return all.sort((a, b) => compareBytes(a.slot, b.slot))
   }
 
-  /** Whether a slot is decided: cheaper than asking how. */
+  /** Whether a slot is decided. This is cheaper than loading its decision. */
   isDecided(slot: Uint8Array, turn: Turn): boolean {
     const isCertified = turn.certificateOf(bytesToHex(slot)) ?? this.#store.encodedOf(slot)
     return isCertified !== undefined || this.manifestAt(slot) !== undefined
   }
 
-  /** As it is stored: without the decisions of this turn. */
+  /** Returns the stored encoding of a certificate. The decisions of the current turn are not included. */
   encodedOf(slot: Uint8Array): EncodedCertificate | undefined {
     return this.#store.encodedOf(slot)
   }
@@ -68,7 +71,7 @@ export class CertifiedNames {
     return this.#manifests.get(bytesToHex(slot))
   }
 
-  /** How a slot was decided, as a message; undefined while it is not. */
+  /** Returns the message with a slot's certificate or manifest, or undefined if the slot is undecided. */
   decision(slot: Uint8Array, turn: Turn): PeerMessage | undefined {
     const stored = this.of(slot, turn)
     if (stored !== undefined) return certificateMessage(stored)

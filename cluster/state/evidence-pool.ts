@@ -1,6 +1,6 @@
 /**
- * Evidence against members: verified, kept once for each member and epoch, and sent on. docs/protocol/deciding.md,
- * "Evidence".
+ * Verifies evidence that a member has contradicted itself, keeps one piece per member and epoch, and forwards it. See
+ * docs/protocol/deciding.md, "Evidence".
  */
 
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
@@ -20,9 +20,9 @@ import type { Turn } from './turn.js'
 export class EvidencePool {
   readonly #membership: OwnMembership
   readonly #signatures: Signatures
-  /** By member and epoch, one each. */
+  /** The kept evidence by `epoch/member`. */
   readonly #kept = new Map<string, Evidence>()
-  /** Node keys, hex: whoever is exposed stays so in later epochs. */
+  /** The hex node keys of the members against which there is evidence. They stay exposed in later epochs. */
   readonly #exposed = new Set<Hex>()
 
   constructor(
@@ -35,14 +35,18 @@ export class EvidencePool {
     for (const evidence of store.evidence()) this.#isNew(evidence)
   }
 
-  /** Members of the current epoch, by index, whatever the epoch in which they contradicted themselves. */
+  /** The indexes of the current members that have contradicted themselves, in whichever epoch. */
   get exposed(): number[] {
     if (this.#exposed.size === 0) return []
     const { members } = this.#membership.current
     return members.flatMap(({ nodeKey }, i) => (this.#exposed.has(bytesToHex(nodeKey)) ? [i] : []))
   }
 
-  /** @throws RefusedError when it does not hold */
+  /**
+   * Verifies evidence, and keeps it if it is the first for its member and epoch.
+   * @returns Whether it was kept.
+   * @throws RefusedError if the evidence is invalid.
+   */
   #isNew(evidence: Evidence): boolean {
     const one = verifyEvidence(evidence, this.#membership.chain, this.#signatures)
     const key = `${one.epoch}/${one.member}`
@@ -52,19 +56,25 @@ export class EvidencePool {
     return true
   }
 
-  /** To a node that has just come into reach. */
+  /** Sends all evidence to a peer that has just connected. */
   sendAll(turn: Turn, to: NodeId): void {
     for (const evidence of this.#kept.values()) turn.send({ kind: 'evidence', evidence }, to)
   }
 
-  /** @throws RefusedError when it does not hold */
+  /**
+   * Verifies evidence, and stores and broadcasts it if it is new.
+   * @throws RefusedError if the evidence is invalid.
+   */
   take(evidence: Evidence, turn: Turn): void {
     if (!this.#isNew(evidence)) return
     turn.evidence.push(evidence)
     turn.send({ kind: 'evidence', evidence })
   }
 
-  /** Found here. If it does not hold after all, nobody is exposed, and the member goes on. */
+  /**
+   * Adds evidence that this node found itself. If it turns out to be invalid, no member is exposed and the node
+   * continues.
+   */
   #found(evidence: Evidence, turn: Turn): void {
     refusedBy(() => this.take(evidence, turn))
   }
@@ -82,9 +92,9 @@ export class EvidencePool {
   }
 
   /**
-   * A CLOSE that leaves out what its member precommitted: in a slot that is undecided here, or in one whose
-   * certificate here carries its precommit. One is enough: each look at what the CLOSE covers may read from disk, and a
-   * proof takes all of it.
+   * Searches for a precommit that an epoch close hides: one by its signer, in a slot that is undecided on this node or
+   * in one of the given certificates. The search stops at the first, because each lookup in the content may read from
+   * disk, and building a proof reads all of it.
    */
   onClosing(
     closing: Closing,
@@ -117,7 +127,7 @@ export class EvidencePool {
   }
 }
 
-/** Whether a CLOSE shows a certificate for a slot, or a lock of at least this round. */
+/** Returns a test for whether an epoch close lists a certificate for a slot, or a lock of at least the given round. */
 function coveredBy(cover: Cover) {
   const locks = new Map(cover.locks.map((lock) => [bytesToHex(lock.registration.slot), lock]))
   return (slot: Uint8Array, epoch: number, round: number): boolean => {
@@ -127,7 +137,10 @@ function coveredBy(cover: Cover) {
   }
 }
 
-/** @param certified by rising slot */
+/**
+ * Whether the list contains a slot, by binary search.
+ * @param certified The certified slots in ascending order.
+ */
 function isNamed(certified: CertifiedList, slot: Uint8Array): boolean {
   let [from, to] = [0, certified.length]
   while (from < to) {

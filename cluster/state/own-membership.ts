@@ -1,4 +1,6 @@
-/** Where this node stands in its federation: the chain, its place in each epoch, and whether it votes. */
+/**
+ * This node's position in its federation: the manifest chain, its member index in each epoch, and whether it may vote.
+ */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
@@ -20,13 +22,16 @@ export class OwnMembership {
   readonly nodeId: NodeId
   #chain: ManifestChain
   #settledEpoch: number
-  /** The newest epoch in which this member has nothing more to close. */
+  /** The newest epoch that this member has closed or will never close. */
   #closedEpoch = -1
-  /** By epoch: the current one, and the one before while it is not closed. */
+  /** The restart checks by epoch: for the current epoch, and for the previous one while it is not closed. */
   readonly #checks = new Map<number, StartCheck>()
-  /** Of the current epoch, and of that and the one before. */
+  /**
+   * A cache of the members of the current epoch (`nodes`), and of the current and the previous epoch together
+   * (`lately`).
+   */
   #members = { epoch: -1, nodes: new Set<NodeId>(), lately: new Set<NodeId>() }
-  /** Kept until something here changes. */
+  /** A cache of the epoch parameters for the rules. It is cleared whenever the voting state changes. */
   readonly #epochs = new Map<number, Epoch>()
 
   constructor(
@@ -45,9 +50,12 @@ export class OwnMembership {
     return this.#chain
   }
 
-  // ---------------------------------------------------------------- what changes
+  // ---------------------------------------------------------------- state changes
 
-  /** A member that is sure of its votes stays so; another asks again, under its new key. */
+  /**
+   * Appends the next manifest to the chain. A member that has passed its restart check does not repeat it; any other
+   * member asks again, under its new key.
+   */
   enter(next: CertifiedManifest): void {
     const before = this.current
     const isSure = this.self(before) !== undefined && this.isSure(before.epoch)
@@ -63,7 +71,7 @@ export class OwnMembership {
     this.#epochs.clear()
   }
 
-  /** A member of this epoch has answered: it knows of no later vote of this member than is on disk here. */
+  /** Records that a member of this epoch knows of no vote by this member that is later than those on our disk. */
   onAnswered(epoch: number, nodeId: NodeId): void {
     const { members } = manifestOf(this.#chain, epoch)
     const index = members.findIndex(({ nodeKey }) => bytesToHex(nodeKey) === nodeId)
@@ -71,7 +79,9 @@ export class OwnMembership {
     this.#epochs.clear()
   }
 
-  /** Somebody holds a later vote of this member in an epoch than its disk does. */
+  /**
+   * Records that a peer has a later vote by this member than our disk has. The member then stops voting in that epoch.
+   */
   onLaterVote(epoch: number, theirs: number, ours: number): void {
     this.#check(epoch).refusal =
       `This node was restored from an old copy: the other members have ${theirs} batches of its votes, ` +
@@ -79,12 +89,12 @@ export class OwnMembership {
     this.#epochs.clear()
   }
 
-  /** CLOSE of this epoch is written, or never will be. */
+  /** Records that this member has written its close of the epoch, or never will. */
   onClosed(epoch: number): void {
     this.#closedEpoch = Math.max(this.#closedEpoch, epoch)
   }
 
-  // ---------------------------------------------------------------- what this member is sure of
+  // ---------------------------------------------------------------- the restart check
 
   #check(epoch: number): StartCheck {
     const check = this.#checks.get(epoch) ?? new StartCheck()
@@ -102,8 +112,8 @@ export class OwnMembership {
   }
 
   /**
-   * The epoch before, if this member owes it a CLOSE: it learned of the next one before it was sure of its
-   * votes, without which a CLOSE might leave out a lock.
+   * The previous epoch, if this member still has to close it. That happens if it learned of the next epoch before it
+   * was sure of its own votes, when its close might have left out a lock.
    */
   get unclosed(): Manifest | undefined {
     const before = this.#chain.at(-2)?.manifest
@@ -111,7 +121,7 @@ export class OwnMembership {
     return this.signer(before) === undefined ? undefined : before
   }
 
-  /** Epochs about whose votes others must still be asked. */
+  /** The epochs for which this member must still ask its peers about its last votes. */
   get asking(): Manifest[] {
     const asking: Manifest[] = []
     for (const manifest of [this.unclosed, this.current]) {
@@ -122,7 +132,7 @@ export class OwnMembership {
     return asking
   }
 
-  // ---------------------------------------------------------------- where it stands
+  // ---------------------------------------------------------------- epoch and membership
 
   get current(): Manifest {
     return newestOf(this.#chain).manifest
@@ -137,8 +147,8 @@ export class OwnMembership {
   }
 
   /**
-   * Whether an absence, or that nothing newer is known, means anything: this node has settled, and a member
-   * knows that its disk is not an old copy.
+   * Whether this node can reliably report that a name is absent or has no newer certificate. It must have settled, and
+   * a member must know that its disk is not an old copy.
    */
   get knows(): boolean {
     const isMember = this.self(this.current) !== undefined
@@ -150,8 +160,8 @@ export class OwnMembership {
   }
 
   /**
-   * Whether a message about an epoch can be judged here. Something of a later one means "fetch its manifest", never
-   * "enter it" (rule 6): whoever has sent it learns where this node stands.
+   * Whether this node has the manifest of an epoch. If not, it sends its epoch status to the peer, which replies with
+   * the missing manifests. A message of a later epoch never makes this node enter that epoch (rule 6).
    */
   knowsEpoch(epoch: number, from: NodeId, turn: Turn): boolean {
     if (epoch <= this.current.epoch) return true
@@ -159,18 +169,21 @@ export class OwnMembership {
     return false
   }
 
-  /** This node's index in an epoch; undefined for a mirror. */
+  /** Returns this node's index among the members of a manifest, or undefined for a mirror. */
   self(manifest: Manifest): number | undefined {
     const index = manifest.members.findIndex((one) => equalBytes(one.nodeKey, this.#parts.nodeKey))
     return index === -1 ? undefined : index
   }
 
-  /** Of the current epoch. */
+  /** Whether a node is a member of the current epoch. */
   isMember(node: NodeId): boolean {
     return this.#membersNow.nodes.has(node)
   }
 
-  /** Of the current epoch or the one before, whose members serve until the new one works. */
+  /**
+   * Whether a node is a member of the current or the previous epoch. Previous members keep serving until the new epoch
+   * works.
+   */
   wasMemberLately(node: NodeId): boolean {
     return this.#membersNow.lately.has(node)
   }
@@ -195,7 +208,9 @@ export class OwnMembership {
     return key && bytesToHex(key)
   }
 
-  /** The key by which this member votes, proposes and closes in an epoch, while it is here. */
+  /**
+   * Returns the key with which this member signs votes, proposals and the close of an epoch, if it still has that key.
+   */
   signer(manifest: Manifest): Signer | undefined {
     const self = this.self(manifest)
     const listed = self === undefined ? undefined : manifest.members[self]?.votingKey
@@ -204,7 +219,7 @@ export class OwnMembership {
     return equalBytes(signer.publicKey, listed) ? signer : undefined
   }
 
-  /** Whether this member votes now, and if not, why. */
+  /** True if this member currently votes, and otherwise the reason why it does not. */
   get voting(): true | NotVoting {
     const { current } = this
     const { epoch } = current

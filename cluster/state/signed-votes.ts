@@ -2,7 +2,7 @@ import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { ProvenVote } from '../../proto/decisions/votes.js'
 import type { Cast, Hex, KnownVote } from '../rules/slot.js'
 
-/** A vote as the rules know it, as it was signed. */
+/** Converts a vote from the rules' representation back to its signed form, with its proof. */
 export function provenVote(
   vote: KnownVote,
   slot: Uint8Array,
@@ -12,7 +12,7 @@ export function provenVote(
   return { vote: signedVote(vote, slot, epoch, federationId), proof: vote.proof }
 }
 
-/** What is signed of a vote. */
+/** Returns the content of a vote that is signed. */
 export function signedVote(
   { round, phase, value }: Cast,
   slot: Uint8Array,

@@ -6,10 +6,10 @@
 import type { NodeId } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 
-/** Slots about which members are asked at once; the oldest goes first. */
+/** The maximum number of slots about which members are asked at once. The oldest is evicted first. */
 const askedMax = 1_024
 
-/** Members whose times count, and how many of them may lie. */
+/** The members whose times count, and how many of them may lie. */
 export interface Witnesses {
   readonly nodes: readonly NodeId[]
   readonly faults: number

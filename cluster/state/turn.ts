@@ -1,4 +1,7 @@
-/** What one turn of the driver has to write, to send and to do afterwards, in this order. */
+/**
+ * A turn is one iteration of the driver's loop. It collects what the driver must write, then send, then run, in this
+ * order.
+ */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
@@ -15,7 +18,7 @@ import type {
 } from '../ports.js'
 import type { Cast, Hex, Propose, Slot, Timer } from '../rules/slot.js'
 
-/** Something to be signed for a slot. */
+/** An output of the rules (an unsigned vote, a proposal or a timer) with the slot and epoch to which it belongs. */
 export interface ForSlot<Statement> {
   readonly key: Hex
   readonly epoch: number
@@ -26,7 +29,9 @@ export class Turn {
   readonly nowMs: number
   casts: ForSlot<Cast>[] = []
   proposes: ForSlot<Propose>[] = []
-  /** Decided or received: the epoch to enter when all votes of this turn are signed. */
+  /**
+   * The next manifest, decided or received in this turn. Its epoch is entered once all votes of the turn are signed.
+   */
   manifest: CertifiedManifest | undefined
   settled: number | undefined
   readonly slots = new Map<Hex, Slot>()
@@ -40,11 +45,11 @@ export class Turn {
   readonly timers: ForSlot<Timer>[] = []
   sends: { readonly to: NodeId | undefined; readonly message: PeerMessage }[] = []
   readonly afterDurable: (() => void)[] = []
-  /** Whether votes of our own were signed. */
+  /** Whether this member signed votes in this turn. */
   hasVoted = false
-  /** A peer was asked for something, of which it must be seen soon whether it has come. */
+  /** Whether a sync request is outstanding, so that the driver must schedule a check for its answer. */
   hasAsked = false
-  /** To whom our standing was sent: once a turn is enough. */
+  /** The peers that were sent our epoch status in this turn. Once per turn is enough. */
   readonly #greeted = new Set<NodeId | undefined>()
   readonly #certificates = new Map<Hex, WrittenCertificate>()
 
@@ -52,14 +57,20 @@ export class Turn {
     this.nowMs = nowMs
   }
 
-  /** @param to undefined: everyone */
+  /**
+   * Queues a message for sending.
+   * @param to The recipient, or undefined to broadcast.
+   */
   send(message: PeerMessage, to?: NodeId): void {
     if (message.kind === 'standing' && this.#greeted.has(to)) return
     if (message.kind === 'standing') this.#greeted.add(to)
     this.sends.push({ to, message })
   }
 
-  /** @param recipients undefined: everyone */
+  /**
+   * Queues a message for each recipient.
+   * @param recipients The recipients, or undefined to broadcast.
+   */
   sendToEach(message: PeerMessage, recipients: Iterable<NodeId> | undefined): void {
     if (recipients === undefined) this.send(message)
     else for (const node of recipients) this.send(message, node)
@@ -99,10 +110,12 @@ export class Turn {
   }
 
   /**
-   * Undefined when there is nothing to write. What is only certificates may be lost, as whoever cast the votes in
-   * them has these or their lock on disk: docs/protocol/README.md, "Promises". So may pages ahead of a CLOSE, and vouchers
-   * for which nobody has voted yet.
-   * @param takeRisen gives the batch numbers that have risen since the last commit, once
+   * Returns the changes to commit, or undefined if there are none.
+   *
+   * A write that has only certificates may be lost in a power failure, because their voters have the certificates or
+   * their locks on disk (docs/protocol/README.md, "Promises"). The same is allowed for pages written ahead of an epoch
+   * close, and for vouchers whose claims have no votes yet.
+   * @param takeUnsaved Returns the batch numbers that have increased since the last commit. It is called at most once.
    */
   writes(takeRisen: () => readonly BatchNumber[]): Writes | undefined {
     const isVital =

@@ -1,7 +1,9 @@
 /**
- * Vouchers that have come here in the last week, where names are by invitation. The first one of each number of a member's
- * day passes, until a second registration with the same number is known: then neither does. Two quorums share an honest
- * member, which votes for one of them at most, so a number gives one name at most. docs/protocol/names.md, "Vouchers".
+ * The vouchers that this node has received in the last week, if names are by invitation.
+ *
+ * A voucher is identified by its issuer, day and number. The first one with that identity is valid until a second
+ * registration uses the same; then neither is. Two quorums share an honest member, which votes for at most one of the
+ * two, so one number yields at most one name. See docs/protocol/names.md, "Vouchers".
  */
 
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -27,7 +29,10 @@ export interface VouchersParts {
 
 export class Vouchers {
   readonly #parts: VouchersParts
-  /** One, or the two that show that their member lies or has lost its memory. */
+  /**
+   * The vouchers by issuer, day and number: usually one, or two that show that the issuer is dishonest or has lost its
+   * data.
+   */
   readonly #byNumber = new Map<string, readonly Voucher[]>()
   readonly #byRegistration = new Map<Hex, Voucher>()
   #firstDay = 0
@@ -41,21 +46,21 @@ export class Vouchers {
     return this.#byNumber.size === 0
   }
 
-  /** That a registration came with, whether it passes or not. */
+  /** Returns the voucher that was received for a registration, whether it is valid or not. */
   of(registration: Hex): Voucher | undefined {
     return this.#byRegistration.get(registration)
   }
 
   /**
-   * Those that go ahead of a claim: its own, and the other one under the same number. If only some members knew that neither
-   * passes, they and the others would refuse each other's proposals round after round.
+   * Returns the vouchers to send ahead of a claim: its own, and any other with the same number. If only some members
+   * knew that neither is valid, they and the rest would refuse each other's proposals round after round.
    */
   aheadOf(registration: Hex): readonly Voucher[] {
     const own = this.of(registration)
     return own === undefined ? [] : (this.#byNumber.get(numberOf(own)) ?? [own])
   }
 
-  /** For how many registrations members have vouched lately, as far as it is known here. */
+  /** The number of registrations for which each member has recently issued vouchers, as far as this node knows. */
   get byMember(): readonly VouchersOfMember[] {
     const members = new Map<NodeId, { given: number; usedTwice: number }>()
     for (const [one, other] of this.#byNumber.values()) {
@@ -69,9 +74,10 @@ export class Vouchers {
   }
 
   /**
-   * @returns whether it is new here
-   * @throws RefusedError `wrong-federation`, `bad-signature`; `not-invited` when it is out of date, of no member, or of a
-   *   number that has been used twice
+   * Verifies and stores a voucher.
+   * @returns Whether it is new to this node.
+   * @throws RefusedError `wrong-federation` or `bad-signature`; `not-invited` if it is out of date, its issuer is not a
+   *   member, or its number has been used twice.
    */
   take(voucher: Voucher, turn: Turn): boolean {
     const { membership, signatures, planted } = this.#parts
@@ -92,13 +98,16 @@ export class Vouchers {
     this.#keep(voucher)
     turn.vouchers.push(voucher)
     turn.firstVoucherDay = this.#firstDay
-    // Whoever knows only one of the two would propose it, and waste a round.
+    // Broadcast both vouchers: a member that knows only one of them would propose its claim and waste a round.
     if (known.length > 0)
       for (const one of [...known, voucher]) turn.send({ kind: 'voucher', voucher: one })
     return true
   }
 
-  /** @throws RefusedError `not-ready` while none has come; `not-invited` */
+  /**
+   * Checks that a registration has a valid voucher.
+   * @throws RefusedError `not-ready` while none has arrived, or `not-invited`.
+   */
   expect({ id, epoch }: Registration, nowMs: number): void {
     const manifest = this.#parts.membership.chain[epoch]?.manifest
     const voucher = this.of(bytesToHex(id))
@@ -108,13 +117,16 @@ export class Vouchers {
     if (voucher !== undefined) this.expectOnce(voucher)
   }
 
-  /** @throws RefusedError `not-invited` when its number was used for another registration too */
+  /**
+   * Checks that a voucher's number was used only once.
+   * @throws RefusedError `not-invited` if it was also used for another registration.
+   */
   expectOnce(voucher: Voucher): void {
     if (this.#parts.planted === 'number-gives-two-names') return
     if ((this.#byNumber.get(numberOf(voucher))?.length ?? 0) > 1) throw usedTwice()
   }
 
-  /** Only a planted fault does. */
+  /** Whether a planted fault skips the check of this voucher. It is always false in production. */
   #overlooks(voucher: Voucher | undefined, nowMs: number): boolean {
     const { planted } = this.#parts
     if (voucher === undefined) return false
@@ -136,7 +148,10 @@ export class Vouchers {
     }
   }
 
-  /** The day may also go back: after a clock that was ahead, all that comes would be forgotten on disk at once. */
+  /**
+   * Forgets the vouchers of days before `firstDay`. That day may also move backwards. Otherwise, after the clock had
+   * been ahead, every new voucher would be deleted from disk immediately.
+   */
   #forget(before: number): void {
     if (before === this.#firstDay) return
     this.#firstDay = before

@@ -1,7 +1,7 @@
 /**
- * What this node answers those who reconcile with it. docs/protocol/peer-wire.md, "Fetch certificates". Answers are
- * made from the store alone, and each is rate-limited: a node may fetch the whole set a few times in a burst, more than
- * one that has nothing needs, and little after that.
+ * Answers the range and certificate requests of peers that reconcile with this node. Answers come only from the store
+ * and are rate-limited: a peer may fetch the whole set a few times in a burst, which is more than an empty node needs,
+ * and little after that. See docs/protocol/peer-wire.md, "Fetch certificates".
  */
 import {
   certificateBytesMax,
@@ -16,12 +16,12 @@ import { answer, type RangeMessage, readAskedRanges } from '../rules/reconciliat
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { Turn } from '../state/turn.js'
 
-/** A certificate that is read and sent counts one; what is said of a range, a fraction. */
+/** The cost of one summary or pair in an answer. Reading and sending a certificate costs 1. */
 const rangeCost = 1 / 4
-/** At once: a node that has nothing is sent each certificate, and hears of each range. */
+/** The burst allowance as a multiple of the set's size. An empty node needs every certificate and every range. */
 const burstOfSet = 4
 const burstMin = 65_536
-/** After that, per second; all nodes that are no members share one allowance. */
+/** The refill per second for each member, and for all non-members together. */
 const memberPerSecond = 1_024
 const othersPerSecond = 4_096
 
@@ -40,7 +40,7 @@ export class ComparisonAnswers {
   readonly #certified: Pick<CertifiedNames, 'encodedOf'>
   readonly #isMember: (node: NodeId) => boolean
   readonly #set: RangeSet
-  /** Of members by their id, and one of all others together. */
+  /** The allowances: one for each member by its id, and one that all non-members share. */
   readonly #allowances = new Map<NodeId, Allowance>()
 
   constructor({ store, certified, isMember }: ComparisonAnswersParts) {
@@ -49,7 +49,10 @@ export class ComparisonAnswers {
     this.#set = store.rangeSet()
   }
 
-  /** @throws RefusedError `malformed` */
+  /**
+   * Answers a range request, unless the peer's allowance is used up.
+   * @throws RefusedError `malformed`
+   */
   onWantRanges(message: RangeMessage, from: NodeId, turn: Turn): void {
     const asked = readAskedRanges(message)
     const allowance = this.#allowanceOf(from, turn.nowMs)
@@ -59,7 +62,10 @@ export class ComparisonAnswers {
     turn.send({ kind: 'ranges', ranges }, from)
   }
 
-  /** Those that are here; of what is malformed or too much, nothing. */
+  /**
+   * Sends those of the requested certificates that this node has. A request that is malformed or exceeds the allowance
+   * gets no answer.
+   */
   onWantCertificates(slots: readonly Uint8Array[], from: NodeId, turn: Turn): void {
     const isSound = slots.length <= wantedSlotsMax && slots.every((one) => one.length === hashBytes)
     const allowance = this.#allowanceOf(from, turn.nowMs)

@@ -1,6 +1,6 @@
 /**
- * Certificates that others have sent: opened, unless that was done on the way here, and certified. A second
- * one for a slot is a promise broken. docs/protocol/names.md, "Certificates".
+ * Verifies the certificates that peers send, unless that was done before they were queued, and stores them. A second,
+ * different certificate for a slot violates the agreement guarantee. See docs/protocol/names.md, "Certificates".
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
@@ -25,7 +25,10 @@ import { StoredTimes } from '../state/stored-times.js'
 import type { Turn } from '../state/turn.js'
 import type { Reconciler } from './reconciler.js'
 
-/** A RETIRE that others have had for longer than this was missed here, and is asked about. */
+/**
+ * If a peer stored a RETIRE more than this long before this node, this node missed it, and asks the members for their
+ * times.
+ */
 const lateRetireMs = 10_000
 
 export interface IncomingCertificatesParts {
@@ -47,12 +50,15 @@ export class IncomingCertificates {
     this.#parts = parts
   }
 
-  /** Slots with two certificates: more members lie than the federation bears. */
+  /**
+   * The number of slots with two different certificates, which means that more members are faulty than the federation
+   * tolerates.
+   */
   get contradicted(): number {
     return this.#contradicted.size
   }
 
-  /** Those that were asked for. Whoever sends what does not hold is asked for nothing more. */
+  /** Handles certificates that this node requested. If one is invalid, the comparison with that peer is abandoned. */
   onMany(
     { certificates }: MessageOf<'certificates'>,
     from: NodeId,
@@ -75,7 +81,10 @@ export class IncomingCertificates {
     else reconciler.goOn(turn)
   }
 
-  /** @param isOpen whether it was opened before */
+  /**
+   * Handles one certificate from a peer.
+   * @param isVerified Whether it has already been verified.
+   */
   on(
     {
       certificate: given,
@@ -105,7 +114,10 @@ export class IncomingCertificates {
     if (storedAtMs !== undefined) this.#onStoredTime(fetched, from, storedAtMs, turn)
   }
 
-  /** @throws RefusedError */
+  /**
+   * Verifies a certificate. If its claim is in an open slot, only the precommits need to be checked.
+   * @throws RefusedError
+   */
   #opened(certificate: Certificate): Certificate {
     const { chain } = this.#parts.membership
     const { slot, id } = certificate.registration
@@ -113,7 +125,7 @@ export class IncomingCertificates {
     if (claim?.kind !== 'registration') {
       return openCertificate(certificate, chain, this.#parts.signatures)
     }
-    // With the signatures of its owner that were verified, whatever this one brings.
+    // Use our copy of the registration, whose owner signatures were verified, instead of the one in the certificate.
     const known = { ...certificate, registration: claim.registration }
     expectPrecommits(known, chain, this.#parts.signatures)
     return known
@@ -126,8 +138,9 @@ export class IncomingCertificates {
   }
 
   /**
-   * A certificate that was fetched late counts from when others had it. A RETIRE is asked about at once, for its quarantine. A
-   * claim is asked about only when its age matters, since a new member fetches all of them late.
+   * Lowers the stored time of a certificate that was fetched late to the time at which other members had it. For a
+   * RETIRE they are asked at once, because of its quarantine. For a claim they are asked only when its age matters,
+   * since a new member fetches all claims late.
    */
   #onStoredTime(ours: StoredCertificate, from: NodeId, storedAtMs: number, turn: Turn): void {
     const { certificate } = ours
@@ -140,7 +153,8 @@ export class IncomingCertificates {
       turn.send({ kind: 'want-certificate', slot })
     }
     if (!this.#storedTimes.add(key, from, storedAtMs)) return
-    // After a federation has grown, too few of its members may have seen an old claim. Those that certified it count, too.
+    // After a federation has grown, too few current members may have seen an old claim. So the members of the
+    // certificate's epoch also count as a set of witnesses.
     const manifests = [membership.current]
     if (action !== 'retire') manifests.push(manifestOf(membership.chain, certificate.epoch))
     const times = manifests.map(({ members }) => {

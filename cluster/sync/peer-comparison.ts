@@ -1,8 +1,8 @@
 /**
- * One comparison with one peer: what differs is asked about, range below range, and what the peer has and this
- * node has not is fetched, a page at a time. docs/protocol/peer-wire.md, "Catching up". A walk holds one
- * question about ranges and two pages of certificates in flight, so that the peer reads while this node
- * verifies, and neither has to keep what the other cannot take yet.
+ * One comparison of certified names with one peer. It descends into the ranges that differ, and fetches the
+ * certificates that this node lacks, a page at a time. At most one range request and two pages are in flight, so that
+ * the peer reads while this node verifies, and neither has to buffer what the other cannot handle yet. See
+ * docs/protocol/peer-wire.md, "Catching up".
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { refusedBy } from '../../proto/errors.js'
@@ -19,33 +19,39 @@ import {
 import type { Hex } from '../rules/slot.js'
 import type { Turn } from '../state/turn.js'
 
-/** Slots that are known to be missing, beyond which no more ranges are asked about. */
+/** No further ranges are requested while this many slots are known to be missing and not yet requested. */
 const wantedMax = 4 * wantedSlotsMax
-/** Questions about ranges in a row that lead to nothing new: the next walk begins elsewhere. */
+/**
+ * The comparison is abandoned after more than this many consecutive range requests yield no certificate. The next one
+ * starts elsewhere.
+ */
 const fruitlessMax = 64
-/** Times in a row that what was asked for has not come, each after twice the time. */
+/** The maximum number of consecutive retries of an unanswered request. Each waits twice as long as the one before. */
 const attemptsMax = 3
-/** By how much a walk gets more patient with a peer that answers late, rather than burden it further. */
+/** The maximum factor by which the timeout grows for a slow peer, so that retries do not add to its load. */
 const patienceMax = 8
-/** By how much the next walk begins later, of 256 parts of all slots: odd, so that every part comes first. */
+/**
+ * How far the starting point moves with each comparison, in 256ths of the slot space. It is odd, so that every part
+ * comes first at some time.
+ */
 const beginningStep = 37
 
 export type ComparisonState =
   | 'under-way'
-  /** All that the peer said it had is here. */
+  /** This node has everything that the peer reported. */
   | 'completed'
-  /** The peer does not answer, or not what was asked, or leads nowhere. */
+  /** The peer does not answer, answers something else than was asked, or its answers yield no certificates. */
   | 'given-up'
 
 export interface PeerComparisonParts {
   readonly peer: NodeId
   readonly set: RangeSet
-  /** Of the whole set, as it was asked about. */
+  /** The initial request, which asked about the whole set. */
   readonly question: RangeMessage
   readonly askedAtMs: number
-  /** How many walks there were before. */
+  /** The number of earlier comparisons, which determines where this one starts. */
   readonly number: number
-  /** Other answers of this peer that may still be on their way. */
+  /** The number of answers to earlier requests that may still arrive from this peer. */
   readonly strays: number
 }
 
@@ -55,7 +61,7 @@ export class PeerComparison {
   readonly #set: RangeSet
   readonly #beginning: number
   state: ComparisonState = 'under-way'
-  /** Ranges that differ and are still to be asked about, the next one last. */
+  /** A stack of the ranges that differ and are still to be requested. The next one is last. */
   readonly #ranges: RangePrefix[] = []
   #asked: RangeMessage | undefined
   readonly #wanted = new Map<Hex, Uint8Array>()
@@ -63,10 +69,10 @@ export class PeerComparison {
   #fruitless = 0
   #attempts = 0
   #patience = 1
-  /** Answers that may come to what was asked twice. */
+  /** The number of duplicate answers that may still arrive because a request was repeated. */
   #strays: number
   #progressAtMs: number
-  /** Certificates that this walk has brought. */
+  /** The number of certificates that this comparison has fetched. */
   fetched = 0
 
   constructor({ peer, set, question, askedAtMs, number, strays }: PeerComparisonParts) {
@@ -79,7 +85,7 @@ export class PeerComparison {
     this.#progressAtMs = askedAtMs
   }
 
-  /** Names that the peer has and this node has not, as far as the walk has come. */
+  /** The number of names found so far that the peer has and this node lacks. */
   get missing(): number {
     return this.#wanted.size + this.#awaited.size
   }
@@ -88,7 +94,7 @@ export class PeerComparison {
     return this.#awaited.size
   }
 
-  /** The smallest range that is being asked about, or is next. */
+  /** The smallest range that is being requested, or else the next one to be requested. */
   get diverging(): RangePrefix | undefined {
     return this.#asked?.ranges[0]?.prefix ?? this.#ranges.at(-1)
   }
@@ -97,7 +103,7 @@ export class PeerComparison {
     return this.#awaited.has(bytesToHex(slot))
   }
 
-  /** Asks for what may be asked for now. */
+  /** Sends as many requests as the limits allow, and completes the comparison when nothing is left. */
   step(turn: Turn): void {
     if (this.state !== 'under-way') return
     while (this.#awaited.size <= wantedSlotsMax && this.#askForPage(turn)) {}
@@ -105,7 +111,11 @@ export class PeerComparison {
     if (this.#asked === undefined && this.missing === 0) this.state = 'completed'
   }
 
-  /** A small page only when nothing else is on its way. @returns whether it asked */
+  /**
+   * Requests a page of certificates. A partial page is requested only if it is the last, or if no other page is in
+   * flight.
+   * @returns Whether a request was sent.
+   */
   #askForPage(turn: Turn): boolean {
     const isLast = this.#ranges.length === 0 && this.#asked === undefined
     if (this.#wanted.size < wantedSlotsMax && !isLast && this.#awaited.size > 0) return false
@@ -136,8 +146,10 @@ export class PeerComparison {
   }
 
   /**
-   * @returns what was found; undefined when nothing was asked
-   * @throws RefusedError `malformed`: then the walk is given up, unless an answer is late
+   * Handles the peer's answer to a range request.
+   * @returns The differences found, or undefined if no request was outstanding.
+   * @throws RefusedError `malformed`. The comparison is then abandoned, unless this may be a late answer to an earlier
+   *   request.
    */
   onRanges(message: RangeMessage, nowMs: number): RangeFindings | undefined {
     const asked = this.#asked
@@ -155,7 +167,7 @@ export class PeerComparison {
     this.#fruitless += 1
     if (this.#fruitless > fruitlessMax) this.state = 'given-up'
     this.#ranges.push(...this.#lastFirst(found.differing))
-    // Two certificates for one slot are looked at, too: one of them may not hold.
+    // Also fetch the certificates that contradict ours, since they may turn out to be invalid.
     for (const { slot } of [...found.missingHere, ...found.contradictions]) {
       this.#wanted.set(bytesToHex(slot), slot)
     }
@@ -173,7 +185,7 @@ export class PeerComparison {
     return [...prefixes].reverse().sort((a, b) => place(b) - place(a))
   }
 
-  /** Stored, whoever has sent it. */
+  /** Notes that a slot's certificate has been stored, whichever peer sent it. */
   onCertified(slot: Uint8Array, nowMs: number): void {
     const key = bytesToHex(slot)
     this.#wanted.delete(key)
@@ -183,7 +195,7 @@ export class PeerComparison {
     this.#progress(nowMs)
   }
 
-  /** It has come and is not kept: the comparison goes on without it. */
+  /** Notes that a requested certificate arrived but was not stored. The comparison continues without it. */
   onRefused(slot: Uint8Array): void {
     if (this.#awaited.delete(bytesToHex(slot))) this.#fruitless += 1
   }
@@ -197,11 +209,11 @@ export class PeerComparison {
     this.#progressAtMs = nowMs
   }
 
-  /** Messages get lost: what has not come is asked for again, a few times. */
+  /** Repeats unanswered requests a few times, since messages can be lost. */
   recheck(turn: Turn, answerMs: number): void {
     if (this.state !== 'under-way') return
     turn.hasAsked = true
-    // A clock that was set back must not make it wait until it is as late again.
+    // If the clock was set back, do not wait for it to catch up with the recorded time.
     this.#progressAtMs = Math.min(this.#progressAtMs, turn.nowMs)
     if (turn.nowMs - this.#progressAtMs < answerMs * this.#patience) return
     this.#progressAtMs = turn.nowMs

@@ -1,8 +1,10 @@
 /**
- * Comparing the certified names with those of the other members: gossip forgets, and whoever was away learns
- * here what it missed. docs/protocol/peer-wire.md, "Catching up". On connection and at an interval every member
- * is asked whether it has the same, which costs a digest; with one peer at a time that has not, a walk
- * (peer-comparison.ts) finds and fetches what is missing here. What is missing there, the peer asks for itself.
+ * Keeps this node's certified names in sync with its peers. Gossip is not stored, so this is how a node that was
+ * offline learns what it missed. See docs/protocol/peer-wire.md, "Catching up".
+ *
+ * On connection and at an interval, each member is asked whether it has the same set, which costs one digest. With
+ * peers that differ, one at a time, a comparison (peer-comparison.ts) finds and fetches what this node lacks. Each peer
+ * fetches what it lacks itself.
  */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import type { Standing } from '../messages.js'
@@ -14,14 +16,19 @@ import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import { PeerComparison } from './peer-comparison.js'
 
-/** Nodes other than members that are kept account of. */
+/** The maximum number of non-members whose sync state is tracked. */
 const othersMax = 64
-/** A peer with many names, but fewer than are here, may catch up first: so often its comparison is put off. */
+/**
+ * How often the comparison with a peer is postponed if it has many names but fewer than this node, so that it can catch
+ * up first. It also limits the retries of the initial request.
+ */
 const postponementsMax = 2
 const manyNames = 4_096
-/** Names that a peer lacks and whose age is looked at in one walk. */
+/** The maximum number of names that the peer lacks whose age is looked up in one comparison. */
 const agesMax = 1_024
-/** A walk that has fetched so many has taken long: what it began with is old. */
+/**
+ * A comparison that fetched this many certificates has taken so long that the summaries from its start are out of date.
+ */
 const fetchedMany = 1_024
 
 interface Peer {
@@ -30,7 +37,7 @@ interface Peer {
   names: number | undefined
   comparedAtMs: number | undefined
   agrees: boolean
-  /** What it was asked about the whole set, until it answers. */
+  /** The outstanding request about the whole set, until the peer answers it. */
   question:
     | { readonly ranges: RangeMessage; readonly askedAtMs: number; attempts: number }
     | undefined
@@ -41,7 +48,7 @@ export interface ReconcilerParts {
   readonly store: Pick<MemberStore, 'rangeSet'>
   readonly certified: CertifiedNames
   readonly membership: OwnMembership
-  /** Between two comparisons with a peer. */
+  /** The interval between two comparisons with a peer. */
   readonly reconcileMs: number
 }
 
@@ -49,12 +56,15 @@ export class Reconciler {
   readonly #parts: ReconcilerParts
   readonly #set: RangeSet
   readonly #peers = new Map<NodeId, Peer>()
-  /** Peers that differ, in the order in which they were found to. */
+  /** The queue of peers whose sets differ from ours, in the order in which that was found. */
   readonly #line = new Set<NodeId>()
   #walk: PeerComparison | undefined
   #walks = 0
   #agesLeft = agesMax
-  /** In the walk: whether the peer lacks what is not new, or has something else for a slot. */
+  /**
+   * Whether the running comparison found that the peer lacks a name that is not recent, or has a different id for a
+   * slot.
+   */
   #differs = false
   #diverging: RangePrefix | undefined
   #nextOther = 0
@@ -66,12 +76,15 @@ export class Reconciler {
 
   // ---------------------------------------------------------------- comparing
 
-  /** At the interval: every member, and one other node after another. @returns whom */
+  /**
+   * Runs at each interval, and compares with every reachable member and with one non-member in rotation.
+   * @returns The peers that were selected.
+   */
   compareAll(reachable: readonly NodeId[], turn: Turn): NodeId[] {
     for (const peer of [...this.#peers.keys()]) {
       if (!reachable.includes(peer)) this.#forget(peer)
     }
-    // After an interval the next peer has its turn, or one that answers slowly could hold up the others for ever.
+    // After one interval, move on to the next queued peer. Otherwise a slow peer could hold up the others for ever.
     const walk = this.#walk
     if (walk !== undefined && this.#line.size > 0 && this.#isOld(walk.startedAtMs, turn.nowMs)) {
       walk.giveUp()
@@ -86,7 +99,7 @@ export class Reconciler {
   }
 
   compareWith(peer: NodeId, turn: Turn): void {
-    // A walk that is under way has just been answered, or gives up.
+    // A running comparison with this peer needs no new request: it is either being answered or about to give up.
     if (this.#walk?.peer === peer) return
     const one = this.#peer(peer)
     if (one === undefined) return
@@ -96,7 +109,10 @@ export class Reconciler {
     turn.hasAsked = true
   }
 
-  /** @throws RefusedError `malformed` */
+  /**
+   * Handles a peer's answer to a range request, and starts or queues a comparison if the sets differ.
+   * @throws RefusedError `malformed`
+   */
   onRanges(message: RangeMessage, from: NodeId, turn: Turn): void {
     if (this.#walk?.peer === from) {
       this.#take(this.#walk.onRanges(message, turn.nowMs), turn.nowMs)
@@ -141,7 +157,10 @@ export class Reconciler {
     this.#diverging = undefined
   }
 
-  /** It would be walked through for what it lacks; once it has that, both have the same. */
+  /**
+   * Whether to postpone the comparison with a peer that is still catching up. It would only find names that the peer
+   * lacks, and once the peer has those, the sets are equal.
+   */
   #isPostponed(peer: Peer): boolean {
     const names = peer.names ?? 0
     if (names >= this.#set.count || names <= manyNames) return false
@@ -149,7 +168,7 @@ export class Reconciler {
     return peer.postponed <= postponementsMax
   }
 
-  // ---------------------------------------------------------------- walking
+  // ---------------------------------------------------------------- the running comparison
 
   #start(walk: PeerComparison, found: RangeFindings | undefined, turn: Turn): void {
     this.#walk = walk
@@ -170,7 +189,10 @@ export class Reconciler {
     }
   }
 
-  /** Under load a name is here a moment before it is there. One from the future was, before a clock was set. */
+  /**
+   * Whether a name is so recent that the peer may not have it yet, which is normal under load. A name stored in the
+   * future is not recent: it was stored before the clock was set back.
+   */
   #isNew(slot: Uint8Array, comparedAtMs: number, nowMs: number): boolean {
     this.#agesLeft -= 1
     const storedAtMs = this.#parts.certified.encodedOf(slot)?.storedAtMs
@@ -178,7 +200,7 @@ export class Reconciler {
     return storedAtMs > comparedAtMs - this.#parts.reconcileMs && storedAtMs <= nowMs
   }
 
-  /** Goes on, or ends the walk and begins the next. */
+  /** Continues the running comparison or, if it has ended, starts the next one. */
   #afterStep(turn: Turn): void {
     const walk = this.#walk
     if (walk === undefined) return
@@ -197,7 +219,7 @@ export class Reconciler {
     for (const next of this.#line) {
       this.#line.delete(next)
       const question = askAbout(this.#set, [''])
-      // It may have been asked at the interval, too.
+      // The peer may also have an outstanding request from the interval, whose answers can still arrive.
       const strays = this.#takeQuestion(next)
       this.#walk = this.#newWalk(next, question, turn.nowMs, strays)
       this.#agesLeft = agesMax
@@ -209,7 +231,10 @@ export class Reconciler {
     if (tookLong) for (const one of this.#peers.keys()) this.compareWith(one, turn)
   }
 
-  /** @returns how often it was asked what it has not answered */
+  /**
+   * Clears a peer's outstanding request.
+   * @returns How many times it was sent without an answer.
+   */
   #takeQuestion(id: NodeId): number {
     const peer = this.#peers.get(id)
     if (peer?.question === undefined) return 0
@@ -218,7 +243,7 @@ export class Reconciler {
     return 1 + attempts
   }
 
-  /** Whether certificates of this peer are waited for. */
+  /** Whether this node is waiting for certificates from the peer. */
   expects(from: NodeId): boolean {
     return this.#walk?.peer === from && this.#walk.awaited > 0
   }
@@ -227,13 +252,13 @@ export class Reconciler {
     return this.#walk?.isAwaited(slot) ?? false
   }
 
-  /** It has come and is not kept. */
+  /** Notes that a requested certificate arrived but was not stored. */
   onRefused(slot: Uint8Array): void {
     this.#differs = true
     this.#walk?.onRefused(slot)
   }
 
-  /** What it sends is not what was asked for, or does not hold. */
+  /** Abandons the comparison with a peer that sent an invalid certificate, or something that was not requested. */
   onWrong(from: NodeId, turn: Turn): void {
     if (this.#walk?.peer !== from) return
     this.#walk.giveUp()
@@ -244,12 +269,15 @@ export class Reconciler {
     this.#walk?.onCertified(slot, turn.nowMs)
   }
 
-  /** When certificates have come. */
+  /** Continues the running comparison after certificates have arrived. */
   goOn(turn: Turn): void {
     this.#afterStep(turn)
   }
 
-  /** @param answerMs after which what was asked for is asked for again */
+  /**
+   * Repeats unanswered requests.
+   * @param retryMs The time after which a request is repeated.
+   */
   recheck(turn: Turn, answerMs: number): void {
     for (const [id, peer] of this.#peers) {
       const { question } = peer
@@ -265,7 +293,7 @@ export class Reconciler {
     this.#afterStep(turn)
   }
 
-  // ---------------------------------------------------------------- who is compared with
+  // ---------------------------------------------------------------- tracked peers
 
   onStanding(from: NodeId, { epoch, settled }: Standing): void {
     const peer = this.#peer(from)
@@ -304,12 +332,15 @@ export class Reconciler {
     if (this.#walk?.peer === id) this.#walk = undefined
   }
 
-  /** What began in the future began before the clock was set back. */
+  /**
+   * Whether more than one interval has passed since `atMs`. A time in the future also counts as old, since the clock
+   * was set back.
+   */
   #isOld(atMs: number, nowMs: number): boolean {
     return nowMs < atMs || nowMs - atMs > this.#parts.reconcileMs
   }
 
-  // ---------------------------------------------------------------- what is known
+  // ---------------------------------------------------------------- status
 
   status(nowMs: number): Pick<DriverStatus, 'synced' | 'divergingRange' | 'lag' | 'peers'> {
     const { membership, reconcileMs } = this.#parts
@@ -337,7 +368,7 @@ function statusOf(peer: NodeId, one: Peer): PeerStatus {
   return { peer, epoch, settled, names, comparedAtMs, agrees }
 }
 
-/** Of an answer about the whole set. */
+/** Returns the number of names that a peer has, from its answer about the whole set. */
 function namesIn({ ranges }: RangeMessage): number {
   return ranges.reduce((sum, one) => sum + (one.kind === 'pairs' ? one.pairs.length : one.count), 0)
 }

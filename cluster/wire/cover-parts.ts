@@ -1,6 +1,6 @@
 /**
- * What a CLOSE covers, cut into messages and joined again. A federation with many names has more to tell than
- * fits a message; the parts travel one after the other, so that votes are not kept waiting by one huge frame.
+ * Splits the content of an epoch close into messages, and reassembles it. With many names, the content does not fit one
+ * message. The parts are sent one after another, so that no huge frame delays votes.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { ClosingCover, Cover, Lock } from '../../proto/decisions/closing.js'
@@ -9,7 +9,11 @@ import type { MessageOf } from '../messages.js'
 import { PackedPairs } from './packed-pairs.js'
 import type { CoverPartMessage } from './peer-message.js'
 
-/** What is in a part is read when the part is looked at. @throws RangeError for more than `coverPartsMax` parts */
+/**
+ * Splits the content of an epoch close into messages. The data of each part is read lazily, when its `content` is
+ * accessed.
+ * @throws RangeError if that needs more than `coverPartsMax` parts.
+ */
 export function coverParts(
   closing: MessageOf<'closing'>['closing'],
   cover: Cover,
@@ -48,11 +52,18 @@ function chunks(
   })
 }
 
-/** Joins the parts that one peer sends. */
+/** Reassembles the content of an epoch close from the parts that one peer sends. */
 export interface CoverJoiner {
-  /** This node asks for the cover: what was not asked for is not kept. */
+  /**
+   * Notes that this node has requested the content of a member's epoch close. Parts that were not requested are
+   * dropped.
+   */
   ask(epoch: number, member: number): void
-  /** @returns the whole, with the last part; undefined before, and for what is not wanted or out of order */
+  /**
+   * Adds a part.
+   * @returns The complete message after the last part. Undefined before that, and for a part that was not requested or
+   *   is out of order.
+   */
   take(part: CoverPartMessage): MessageOf<'closing'> | undefined
 }
 

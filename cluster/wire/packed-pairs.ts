@@ -1,4 +1,7 @@
-/** Certified slots one after another in a few large pieces of memory: 64 bytes each instead of some 300. */
+/**
+ * A list of certified (slot, id) pairs packed into a few large buffers, so that each takes 64 bytes instead of about
+ * 300.
+ */
 import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/closing.js'
 import { hashBytes } from '../../proto/limits.js'
 

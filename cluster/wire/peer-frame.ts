@@ -1,4 +1,7 @@
-/** Frames: what nodes say to each other at once. docs/protocol/peer-wire.md, "Frames". */
+/**
+ * Encodes and decodes frames: the batches of messages that nodes send each other. See docs/protocol/peer-wire.md,
+ * "Frames".
+ */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { decodeExact, encode, expectInteger } from '../../proto/codec.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -8,9 +11,12 @@ import { decodePeerMessage, type WireMessage } from './peer-message.js'
 
 export interface PeerFrame {
   readonly federationId: Uint8Array
-  /** On gossip the sender's own, so that what is sent again is another frame; 0 on a stream. */
+  /**
+   * On gossip, the sender's frame counter, which keeps a resent message from being dropped as a duplicate. On a stream,
+   * 0.
+   */
   readonly number: number
-  /** Encoded, each for itself. */
+  /** The messages, each encoded separately. */
   readonly messages: readonly Uint8Array[]
 }
 
@@ -19,8 +25,9 @@ export function encodePeerFrame({ federationId, number, messages }: PeerFrame): 
 }
 
 /**
- * Reads a frame whole: one bad message spoils it, since nobody honest makes it.
- * @throws RefusedError `malformed`, `oversized`, `wrong-federation`, and what its messages' decoders throw
+ * Decodes a frame and all its messages. One bad message invalidates the whole frame, since no honest node would send
+ * it.
+ * @throws RefusedError `malformed`, `oversized`, `wrong-federation`, or any error from the decoders of its messages.
  */
 export function decodePeerFrame(
   bytes: Uint8Array,
@@ -36,6 +43,6 @@ export function decodePeerFrame(
   if (messages.length < 1 || messages.length > frameMessagesMax) {
     throw new RefusedError('malformed', `Peer frame: ${messages.length} messages.`)
   }
-  // A copy of each: what is kept of one message must not hold a whole envelope in memory.
+  // Copy each message, so that keeping a part of one does not keep the whole received buffer in memory.
   return messages.map((message) => decodePeerMessage(message.slice()))
 }

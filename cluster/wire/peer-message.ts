@@ -1,6 +1,6 @@
 /**
- * One message between nodes, to bytes and back. Everything inside is kept as it was signed; shapes are
- * checked here, signatures at the peer door. docs/protocol/peer-wire.md, "Messages".
+ * Encodes and decodes single messages between nodes. Signed content keeps its exact bytes. Shapes are checked here, and
+ * signatures later (slots/signature-checks.ts). See docs/protocol/peer-wire.md, "Messages".
  */
 
 import { decodeExact, encode, expectLength, expectPresent, expectTime } from '../../proto/codec.js'
@@ -43,20 +43,25 @@ import * as wire from '../../proto/wire.js'
 import type { EncodedCertificate, MessageOf, PeerMessage, PolkaMessage } from '../messages.js'
 import { rangesToWire, readRanges } from './ranges.js'
 
-/** What travels in one message: a part of a cover is one of several that make a `closing`. */
+/**
+ * A message as it travels: a complete peer message, or one of the parts that together make a large `closing` message.
+ */
 export type WireMessage = PeerMessage | CoverPartMessage
 
-/** Some of what a CLOSE covers; the parts follow each other on one stream. */
+/** One part of the content of an epoch close. The parts follow each other on one stream. */
 export interface CoverPartMessage extends Pick<MessageOf<'closing'>, 'closing'> {
   readonly kind: 'cover-part'
-  /** From 0. */
+  /** The index of this part, from 0. */
   readonly part: number
-  /** 2 or more: a cover of one part travels with its CLOSE. */
+  /** The total number of parts, at least 2. Content that fits one part travels in the `closing` message itself. */
   readonly parts: number
   readonly content: ClosingCover
 }
 
-/** @throws RangeError when it is larger than a message may be */
+/**
+ * Encodes a message.
+ * @throws RangeError if it exceeds the message size limit.
+ */
 export function encodePeerMessage(message: WireMessage): Uint8Array {
   const bytes = encode(wire.PeerMessage, toWire(message))
   if (bytes.length <= peerMessageBytesMax) return bytes
@@ -143,7 +148,10 @@ function closingToWire({ closing, cover }: MessageOf<'closing'>) {
   return { closing: encodeClosing(closing), cover: { part: 0, parts: 1, content } }
 }
 
-/** @throws RefusedError `malformed`, `oversized`, and what the decoders of its content throw */
+/**
+ * Decodes a message and checks its shape.
+ * @throws RefusedError `malformed`, `oversized`, or any error from the decoders of its content.
+ */
 export function decodePeerMessage(bytes: Uint8Array): WireMessage {
   const one = decodeExact(wire.PeerMessage, bytes, peerMessageBytesMax, 'Peer message')
   const [kind, ...more] = bodies.filter((body) => Object.hasOwn(one, body) && one[body] != null)
@@ -228,7 +236,10 @@ function hash(bytes: Uint8Array | null | undefined, what: string): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), hashBytes, what)
 }
 
-/** @throws RefusedError `malformed` for none, or more than are sent at once */
+/**
+ * Checks that a list has between 1 and `countMax` items.
+ * @throws RefusedError `malformed`
+ */
 function expectCount<Item>(
   items: readonly Item[] | null | undefined,
   countMax: number,
@@ -264,7 +275,7 @@ function readCertificate(
   return { kind: 'certificate', certificate, storedAtMs: expectTime(storedAtMs, 'Stored time') }
 }
 
-/** Not checked: that it is a certificate. Whoever asked for it decodes it, perhaps off the main thread. */
+/** Checks only the size of a served certificate. The requester decodes it later, possibly off the main thread. */
 function readEncoded(one: wire.ServedCertificate.$Properties): EncodedCertificate {
   const bytes = one.certificate ?? new Uint8Array()
   if (bytes.length === 0 || bytes.length > certificateBytesMax) {

@@ -1,4 +1,4 @@
-/** Steps of a reconciliation, to wire form and back. */
+/** Converts the range messages of set reconciliation to and from their wire form. */
 
 import { expectInteger, expectLength, expectPresent } from '../../proto/codec.js'
 import { readCertifiedSlot } from '../../proto/decisions/closing.js'
@@ -21,8 +21,8 @@ export function rangesToWire({ ranges }: RangeMessage): wire.Ranges.$Properties 
 }
 
 /**
- * Checks sizes and counts. Not checked: the order of ranges and pairs, and whether a digest fits its count
- * (`readRangeMessage` of cluster/rules).
+ * Reads a range message, and checks its sizes and counts. The order of ranges and pairs, and whether a digest fits its
+ * count, are checked later by `readRangeMessage` in cluster/rules.
  * @throws RefusedError `malformed`
  */
 export function readRanges(one: wire.Ranges.$Properties | null | undefined): RangeMessage {

@@ -1,9 +1,15 @@
-/** The topic by which each kind of message goes to everyone. docs/protocol/peer-wire.md, "Gossip". */
+/**
+ * The gossip topics, and the topic on which each kind of message is broadcast. See docs/protocol/peer-wire.md,
+ * "Gossip".
+ */
 import type { PeerMessage } from '../messages.js'
 
 export type Topic = (typeof topics)[number]
 
-/** Nodes of earlier versions take no part in those that came later, and refuse what would come to them by stream. */
+/**
+ * All gossip topics. Nodes of older versions do not subscribe to the newer ones, and refuse their messages by stream
+ * too.
+ */
 export const topics = [
   'claims',
   'votes',
@@ -17,8 +23,8 @@ export const topics = [
 ] as const
 
 /**
- * Gossip hands on what others have signed. What is a node's own word (where it stands, what it asks for or
- * has) would be taken for the word of whoever handed it on, so it goes to each peer by stream.
+ * The topic of each kind of message. Only signed content is gossiped. A node's unsigned statements (its epoch status,
+ * requests and answers) would be attributed to the node that forwarded them, so they go to each peer by stream.
  */
 const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
   claim: 'claims',
@@ -46,7 +52,10 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
   certificates: undefined,
 }
 
-/** Undefined: it goes to every peer by stream. A CLOSE travels by gossip without what it covers. */
+/**
+ * Returns the gossip topic of a message, or undefined if it goes to each peer by stream. An epoch close is gossiped
+ * only without its content.
+ */
 export function topicOf(message: PeerMessage): Topic | undefined {
   if (message.kind === 'closing' && message.cover !== undefined) return undefined
   return topicOfKind[message.kind]
