@@ -1,8 +1,10 @@
 /**
- * Which places in the order of a group's changes are taken, for longer than anybody is away: else a device that comes
- * back would take a free one, and go on alone. The commit that has a place is kept too while there is room, so that the
- * device can follow. message-traces.ts says what whoever has the disk learns. What changes something is part of a
- * transaction.
+ * Records which commit slots are taken. A commit slot is a position in the order of a group's MLS commits (`places` in
+ * the database). Slots are remembered for longer than any device stays offline. Otherwise a returning device could take
+ * a slot that looks free, and fork the group.
+ *
+ * The winning commit is kept too while there is space, so that such a device can apply it and catch up.
+ * message-traces.ts describes what an attacker with the disk learns. Methods that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
 import type { MailboxDatabase } from './database.js'
@@ -11,9 +13,9 @@ import { NameShares } from './name-shares.js'
 import type { MailboxSettings } from './settings.js'
 import { rowBytes } from './totals.js'
 
-/** Of all room, for commits: messages that wait come first, and may take this too. */
+/** The fraction of the node's quota that kept commits may use. Waiting messages have priority, and may use it too. */
 const roomShare = 1 / 4
-/** Of one transaction: each is written over. */
+/** The most commits that one call of `evictToFit` deletes, because deleting overwrites each of them on disk. */
 const letGoMax = 64
 
 export interface CommitPlacesParts {
@@ -22,7 +24,7 @@ export interface CommitPlacesParts {
     MailboxSettings,
     'placesPerName' | 'placesMax' | 'placesKnownMs' | 'commitBytesPerName' | 'bytesMax'
   >
-  /** Of the node's room, by what must not be lost. */
+  /** Returns the bytes of the node's quota used by data that cannot be evicted: waiting messages and key packages. */
   readonly bytesTaken: () => number
 }
 
@@ -35,9 +37,9 @@ interface KeptRow {
 export class CommitPlaces {
   readonly #parts: CommitPlacesParts
   readonly #statements: ReturnType<typeof prepare>
-  /** Of commits that are kept. */
+  /** The number and size of the kept commits, in total and by owner. */
   readonly #kept: NameShares
-  /** Places that each owner has taken since the start. */
+  /** The number of slots that each owner has taken since the node started. */
   readonly #taken = new Map<number, number>()
   #count: number
 
@@ -48,30 +50,34 @@ export class CommitPlaces {
     this.#count = this.#statements.count.get() ?? 0
   }
 
-  /** Places that are known to be taken. */
+  /** The number of slots that are known to be taken. */
   get count(): number {
     return this.#count
   }
 
-  /** Of the commits that are kept. */
+  /** The total size of the kept commits. */
   get bytes(): number {
     return this.#kept.all.bytes
   }
 
-  /** Who has a place: `taken` when the commit is no longer kept. */
+  /** Returns the commit that won a slot, `taken` if that commit is no longer kept, or undefined if the slot is free. */
   winner({ key, secret }: OrderKeys): Winner | 'taken' | undefined {
     if (this.#statements.isTaken.get(key) === undefined) return undefined
     const sealed = this.#statements.sealedAt.get(key)
     return sealed === undefined ? 'taken' : openWinner(secret, sealed)
   }
 
-  /** @param untilMs until when the message that has the place would have waited */
+  /**
+   * Marks a slot as taken, and keeps its winning commit in encrypted form.
+   * @param untilMs The time at which the winning message would have expired from its mailbox.
+   */
   take(owner: number, { key, secret }: OrderKeys, winner: Winner, untilMs: number): void {
     const { insert, insertCommit } = this.#statements
     const { placesPerName, placesMax, placesKnownMs } = this.#parts.limits
     const taken = (this.#taken.get(owner) ?? 0) + 1
     this.#taken.set(owner, taken)
-    // Whoever takes ever more places is the first to lose them, not everybody else.
+    // A name that exceeds its quota of slots loses the extra ones first, so that it cannot push out those of other
+    // names.
     const knownMs = taken > placesPerName ? 0 : placesKnownMs
     this.#count += insert.run(key, Math.ceil((untilMs + knownMs) / monthMs)).changes
     const sealed = sealWinner(secret, winner)
@@ -84,7 +90,9 @@ export class CommitPlaces {
     if (this.#count > placesMax) this.#forget(1, Number.MAX_SAFE_INTEGER)
   }
 
-  /** Lets the oldest commits go, whose places stay taken, until the others leave room for what must not be lost. */
+  /**
+   * Evicts the oldest commits until the rest leave enough space for messages and key packages. Their slots stay taken.
+   */
   makeRoom(): void {
     const { limits, bytesTaken } = this.#parts
     const room = Math.min(limits.bytesMax * roomShare, limits.bytesMax - bytesTaken())
@@ -93,7 +101,7 @@ export class CommitPlaces {
     }
   }
 
-  /** Forgets up to so many places whose time is over. @returns how many */
+  /** Forgets up to `rowsMax` slots whose retention has ended, and returns how many it forgot. */
   forgetDue(nowMs: number, rowsMax: number): number {
     return this.#forget(rowsMax, Math.floor(nowMs / monthMs))
   }
@@ -126,7 +134,7 @@ function prepare(sql: Database.Database) {
   const kept = 'SELECT number, owner, bytes FROM kept_commits'
   return {
     count: sql.prepare<[], number>('SELECT count(*) FROM places').pluck(),
-    // From an index, so that no commit is read.
+    // The sums come from an index, so that SQLite does not read the commits themselves.
     kept: sql.prepare<[], { count: number; bytes: number }>(
       `SELECT count(*) AS count, coalesce(sum(bytes), 0) AS bytes
        FROM kept_commits INDEXED BY kept_commits_by_owner`,

@@ -1,6 +1,7 @@
 /**
- * What names leave here for their contacts: letters that fit one of a name's last two words may fill its mailbox, and all
- * others share half of it. What changes something is part of a transaction.
+ * Stores the contact tokens that names give to their contacts ("contact word" is the wire and database name). Messages
+ * that match one of a name's last two tokens may fill its whole mailbox; all other messages share half of it. Methods
+ * that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
@@ -25,7 +26,7 @@ export class ContactWords {
     this.#statements = prepare(sql)
   }
 
-  /** Latest first; none: nobody can tell who is a contact. */
+  /** Returns a name's valid tokens, newest first. Without any, the node cannot tell contacts from strangers. */
   of(name: string): readonly ContactWord[] {
     const row = this.#statements.find.get(name)
     if (row === undefined) return []
@@ -35,7 +36,7 @@ export class ContactWords {
     return [present, { number: numberBefore, word: plainBytes(wordBefore) }]
   }
 
-  /** @returns those that count from now on */
+  /** Merges the tokens that a device uploads with the stored ones, and returns those that are valid afterwards. */
   leave(name: string, device: Uint8Array, given: readonly ContactWord[]): readonly ContactWord[] {
     const words = newestWords([...this.of(name), ...given])
     const [present, before] = words
@@ -47,7 +48,7 @@ export class ContactWords {
     return words
   }
 
-  /** Whether the name has told its contacts a word, and this letter fits none. */
+  /** Returns whether the recipient has contact tokens and the message id matches none of them. */
   isByStranger({ recipient, messageId, receiptHash }: RelayedMessage): boolean {
     const words = this.of(recipient)
     const fits = ({ word }: ContactWord) =>
@@ -55,12 +56,15 @@ export class ContactWords {
     return words.length > 0 && !words.some(fits)
   }
 
-  /** The device that left them last. */
+  /** Returns the device that last uploaded the name's tokens, as a list of at most one. */
   devicesOf(name: string): readonly Uint8Array[] {
     return this.#statements.device.all(name).map(plainBytes)
   }
 
-  /** They stay as long as a device is listed that was here with it: else the name may be somebody else's by now. */
+  /**
+   * Assigns a name's tokens to another of its devices. Tokens are kept only while the name lists a device that this
+   * node knew alongside the uploader. Otherwise the name may have a new owner.
+   */
   passOn(name: string, device: Uint8Array): void {
     this.#statements.setDevice.run(device, name)
   }

@@ -1,6 +1,7 @@
 /**
- * The database of messages, beside that of names: what is lost with it is what waited, never who owns what.
- * Writes of many senders share a transaction, for each has to be durable before it is answered.
+ * The SQLite database of messages. It is separate from the database of names, so losing it loses waiting messages, but
+ * never who owns a name. Each write must be durable before it is answered, so writes of many senders are batched into
+ * one transaction.
  */
 import { closeSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
@@ -12,21 +13,25 @@ import { WriteAheadLog } from '../store/write-ahead-log.js'
 import { migrateMailboxes } from './migrations.js'
 
 /**
- * Limits of one transaction, so that requests are answered between two: works, rows that they change (a message is
- * five or six), and bytes that they write or write over. It ends with the work that reaches one of these.
+ * Limits of one transaction, so that requests are answered between transactions: the number of writes, the rows that
+ * they change (five or six per message), and the bytes that they write or overwrite. A transaction ends with the write
+ * that reaches one of these limits.
  */
 const batchMax = 512
 const batchRowsMax = 1_024
 const batchBytesMax = 2 * 2 ** 20
-/** While more than this waits for a transaction, new work is refused where possible. */
+/** Limits of the write queue. While it is this full, new work is refused where possible. */
 const waitingMax = 8_192
 const waitingBytesMax = 32 * 2 ** 20
-/** Pages that are left free for what comes next, and pages that are given back to the disk in one step. */
+/** The number of free pages kept for future writes, and the number of pages returned to the file system in one step. */
 const sparePages = 64
 const vacuumedPages = 128
-/** SQLite moves the log into the database when it has so many pages of 4 KiB. */
+/** SQLite checkpoints the write-ahead log into the database when the log has this many pages of 4 KiB. */
 const checkpointPages = 1_000
-/** A database that is never idle empties its log on every tenth call of `tidy`, so deleted rows leave it all the same. */
+/**
+ * A database that is never idle still empties its log on every tenth call of `tidy`, so that deleted rows leave the
+ * log.
+ */
 const busyTidiesMax = 10
 
 interface Waiting {
@@ -39,8 +44,9 @@ interface Waiting {
 type Outcome = { readonly result: unknown } | { readonly refused: RefusedError }
 
 /**
- * @param onTakeover as `migrateMailboxes` says
- * @throws StoreFault for a foreign, newer or broken database
+ * Opens the database of messages, and migrates it if necessary.
+ * @param onMigrate Called with the number of messages before the database of an older version is migrated.
+ * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
  */
 export function openMailboxDatabase(
   path: string,
@@ -51,7 +57,7 @@ export function openMailboxDatabase(
   )
 }
 
-/** Also for other tables, in a file of their own, that are written to in the same way. */
+/** Opens a database with batched writes. Other stores that write in the same way use this for their own files. */
 export function openDatabase(
   path: string,
   migrate: (sql: Database.Database) => void,
@@ -69,9 +75,9 @@ export class MailboxDatabase {
   #waitingBytes = 0
   #bytesOfBatch = 0
   #isScheduled = false
-  /** Whether the log may hold something. */
+  /** Whether the write-ahead log may be non-empty. */
   #isLogged = true
-  /** Calls of `tidy` that found writes waiting, since it last tried to empty the log. */
+  /** The number of calls of `tidy` that found queued writes since it last tried to empty the log. */
   #busyTidies = 0
   readonly #onIdle: (() => void)[] = []
 
@@ -83,12 +89,15 @@ export class MailboxDatabase {
     this.#runSome = sql.transaction((waiting) => this.#runBatch(waiting))
   }
 
-  /** Whether something waits to be written. */
+  /** Whether any writes are queued. */
   get isBusy(): boolean {
     return this.#waiting.length > 0
   }
 
-  /** @throws RefusedError `busy` while as much waits to be written as may */
+  /**
+   * Checks that the write queue can accept more work.
+   * @throws RefusedError `busy` if the queue is full
+   */
   expectRoom(): void {
     if (this.#waiting.length < waitingMax && this.#waitingBytes < waitingBytesMax) return
     throw new RefusedError(
@@ -99,11 +108,11 @@ export class MailboxDatabase {
   }
 
   /**
-   * Runs work in the next transaction, together with all other work that waits. Work must check before it writes: when
-   * it throws a RefusedError, only its own promise is rejected.
-   * @param bytes that it holds in memory until then, when they are many
-   * @returns its result, once that is durable
-   * @throws StoreFault when a transaction fails, to all that wait
+   * Runs `work` in the next transaction, together with all other queued work. `work` must do its checks before it
+   * writes: if it throws a RefusedError, only its own promise is rejected, and nothing is rolled back.
+   * @param bytes The memory that `work` holds while it is queued, if that is significant.
+   * @returns The result of `work`, once it is durable.
+   * @throws StoreFault if a transaction fails. All queued writes are then rejected.
    */
   write<Result>(work: () => Result, bytes = 0): Promise<Result> {
     return new Promise((resolve, reject) => {
@@ -117,22 +126,23 @@ export class MailboxDatabase {
     })
   }
 
-  /** Part of a transaction: an envelope of so many bytes is deleted, and so written over. */
+  /** Counts the bytes of a deleted envelope against the current transaction's limit, since deleting overwrites them. */
   countWrittenOver(bytes: number): void {
     this.#bytesOfBatch += bytes
   }
 
-  /** Resolves when nothing waits to be written. */
+  /** Resolves when no writes are queued. */
   settled(): Promise<void> {
     if (!this.isBusy) return Promise.resolve()
     return new Promise((resolve) => this.#onIdle.push(resolve))
   }
 
   /**
-   * Gives some free pages back to the disk, or else empties the log, which holds what was deleted until something else
-   * is written there. Waiting writes go first, up to `busyTidiesMax`. While somebody reads the database, the log is left
-   * for the next time. Once the log is empty, each call also erases stale copies of rows from a part of the file.
-   * @returns whether there is more to do
+   * Returns some free pages to the file system, or else empties the write-ahead log, which holds deleted data until it
+   * is overwritten. Queued writes go first, up to `busyTidiesMax`. While another connection reads the database, the log
+   * is left for the next call. Once the log is empty, each call also erases stale copies of rows from a part of the
+   * file.
+   * @returns Whether there is more to do.
    */
   tidy(): boolean {
     if (!this.sql.open || !(this.#isLogged || this.#scrubber.hasWork)) return false
@@ -159,7 +169,7 @@ export class MailboxDatabase {
   #schedule(): void {
     if (this.#isScheduled) return
     this.#isScheduled = true
-    // After all frames that have come by now, so that their writes share the transaction.
+    // Run after all frames that have arrived so far, so that their writes share the transaction.
     setImmediate(() => this.#flush())
   }
 
@@ -184,7 +194,7 @@ export class MailboxDatabase {
     else for (const tell of this.#onIdle.splice(0)) tell()
   }
 
-  /** Runs as many of them as fit one transaction, at least one. */
+  /** Runs as many queued writes as fit into one transaction, and at least one. */
   #runBatch(waiting: readonly Waiting[]): Outcome[] {
     const rowsBefore = this.#changes.get() ?? 0
     const outcomes: Outcome[] = []
@@ -210,7 +220,7 @@ export class MailboxDatabase {
   }
 }
 
-/** Any error but a refusal fails the whole transaction. */
+/** Runs one write and catches its refusal. Any other error fails the whole transaction. */
 function outcomeOf(work: () => unknown): Outcome {
   try {
     return { result: work() }
@@ -221,15 +231,15 @@ function outcomeOf(work: () => unknown): Outcome {
 }
 
 function open(path: string, migrate: (sql: Database.Database) => void): Database.Database {
-  // SQLite would make a file that everybody can read. The log gets the mode of the database.
+  // SQLite would create a world-readable file. The write-ahead log inherits the mode of the database.
   closeSync(openSync(path, 'a', 0o600))
   const sql = openSqlite(path)
   try {
-    // Must come before the first table. Pages of deleted rows can then be given back to the disk.
+    // This must be set before the first table exists. It lets pages of deleted rows be returned to the file system.
     sql.pragma('auto_vacuum = INCREMENTAL')
     sql.pragma('journal_mode = WAL')
     sql.pragma('synchronous = FULL')
-    // KiB: ids are random, so every message touches another page of their index.
+    // A negative size is in KiB. Message ids are random, so every message touches another page of their index.
     sql.pragma('cache_size = -16384')
     sql.pragma('secure_delete = ON')
     sql.pragma('trusted_schema = OFF')

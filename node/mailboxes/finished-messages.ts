@@ -1,8 +1,8 @@
 /**
- * Messages that nobody waits for any more. Their bytes are deleted at once; commit-places.ts has those that keep a
- * place in an order. A trace stays, for a limited number of each name and of all, so that a sender who was away
- * learns the truth. It does not tell whoever has the disk whose they were (message-traces.ts). Everything here that
- * changes something is part of a transaction.
+ * Handles messages that no device waits for any more. Their envelopes are deleted at once, except for commits that won
+ * a slot, which commit-slots.ts keeps. A trace stays in the table `at_rest`, limited per name and in total, so that a
+ * sender who was offline can still learn the delivery state. A trace does not reveal its recipient to an attacker with
+ * the disk (message-traces.ts). Methods that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
 import type { CommitPlaces } from './commit-places.js'
@@ -12,7 +12,7 @@ import { NameShares, Owners } from './name-shares.js'
 import type { MailboxSettings } from './settings.js'
 import { noTotals, type Totals, totalsOfOne, withoutOne } from './totals.js'
 
-/** A message that somebody waits for, without its envelope. */
+/** A message that at least one device still waits for, without its envelope. */
 export interface MessageRow {
   readonly message: number
   readonly recipient: string
@@ -20,13 +20,13 @@ export interface MessageRow {
   readonly receiptHash: Uint8Array
   readonly bytes: number
   readonly expiresAtMs: number
-  /** Devices that wait for it. */
+  /** The number of devices that still wait for the message. */
   readonly waiting: number
-  /** `fetched` when another device has it. */
+  /** `fetched` if at least one device already has the message. */
   readonly state: 'stored' | 'fetched'
   readonly orderKey: Uint8Array | null
   readonly orderSecret: Uint8Array | null
-  /** 1 when it fits no word that its recipient gives contacts. */
+  /** 1 if the message matches none of the recipient's contact tokens, otherwise 0. */
   readonly byStranger: number
 }
 
@@ -39,7 +39,7 @@ type FinishedState = 'fetched' | 'expired'
 export interface FinishedMessage {
   readonly receiptHash: Uint8Array
   readonly state: FinishedState
-  /** To the hour. */
+  /** The time at which the message expired or would have expired, rounded up to an hour. */
   readonly untilMs: number
 }
 
@@ -77,45 +77,54 @@ export class FinishedMessages {
     return this.#statements.find.get(messageKey(recipient, messageId))
   }
 
-  /** It comes again, and waits anew. */
+  /** Deletes the trace of a message, because the message was sent again and is queued anew. */
   forget(recipient: string, messageId: Uint8Array): void {
     this.#forget(this.#statements.at.get(messageKey(recipient, messageId)))
   }
 
-  /** One device less waits for a message. @param state of the message if that was the last one, and no device has it */
+  /**
+   * Records that one device fewer waits for a message, and finishes the message if that was the last one.
+   * @param state `fetched` if that device received the message, `expired` if its queue was dropped. The message ends as
+   *   `expired` only if no device has it.
+   */
   release(row: MessageRow, state: FinishedState): void {
     const { setWaiting } = this.#statements
     if (row.waiting > 1) setWaiting.run(state === 'fetched' ? state : row.state, row.message)
     else this.#finish(row, state)
   }
 
-  /** Removes a message from every queue, though some devices still wait for it: another device has it. */
+  /**
+   * Removes a message from every queue although some devices still wait for it. Another device has already fetched it.
+   */
   giveUp(row: MessageRow): void {
     this.#leaveQueues(row.message)
     this.#finish(row, 'fetched')
   }
 
-  /** Ends a message whose time is over. */
+  /** Removes a message whose retention has ended from every queue, and leaves a trace. */
   expire(row: MessageRow): void {
     this.#leaveQueues(row.message)
     this.#finish(row, 'expired')
   }
 
-  /** It goes on to another node: nobody waits for it here, and no trace says that it is over. */
+  /** Removes a message that is forwarded to another node. It leaves no trace here, because its delivery is not over. */
   handOn(row: MessageRow): void {
     this.#leaveQueues(row.message)
     this.#keepPlace(row, this.#owners.of(row.recipient))
     this.#remove(row)
   }
 
-  /** Forgets up to so many whose time is over. @returns how many */
+  /** Deletes up to `rowsMax` traces whose retention has ended, and returns how many it deleted. */
   forgetDue(nowMs: number, rowsMax: number): number {
     const rows = this.#statements.due.all(nowMs, rowsMax)
     for (const row of rows) this.#forget(row)
     return rows.length
   }
 
-  /** @param state unless a device has it */
+  /**
+   * Replaces a message by its trace.
+   * @param state The final state, unless a device has already fetched the message.
+   */
   #finish(row: MessageRow, state: FinishedState): void {
     const { recipient, messageId, receiptHash, expiresAtMs } = row
     const { limits } = this.#parts
@@ -142,7 +151,7 @@ export class FinishedMessages {
     totals.add(recipient, withoutOne(noTotals, totalsOfOne(bytes, byStranger === 1)))
   }
 
-  /** A message that has a place in an order keeps it. */
+  /** Moves a commit that won a slot into the store of commit slots, so that the slot stays taken. */
   #keepPlace(row: MessageRow, owner: number): void {
     const { message, messageId, orderKey: key, orderSecret: secret, expiresAtMs } = row
     if (key === null || secret === null) return
@@ -151,7 +160,7 @@ export class FinishedMessages {
     this.#parts.places.take(owner, { key, secret }, { messageId, envelope }, expiresAtMs)
   }
 
-  /** Forgets the oldest of an owner, and of all, when there are more than may be. */
+  /** Deletes the owner's oldest trace, and the one that is due first overall, if the respective limit is exceeded. */
   #bound(owner: number): void {
     const { oldestOfOwner, due } = this.#statements
     const { atRestPerName, atRestMax } = this.#parts.limits
@@ -176,7 +185,7 @@ function prepare(sql: Database.Database) {
   return { ...prepareWaiting(sql), ...prepareFinished(sql) }
 }
 
-/** Of messages that somebody waits for. */
+/** Prepares the statements for messages that devices still wait for. */
 function prepareWaiting(sql: Database.Database) {
   return {
     setWaiting: sql.prepare<[string, number]>(
@@ -195,7 +204,7 @@ function prepareWaiting(sql: Database.Database) {
   }
 }
 
-/** Of finished messages. */
+/** Prepares the statements for traces of finished messages. */
 function prepareFinished(sql: Database.Database) {
   return {
     count: sql.prepare<[], number>('SELECT count(*) FROM at_rest').pluck(),

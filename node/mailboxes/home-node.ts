@@ -1,4 +1,4 @@
-/** This node as the home of names: which messages it keeps, whether they come by the mixnet or from a node. */
+/** This node's role as a home node: decides which messages it stores, whether they come from clients or other nodes. */
 import type { Known } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -15,9 +15,9 @@ import type { Mailboxes } from './mailboxes.js'
 import type { SteadyClock } from './steady-clock.js'
 import type { Arrival } from './store-message.js'
 
-/** An epoch change and the decision on a name take seconds. */
+/** The retry delay given with `not-ready`. An epoch change or the decision on a name takes a few seconds. */
 const undecidedRetryMs = 2_000
-/** Names whose contacts were refused, known at once. */
+/** The maximum number of names that are marked as flooded at the same time. */
 const floodedMax = 10_000
 
 export interface HomeNodeParts {
@@ -36,14 +36,15 @@ export interface HomeNodeParts {
 
 export interface HomeNode {
   /**
-   * The newest registration of a name in use.
-   * @throws RefusedError `unknown-name`, `not-ready` while it may be decided or not known here yet
+   * Returns the newest registration of a name that is in use.
+   * @throws RefusedError `unknown-name`, or `not-ready` while the name is being decided or this node may not know it
+   *   yet
    */
   registration(name: string): Registration
   isHomeOf(registration: Registration): boolean
   /**
-   * Stores a message for a name whose home this is, and tells its devices.
-   * @throws RefusedError `rate-limited` and as Mailboxes.store
+   * Stores a message for a name that has this node as a home node, and notifies the name's devices.
+   * @throws RefusedError `rate-limited`, and the codes of `Mailboxes.store`
    */
   keep(
     registration: Registration,
@@ -52,13 +53,15 @@ export interface HomeNode {
     order?: CommitOrder,
   ): Promise<SendOutcome>
   /**
-   * What became of a message in an order, or which one has its place; undefined when the place is free. For names whose
-   * home this was, too.
-   * @throws RefusedError as Mailboxes.placed
+   * Looks up a commit's slot without storing anything. This also works for names that have moved to other home nodes.
+   * @returns `stored` if this commit was stored before, `conflict` with the winner if another one has the slot, or
+   *   undefined if the slot is free.
+   * @throws RefusedError `malformed`, `superseded`
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined
   /**
-   * A device leaves the words that its name gives contacts, or asks for them.
+   * Stores the contact tokens that a device uploads, if any. Returns the name's valid tokens, and whether senders who
+   * hold the newest one have flooded the name.
    * @throws RefusedError `busy`
    */
   leaveWords(
@@ -68,9 +71,12 @@ export interface HomeNode {
   ): Promise<Omit<ContactWordsAnswer, 'kind'>>
   /** Returns the valid contact tokens of a name, latest first. */
   wordsOf(name: string): readonly ContactWord[]
-  /** Records that holders of the name's contact token have used up a quota. `leaveWords` reports that to its devices. */
+  /**
+   * Records that holders of the name's contact token have used up a quota. Its devices learn that when they next ask
+   * for their tokens.
+   */
   markFlooded(name: string): void
-  /** Stores a message from another node, which gets a refusal as its answer. */
+  /** Stores a message that another node has relayed. A refusal is returned in the outcome, not thrown. */
   takeRelayed(message: RelayedMessage): Promise<RelayOutcome>
   readonly counts: { readonly stored: number; readonly refused: number }
 }
@@ -78,7 +84,10 @@ export interface HomeNode {
 export function createHomeNode(parts: HomeNodeParts): HomeNode {
   const { federation, look, mailboxes, rates, arrivals, clock, onStored, onFault } = parts
   const counts = { stored: 0, refused: 0 }
-  /** Names to which letters that fit their word came in a flood, and the number of that word once a device has asked. */
+  /**
+   * Names that were flooded by senders with a valid contact token. The value is 0 until a device asks, and then the
+   * number of the token that was current. The mark is cleared once a newer token arrives.
+   */
   const flooded = new Map<string, number>()
 
   function noteFlood(name: string, { code }: RefusedError): void {
@@ -164,7 +173,10 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
   }
 }
 
-/** While this node may not know a name yet, it refuses with `not-ready`, so that the sender tries again. */
+/**
+ * Returns the registration of a name in use. While this node may not know the name yet, it refuses with `not-ready`, so
+ * that the sender tries again.
+ */
 function registrationOf(name: string, known: Known): Registration {
   switch (known.kind) {
     case 'certificate': {

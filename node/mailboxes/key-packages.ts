@@ -1,7 +1,7 @@
 /**
- * What others need to write to a device that is offline: MLS key packages, each given out once. When none is left, the
- * last resort is given out, again and again. It never expires, so that a device stays reachable however long it is
- * away.
+ * Stores MLS key packages, which let others add an offline device to a group. Each package is handed out once. When
+ * none is left, the device's last-resort package is handed out repeatedly. That one never expires, so a device stays
+ * reachable however long it is offline.
  */
 import type Database from 'better-sqlite3'
 import { bytesToHex, equalBytes, plainBytes } from '../../proto/basics/bytes.js'
@@ -20,11 +20,11 @@ const lastResortPosition = 0
 
 export interface KeyPackageLimits {
   readonly keyPackagesPerDevice: number
-  /** How many bytes more may be kept. */
+  /** Returns whether the node's quota has space for this many more bytes. */
   readonly roomFor: (bytes: number) => boolean
 }
 
-/** The key packages of all devices. What changes them is part of a transaction. */
+/** The key packages of all devices. Methods that write must run inside a transaction. */
 export class KeyPackages {
   readonly #statements: ReturnType<typeof prepare>
   readonly #limits: KeyPackageLimits
@@ -36,14 +36,14 @@ export class KeyPackages {
     this.#bytes = this.#statements.sum.get()?.bytes ?? 0
   }
 
-  /** All that are kept. */
+  /** The total size of all stored key packages. */
   get bytes(): number {
     return this.#bytes
   }
 
   /**
-   * Adds packages that are not there yet. The oldest go when there are more than a device may have.
-   * @returns how many of this device can be given out once
+   * Adds the packages that are not stored yet. If the device then exceeds its limit, the oldest are deleted.
+   * @returns The number of one-time packages that are available for this device.
    * @throws RefusedError `mailbox-full`
    */
   publish(name: string, device: Uint8Array, body: PublishedPackages, nowMs: number): number {
@@ -58,7 +58,7 @@ export class KeyPackages {
     const known = new Set(body.replace ? [] : once.map((row) => bytesToHex(row.package)))
     const positions = body.replace ? [] : once.map(({ position }) => position)
     if (body.replace) for (const { position } of once) this.#remove(name, device, position)
-    // The first one tells nothing of how many were given out before.
+    // The first position is random, so that positions do not reveal how many packages were handed out.
     let position = once.at(-1)?.position ?? randomFirstPlace()
     const expiresAtMs = endOfPackages(nowMs, body.lifetimeSeconds)
     for (const one of body.packages) {
@@ -74,8 +74,8 @@ export class KeyPackages {
   }
 
   /**
-   * Gives out one of each device that has any.
-   * @param isScarce whether only last resorts are given out
+   * Hands out one key package for each of the devices that has any. A one-time package is deleted as it is handed out.
+   * @param isLastResortOnly Whether to hand out only last-resort packages.
    */
   take(
     name: string,
@@ -104,7 +104,7 @@ export class KeyPackages {
     for (const one of this.#statements.removeAll.all(name, device)) this.#bytes -= one.bytes
   }
 
-  /** Removes up to so many that are too old. @returns how many */
+  /** Deletes up to `rowsMax` expired packages, and returns how many it deleted. */
   removeExpired(nowMs: number, rowsMax: number): number {
     const rows = this.#statements.expired.all(nowMs, rowsMax)
     for (const { name, device, position } of rows) this.#remove(name, device, position)
@@ -128,14 +128,15 @@ export class KeyPackages {
 }
 
 /**
- * Whole days, since the exact time would tell when the device was here. None is given out after its end, unless it lives for
- * less than a day: no client publishes such.
+ * Returns the expiry time of packages published at `nowMs`, in whole days, because the exact time would reveal when the
+ * device was online. It is rounded down, so no package is handed out after its lifetime, unless that is shorter than a
+ * day. No client publishes such packages.
  */
 function endOfPackages(nowMs: number, lifetimeSeconds: number): number {
   return Math.max(toBegunDay(nowMs + lifetimeSeconds * 1_000), toWholeDays(nowMs + 1))
 }
 
-/** Whether a list of devices has this one. */
+/** Returns whether `devices` contains `device`. */
 export function lists(devices: readonly Uint8Array[], device: Uint8Array): boolean {
   return devices.some((one) => equalBytes(one, device))
 }

@@ -1,29 +1,33 @@
 /**
- * Mailboxes of names whose home this node is no longer: what waits in them is given to whoever brings it to the home nodes
- * that the name has now.
+ * Drains the mailboxes of names that have moved to other home nodes. The waiting messages are passed to the relay,
+ * which forwards them to the new home nodes.
  */
 import type Database from 'better-sqlite3'
 import { plainBytes } from '../../proto/basics/bytes.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 
-/** Of one transaction: each may be an envelope of 64 KiB that is written twice. */
+/** The most messages forwarded in one transaction. Each may have an envelope of 64 KiB, which is written twice. */
 const handedOnMax = 16
 
 export interface LeavingMessage {
   readonly message: Omit<RelayedMessage, 'sentAtMs'>
   readonly expiresAtMs: number
-  /** Whether a device has it, for which others still wait. */
+  /** `fetched` if one device already has the message while others still wait for it. */
   readonly state: 'stored' | 'fetched'
 }
 
 /**
- * taken: it leaves the mailbox. full: it stays, as do those behind it. refused: nobody can bring it, for another message
- * has its id.
+ * Offers a message to the relay, and returns the result:
+ * - `taken`: the message leaves the mailbox.
+ * - `full`: the relay has no space. The message stays, and so do those behind it.
+ * - `refused`: the message can never be forwarded, because another message has its id.
  */
 export type TakeLeaving = (leaving: LeavingMessage) => 'taken' | 'full' | 'refused'
 
-/** Whether all of a mailbox has gone, some of it, or no more than whoever brings it has room for. */
+/**
+ * The result of one step: the mailbox is empty (`all`), more may be left (`some`), or the relay has no space (`full`).
+ */
 export type HandedOn = 'all' | 'some' | 'full'
 
 type Finished = Pick<FinishedMessages, 'handOn' | 'expire'>
@@ -37,12 +41,12 @@ export class LeftMailboxes {
     this.#finished = finished
   }
 
-  /** Part of a transaction: some of what waits for the devices of a name, the oldest first. */
+  /** Forwards a batch of the messages that wait for a name's devices, oldest first. Must run inside a transaction. */
   handOn(name: string, take: TakeLeaving): HandedOn {
     const queue = this.#statements.longestQueue.get(name)
     if (queue === undefined) return 'all'
     const rows = this.#statements.first.all(queue, handedOnMax)
-    // A damaged queue counts more than is there: nothing would ever change that.
+    // A damaged queue may count more messages than it has. Retrying would never change that, so treat it as empty.
     if (rows.length === 0) return 'all'
     for (const row of rows) {
       const { recipient, expiresAtMs, state } = row
@@ -59,7 +63,7 @@ export class LeftMailboxes {
 
 function prepare(sql: Database.Database) {
   return {
-    // Queues without a device are emptied by the sweeper: nobody waits there.
+    // Queues without a device were dropped. No device waits on them, and the sweeper empties them.
     longestQueue: sql
       .prepare<[string], number>(
         `SELECT queue FROM queues WHERE name = ? AND device IS NOT NULL AND waiting > 0

@@ -1,4 +1,4 @@
-/** What a home node keeps for the devices of its names: messages that wait, and key packages. */
+/** The storage that a home node provides for the devices of its names: waiting messages and key packages. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
@@ -23,26 +23,29 @@ import { MessageStorage, type Stored, type StoreOptions } from './store-message.
 import { createSweeper, type Sweeper } from './sweeper.js'
 import { openTotals, type Totals } from './totals.js'
 
-/** Messages acknowledged in one transaction: each may have an envelope of 64 KiB that is overwritten. */
+/** The most messages acknowledged in one queued write. Each may have an envelope of 64 KiB, which is overwritten. */
 const acknowledgedAtOnceMax = 16
 
 export interface MailboxCounts {
-  /** Names that have messages waiting. */
+  /** The number of names that have messages waiting. */
   readonly names: number
-  /** Messages waiting, each counted once, and their bytes. */
+  /** The number of waiting messages, each counted once however many devices wait for it, and their size in bytes. */
   readonly waiting: number
   readonly bytes: number
-  /** Messages that are only known to have been there. */
+  /** The number of finished messages, of which only a trace is left. */
   readonly atRest: number
   readonly keyPackageBytes: number
-  /** Of the room that the node has for all of them. */
+  /** The percentage of the node's quota that messages and key packages use. */
   readonly percentFull: number
 }
 
 export interface MailboxesParts {
   readonly database: MailboxDatabase
   readonly settings: MailboxSettings
-  /** Login keys of the newest registration: none of a retired name, undefined of one that is not known. */
+  /**
+   * Returns the login keys of a name's newest registration: an empty list for a retired name, and undefined for an
+   * unknown one.
+   */
   readonly devicesOf: (name: string) => readonly Uint8Array[] | undefined
 }
 
@@ -51,7 +54,9 @@ interface StateRow {
   readonly state: 'stored' | 'fetched' | 'expired'
 }
 
-/** Every method may throw or reject with a StoreFault, after which the mailboxes must not be used. */
+/**
+ * The mailboxes of all names. Every method may throw or reject with a StoreFault, after which they must not be used.
+ */
 export class Mailboxes {
   readonly #database: MailboxDatabase
   readonly #settings: MailboxSettings
@@ -104,8 +109,8 @@ export class Mailboxes {
   }
 
   /**
-   * Puts a message into the queue of each device, once however often it comes.
-   * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`, `busy`, having changed nothing
+   * Puts a message into the queue of each device. A repeated message is stored only once.
+   * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
   async store(message: RelayedMessage, options: StoreOptions): Promise<Stored> {
     const outcome = reading(() => this.#storage.earlier(message, options.order))
@@ -120,7 +125,9 @@ export class Mailboxes {
   }
 
   /**
-   * What became of a message in an order, or which one has its place; undefined when the place is free.
+   * Looks up a commit's slot without storing anything.
+   * @returns `stored` if this commit was stored before, `conflict` with the winner if another one has the slot, or
+   *   undefined if the slot is free.
    * @throws RefusedError `malformed`, `superseded`
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
@@ -128,14 +135,19 @@ export class Mailboxes {
   }
 
   /**
-   * By rising place, from the first after `after`: at least one if there is one, else up to `bytesMax`.
-   * @param leadMs how far the date is ahead of the time by which messages are kept
+   * Returns a device's waiting messages in queue order, starting behind position `after`. They total at most
+   * `bytesMax`, except that the first message is always returned.
+   * @param leadMs How far calendar time is ahead of the steady time in which messages are stored (steady-clock.ts).
    */
   fetch(name: string, device: Uint8Array, after: number, bytesMax: number, leadMs = 0): Fetched {
     return reading(() => this.#queues.fetch(name, device, after, bytesMax, leadMs))
   }
 
-  /** @throws RefusedError `busy` @returns how many still wait for this device */
+  /**
+   * Removes acknowledged messages from a device's queue.
+   * @returns The number of messages that still wait for this device.
+   * @throws RefusedError `busy`
+   */
   async acknowledge(
     name: string,
     device: Uint8Array,
@@ -143,7 +155,7 @@ export class Mailboxes {
   ): Promise<number> {
     this.#database.expectRoom()
     let left = Promise.resolve(0)
-    // In order, so that all are durable when the last one is.
+    // The batches are written in order, so all are durable once the last one is.
     for (let from = 0; from === 0 || from < messageIds.length; from += acknowledgedAtOnceMax) {
       const part = messageIds.slice(from, from + acknowledgedAtOnceMax)
       const written = this.#database.write(() => this.#queues.acknowledge(name, device, part))
@@ -152,7 +164,7 @@ export class Mailboxes {
     return left
   }
 
-  /** Whether a message fits no word that its recipient gives contacts; false while it has left none here. */
+  /** Returns whether a message matches none of its recipient's contact tokens. False if the recipient has none here. */
   isByStranger(message: RelayedMessage): boolean {
     return reading(() => this.#words.isByStranger(message))
   }
@@ -162,7 +174,7 @@ export class Mailboxes {
     return reading(() => this.#words.of(name))
   }
 
-  /** Whether contacts of a name have taken more than strangers leave them in any case. */
+  /** Returns whether messages from contacts fill the part of a name's mailbox that strangers cannot use. */
   isFullOfContacts(name: string): boolean {
     const { messagesPerName, bytesPerName, strangersPart } = this.#settings
     const all = reading(() => this.#totals.of(name))
@@ -172,7 +184,11 @@ export class Mailboxes {
     return messages >= messagesPerName * part || bytes >= bytesPerName * part
   }
 
-  /** @throws RefusedError `busy` @returns the words that count from now on */
+  /**
+   * Stores the contact tokens that a device uploads.
+   * @returns The tokens that are valid afterwards.
+   * @throws RefusedError `busy`
+   */
   async leaveWords(
     name: string,
     device: Uint8Array,
@@ -186,13 +202,13 @@ export class Mailboxes {
     return reading(() => this.#queues.waiting(name, device))
   }
 
-  /** Notes that a device is here, now and then. */
+  /** Records that a device is active. This writes at most once a day for each device. */
   async see(name: string, device: Uint8Array, nowMs: number): Promise<void> {
     if (!reading(() => this.#queues.isUnseen(name, device, nowMs))) return
     await this.#database.write(() => this.#queues.see(name, device, nowMs))
   }
 
-  /** `unknown` also with another receipt key. */
+  /** Returns the delivery state of a message. A wrong receipt key gives `unknown`, just as an unknown message does. */
   stateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
     const row = reading(
       () => this.#state.get(recipient, messageId) ?? this.#finished.find(recipient, messageId),
@@ -202,18 +218,21 @@ export class Mailboxes {
     return timingSafeEqual(row.receiptHash, hash) ? row.state : 'unknown'
   }
 
-  /** A registration lists these devices: drops what is kept for others that the newest one does not list either. */
+  /**
+   * Handles a newly certified registration that lists `devices`. If data is stored for any other device, drops the data
+   * of all devices that the name's newest registration does not list.
+   */
   async keepOnly(name: string, devices: readonly Uint8Array[]): Promise<void> {
-    // Almost every certificate is of a name that has nothing here, or of devices that stay.
+    // Fast path: almost every certificate is for a name that has nothing stored here, or keeps all its devices.
     if (!this.#database.isBusy && !reading(() => this.#hasOthers(name, devices))) return
     await this.#database.write(() => {
       if (!this.#hasOthers(name, devices)) return
-      // A node that catches up gets the registrations of a name in any order.
+      // A node that is catching up gets a name's registrations in any order, so prefer the newest known one.
       this.#dropOthers(name, this.#devicesOf(name) ?? devices)
     })
   }
 
-  /** Names that have messages waiting, in their order, from the first behind `after`. */
+  /** Returns up to `namesMax` names that have messages waiting, in sorted order, starting behind `after`. */
   namesAfter(after: string, namesMax: number): readonly string[] {
     return reading(() => this.#totals.namesAfter(after, namesMax))
   }
@@ -222,12 +241,18 @@ export class Mailboxes {
     return reading(() => this.#totals.of(name).messages > 0)
   }
 
-  /** Part of a transaction: gives some of what waits for a name to whoever brings it to its home nodes elsewhere. */
+  /**
+   * Offers a batch of a name's waiting messages to the relay, for its new home nodes. Must run inside a transaction.
+   */
   handOn(name: string, take: TakeLeaving): HandedOn {
     return this.#left.handOn(name, take)
   }
 
-  /** @throws RefusedError `mailbox-full`, `busy` @returns how many can be given out once */
+  /**
+   * Stores the key packages that a device publishes.
+   * @returns The number of one-time packages that are available for this device.
+   * @throws RefusedError `mailbox-full`, `busy`
+   */
   async publish(
     name: string,
     device: Uint8Array,
@@ -242,7 +267,10 @@ export class Mailboxes {
     })
   }
 
-  /** @throws RefusedError `busy` */
+  /**
+   * Hands out one key package for each of the devices that has any.
+   * @throws RefusedError `busy`
+   */
   async take(
     name: string,
     devices: readonly Uint8Array[],
@@ -254,10 +282,10 @@ export class Mailboxes {
   }
 
   /**
-   * Does a few milliseconds of maintenance: removes what has expired or was dropped, follows changes of names that were
-   * certified while the node was down, and gives space back to the disk.
-   * @param dateMs by which key packages expire, for their dates are fixed by whoever made them
-   * @returns whether there is more to do
+   * Does a few milliseconds of maintenance: removes expired and dropped data, applies registrations that were certified
+   * while the node was down, and returns space to the file system.
+   * @param dateMs The calendar time. Key packages expire by it, because their creators have fixed their lifetimes.
+   * @returns Whether there is more to do.
    */
   sweep(nowMs: number, dateMs = nowMs): Promise<boolean> {
     return this.#sweeper.step(nowMs, dateMs)
@@ -276,7 +304,7 @@ export class Mailboxes {
     }
   }
 
-  /** By what must not be lost: commits that are kept make room for it. */
+  /** The bytes used by messages and key packages. Kept commits do not count, because they are evicted to make space. */
   get #bytesTaken(): number {
     return this.#totals.bytesTaken + this.#packages.bytes
   }
@@ -300,12 +328,15 @@ export class Mailboxes {
   }
 }
 
-/** @throws StoreFault */
+/**
+ * Opens the mailboxes in a database.
+ * @throws StoreFault
+ */
 export function openMailboxes(parts: MailboxesParts): Mailboxes {
   return faulting('The mailboxes cannot be read', () => new Mailboxes(parts))
 }
 
-/** Turns errors into faults, but passes refusals on. */
+/** Runs a read and turns its errors into StoreFaults. Refusals pass through unchanged. */
 function reading<Result>(read: () => Result): Result {
   try {
     return read()

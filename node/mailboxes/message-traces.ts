@@ -1,6 +1,7 @@
 /**
- * What stands for a message, and for its place among a group's changes, once nobody waits for it: whoever knows them
- * finds them again, and whoever only has the disk learns no name, time, size or group.
+ * Hashes, encryption and rounding for the traces that stay on disk once no device waits for a message or commit. A
+ * client that knows the message or the commit slot can find its trace again. An attacker who only has the disk learns
+ * no name, time, size or group.
  */
 import { createCipheriv, createDecipheriv, randomBytes, randomInt } from 'node:crypto'
 import { asciiBytes, plainBytes, uint64Bytes } from '../../proto/basics/bytes.js'
@@ -16,18 +17,20 @@ const messageLabel = asciiBytes('rookery message at rest\n')
 const orderLabel = asciiBytes('rookery order at rest\n')
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** Times of what is known for long are this inexact. */
+/** The granularity of timestamps in long-lived records. */
 export const monthMs = 30 * dayMs
 
-/** @returns 16 bytes: ids are random, so nobody can find out the recipient by trying names */
+/**
+ * Returns the 16-byte key of a message's trace. Message ids are random, so trying names does not reveal the recipient.
+ */
 export function messageKey(recipient: string, messageId: Uint8Array): Uint8Array {
   return sha256OfParts(messageLabel, messageId, asciiBytes(recipient)).slice(0, keyBytes)
 }
 
-/** Of a place among a group's changes. */
+/** The values derived from a commit slot: the key under which it is stored, and a secret. */
 export interface OrderKeys {
   readonly key: Uint8Array
-  /** Seals who has the place. */
+  /** The key that encrypts the slot's winning commit. */
   readonly secret: Uint8Array
 }
 
@@ -60,33 +63,39 @@ export function openWinner(secret: Uint8Array, sealed: Uint8Array): Winner {
   }
 }
 
-/** Rounded up, so that nothing is forgotten too soon. */
+/** Rounds a time up to a whole hour, so that nothing is forgotten too early. */
 export function toWholeHours(ms: number): number {
   return Math.ceil(ms / hourMs) * hourMs
 }
 
-/** Likewise. */
+/** Rounds a time up to a whole day, so that nothing is forgotten too early. */
 export function toWholeDays(ms: number): number {
   return Math.ceil(ms / dayMs) * dayMs
 }
 
-/** Rounded down: nothing lasts too long. */
+/** Rounds a time down to the start of its day, so that nothing lasts too long. */
 export function toBegunDay(ms: number): number {
   return Math.floor(ms / dayMs) * dayMs
 }
 
-/** Places stay far below what a number can hold exactly. */
+/** The upper bound of a first position. It keeps positions far below `Number.MAX_SAFE_INTEGER`. */
 const firstPlaceMax = 2 ** 47
 
-/** Of a new row of places: the last one tells neither when it began nor how much has come since. */
+/**
+ * Returns a random first position for a new sequence, so that its last position reveals neither when the sequence began
+ * nor how many entries it has had.
+ */
 export function randomFirstPlace(): number {
   return randomInt(1, firstPlaceMax)
 }
 
-/** Further than anything of an earlier version is long: no place meets another one on its way. */
+/**
+ * The minimum shift. It exceeds the length of any sequence of an older version, so positions cannot collide while they
+ * are shifted.
+ */
 const shiftMin = 2 ** 42
 
-/** By how much the places of an earlier version move. */
+/** Returns a random offset by which a migration shifts the positions that an older version stored. */
 export function randomShift(): number {
   return randomInt(shiftMin, firstPlaceMax)
 }

@@ -1,4 +1,4 @@
-/** The schema of the mailboxes, as numbered steps (store/migrations.ts). */
+/** The schema of the database of messages, as numbered migrations (store/migrations.ts). */
 import type Database from 'better-sqlite3'
 import { hasTable, migrate } from '../store/migrations.js'
 import {
@@ -13,32 +13,36 @@ import {
 } from './message-traces.js'
 import { defaultMailboxSettings } from './settings.js'
 
-/** "Rmsg": no database of names is taken for one of messages. */
+/** "Rmsg" in ASCII. It keeps a database of names from being mistaken for one of messages. */
 const applicationId = 0x526d7367
 
 /**
- * Steps are never edited once released, only added to.
- * - messages: one for each recipient and id that some device waits for, without its bytes, so that it stays small.
- *   Its times are by a clock that never jumps (steady-clock.ts); lead_ms: how far the date was ahead of that at stored_at_ms.
- *   order_key: which place it has taken among a group's commits; order_secret seals it when it comes to rest.
- * - envelopes: of these messages.
- * - at_rest: messages that nobody waits for any more, so that a repeat is known and its sender can ask, until they are
- *   forgotten. What stands there for names, groups and times is in message-traces.ts; an owner is a number that means a name
- *   only while the node runs.
- * - places: which are taken in the order of some group's changes, and after which month that is forgotten.
- * - kept_commits: the messages that have them, sealed, oldest first, and their bytes with the row.
- * - queues, waiting: which device still waits for which message, by places that rise by one within a queue.
- *   The first is random, so that the last does not tell how many there were. A queue without a device was dropped, and is
- *   emptied little by little. seen_at_ms: the end of the day on which its device was last here.
- *   by_stranger: 1 if it fits no word that the name had left here for its contacts.
- * - mailboxes: what the messages of a name add up to, and those by strangers among them.
- * - contact_words: the last two of a name, and the device that left them last.
- * - key_packages: by device, oldest first; position 0 is no package but the last resort. The first position of the others is
- *   random, so that the last does not tell how many were given out. expires_at_ms: a whole day.
- * - outbox: messages on their way to a home node elsewhere, by places that rise as they were taken. The
- *   envelope goes when one has it or nobody will; then the recipient is '' and the id as in at_rest, for repeats
- *   and questions until forget_at_ms. was: its state in a mailbox here, which its name has left.
- * - clock_mark: how late it was when this was last noted, and how far the date was ahead, in its one row.
+ * Released migrations are never edited; new ones are appended. The resulting tables:
+ *
+ * - `messages`: one row for each recipient and message id that a device waits for. The envelope is stored apart, so
+ *   that the table stays small. Times are steady time (steady-clock.ts), and `lead_ms` is how far calendar time was
+ *   ahead at `stored_at_ms`. `order_key` identifies the commit slot that the message has won, and `order_secret`
+ *   encrypts the commit once it is finished. `by_stranger` is 1 if the message matched none of the name's contact
+ *   tokens.
+ * - `envelopes`: the envelopes of these messages.
+ * - `at_rest`: traces of finished messages, kept for a while so that repeats are recognised and senders can ask for the
+ *   state. message-traces.ts describes what replaces names, groups and times. `owner` is a number that maps to a name
+ *   only until the node restarts.
+ * - `places`: the commit slots that are taken, and the month after which each is forgotten.
+ * - `kept_commits`: the encrypted commits that won these slots, oldest first. `bytes` includes the overhead of the row.
+ * - `queues`, `waiting`: which device still waits for which message. `place` is the position in a queue, and rises by
+ *   one. The first position is random, so that the last does not reveal how many messages there were. A queue without a
+ *   device was dropped, and is emptied gradually. `seen_at_ms` is the end of the day on which the device was last
+ *   active.
+ * - `mailboxes`: the totals of each name's messages, and of those from strangers among them.
+ * - `contact_words`: the last two contact tokens of a name, and the device that last uploaded them.
+ * - `key_packages`: by device, oldest first. Position 0 holds the last-resort package. The first position of the others
+ *   is random, so that the last does not reveal how many were handed out. `expires_at_ms` is a whole day.
+ * - `outbox`: messages to be relayed to another home node, with `place` rising in the order of acceptance. The envelope
+ *   is deleted once a home node has stored it or the relay gives up. The recipient then becomes '' and the id a hash as
+ *   in `at_rest`, for repeats and status requests until `forget_at_ms`. `was` is the state that a message had in a
+ *   local mailbox before its name moved away.
+ * - `clock_mark`: a single row with the last saved steady time, and how far calendar time was ahead of it.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE messages (
@@ -210,7 +214,7 @@ const migrations: readonly string[] = [
   'CREATE INDEX messages_by_strangers ON messages (recipient) WHERE by_stranger = 1;',
 ]
 
-/** One for each queue, by its number, and for the key packages of each device. */
+/** Returns a function that gives a fixed random shift for each queue number, and for each device's key packages. */
 function randomShifts(): (of: number | string) => number {
   const shifts = new Map<number | string, number>()
   return (of) => {
@@ -221,8 +225,9 @@ function randomShifts(): (of: number | string) => number {
 }
 
 /**
- * @param onTakeover called with how many messages there are, before those of an earlier version are taken over
- * @throws StoreFault for a foreign database, or one that a newer program has written
+ * Migrates the database of messages to the current schema.
+ * @param onMigrate Called with the number of messages before the database of an older version is migrated.
+ * @throws StoreFault if the database belongs to another program, or a newer version has written it
  */
 export function migrateMailboxes(
   database: Database.Database,

@@ -1,4 +1,7 @@
-/** How much each name has added since the start. What is on disk does not tell whose it is, so after a restart nobody owns it. */
+/**
+ * Tracks how much each name has stored since the node started. The rows on disk do not reveal their name, so after a
+ * restart they count towards the total only.
+ */
 import { randomBytes } from 'node:crypto'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
@@ -10,7 +13,7 @@ export interface Share {
 
 const nothing: Share = { count: 0, bytes: 0 }
 
-/** Numbers that mean a name only while this process runs. */
+/** Maps names to pseudonymous owner numbers with a random secret, so the mapping lasts only while this process runs. */
 export class Owners {
   readonly #secret = randomBytes(16)
 
@@ -39,7 +42,7 @@ export class NameShares {
   add(owner: number, change: Share): void {
     this.#all = sum(this.#all, change)
     const before = this.#ofOwner.get(owner)
-    // From before the start.
+    // The removed row was stored before the node started, so it counts against no owner.
     if (before === undefined && change.count <= 0) return
     const share = sum(before ?? nothing, change)
     if (share.count === 0) this.#ofOwner.delete(owner)

@@ -1,4 +1,4 @@
-/** The queue of a device: what waits in it, and how it leaves. */
+/** The message queue of each device: fetching, acknowledging, and dropping a queue. */
 import type Database from 'better-sqlite3'
 import { plainBytes } from '../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../proto/requests/messages.js'
@@ -7,12 +7,12 @@ import { toWholeDays } from './message-traces.js'
 
 export interface Fetched {
   readonly messages: readonly WaitingMessage[]
-  /** In the queue, these included. */
+  /** The number of messages in the queue, including the returned ones. */
   readonly waiting: number
   readonly more: boolean
 }
 
-/** Envelopes of one Fetch: with the fields around them they fit an answer. */
+/** Limits on the envelopes of one Fetch, chosen so that they fit into one response with their surrounding fields. */
 export const fetchedBytesMax = 196_608
 export const fetchedMax = 128
 
@@ -30,12 +30,14 @@ interface WaitingRow {
   readonly envelope: Uint8Array
 }
 
-/** Reads by place from the index of the queue, so that it costs the same however much waits. */
+/**
+ * The query of a Fetch. It reads by position from the queue's index, so its cost does not depend on the queue's length.
+ */
 export const fetchStatement = `SELECT place, message_id AS messageId, stored_at_ms AS storedAtMs, lead_ms AS leadMs, envelope
   FROM waiting CROSS JOIN messages USING (message) CROSS JOIN envelopes USING (message)
   WHERE queue = ? AND place > ? ORDER BY place LIMIT ${fetchedMax + 1}`
 
-/** The queues of all devices. What changes them is part of a transaction. */
+/** The queues of all devices. Methods that write must run inside a transaction. */
 export class Queues {
   readonly #statements: ReturnType<typeof prepare>
   readonly #finished: FinishedMessages
@@ -49,7 +51,10 @@ export class Queues {
     return this.#statements.queue.get(name, device)?.waiting ?? 0
   }
 
-  /** @param leadMs how far the date is ahead of the time by which messages are kept */
+  /**
+   * Returns a device's waiting messages in queue order, starting behind position `after`.
+   * @param leadMs How far calendar time is ahead of the steady time in which messages are stored (steady-clock.ts).
+   */
   fetch(
     name: string,
     device: Uint8Array,
@@ -68,7 +73,8 @@ export class Queues {
       more = messages.length === fetchedMax || (messages.length > 0 && bytes > most)
       if (more) break
       const { place } = row
-      // Pauses only put the date further ahead. If it was further ahead then, the clock was wrong.
+      // Downtime only ever increases the lead. If the lead was larger when the message was stored, the clock was wrong
+      // then.
       const storedAtMs = row.storedAtMs + Math.min(row.leadMs, leadMs)
       const envelope = plainBytes(row.envelope)
       messages.push({ place, messageId: plainBytes(row.messageId), envelope, storedAtMs })
@@ -76,7 +82,7 @@ export class Queues {
     return { messages, waiting: found.waiting, more }
   }
 
-  /** @returns how many still wait */
+  /** Removes messages from a device's queue, and returns how many still wait in it. */
   acknowledge(name: string, device: Uint8Array, messageIds: readonly Uint8Array[]): number {
     const { queue, message, leave, less } = this.#statements
     const found = queue.get(name, device)
@@ -92,28 +98,32 @@ export class Queues {
     return found.waiting - left
   }
 
-  /** Whether it is worth noting that a device is here. */
+  /** Returns whether the device has a queue and has not been marked as active yet today. */
   isUnseen(name: string, device: Uint8Array, nowMs: number): boolean {
     const found = this.#statements.queue.get(name, device)
     return found !== undefined && nowMs > found.seenAtMs
   }
 
-  /** Notes that a device is here. */
+  /** Records that a device is active, to the day. */
   see(name: string, device: Uint8Array, nowMs: number): void {
     this.#statements.setSeen.run(toWholeDays(nowMs), name, device)
   }
 
-  /** Devices that have a queue of this name. */
+  /** Returns the devices of a name that have a queue. */
   devicesOf(name: string): readonly Uint8Array[] {
     return this.#statements.devices.all(name).map(({ device }) => plainBytes(device))
   }
 
-  /** Nobody reads this queue any more. `empty` removes it and what waits in it. */
+  /**
+   * Detaches a queue from its device, so that it can no longer be read. The sweeper later deletes it and its messages.
+   */
   drop(name: string, device: Uint8Array): void {
     this.#statements.drop.run(name, device)
   }
 
-  /** Takes up to so many messages out of dropped queues. @returns how many */
+  /**
+   * Removes up to `rowsMax` entries from dropped queues, and deletes those that are empty. Returns the rows removed.
+   */
   empty(rowsMax: number): number {
     const { dropped, inDropped, leave, removeQueue } = this.#statements
     let count = 0

@@ -1,68 +1,77 @@
-/** What mailboxes may hold: every one of these is a bound on what others can make this node keep. */
+/** Limits of the mailboxes. Each of them bounds what others can make this node store. */
 export interface MailboxSettings {
-  /** Messages of one name that some device waits for, each counted once. */
+  /** The maximum number of waiting messages for one name. A message counts once, however many devices wait for it. */
   readonly messagesPerName: number
-  /** And their envelopes. */
+  /** The maximum total size of the envelopes that wait for one name. */
   readonly bytesPerName: number
   /**
-   * How much of this, and of the rate below, all strangers of a name share once it has told contacts a word
-   * (contact-words.ts).
+   * The fraction of a name's message quota, byte quota and message rate that all strangers share. It applies once the
+   * name has a contact token (contact-tokens.ts).
    */
   readonly strangersPart: number
-  /** All that is kept for all names: envelopes, a row for each, and key packages. See shared-room.ts. */
+  /** The node's quota for all names: envelopes, the overhead of their rows, and key packages. See fair-share.ts. */
   readonly bytesMax: number
-  /** Of one name and of all: messages at rest, known so that a repeat is recognised and a sender can ask. */
+  /**
+   * The maximum number of traces of finished messages ("at rest"), per name and in total. Traces let the node recognise
+   * repeats and answer status requests.
+   */
   readonly atRestPerName: number
   readonly atRestMax: number
-  /** How long the node remembers after its time what became of a message. */
+  /** How long the node remembers the final state of a message after its expiry time. */
   readonly finishedKnownMs: number
   /**
-   * Places in the order of a group's changes: those that one name may take, from the start of the node, until its further
-   * ones are known for a month only; and of all names.
+   * Limits on commit slots ("places"). A name may take `placesPerName` slots after the node starts; its further slots
+   * are remembered for a month only. `placesMax` is the limit for all names together.
    */
   readonly placesPerName: number
   readonly placesMax: number
-  /** How long a place is known to be taken, from when its message would have expired. */
+  /** How long a commit slot is remembered as taken, counted from when its message would have expired. */
   readonly placesKnownMs: number
-  /** Commits of one name's groups that are kept for whoever wants the same place. */
+  /** The maximum size of the winning commits kept for one name's groups, to answer members that try the same slot. */
   readonly commitBytesPerName: number
-  /** One-time packages of a device. */
+  /** The maximum number of one-time key packages stored for a device. */
   readonly keyPackagesPerDevice: number
-  /** A device that was away for so long no longer keeps messages that another device of its name has. */
+  /**
+   * The time after which an offline device counts as inactive. When the mailbox is full, such a device loses messages
+   * that another device of its name has fetched.
+   */
   readonly awayMs: number
-  /** How long after a name has left this node its devices can still fetch here, before what waits goes to its new home nodes. */
+  /**
+   * How long devices can still fetch here after their name has moved away. Then waiting messages are forwarded to the
+   * new home nodes.
+   */
   readonly leftMs: number
-  /** How often mailboxes are maintained. */
+  /** The interval between maintenance runs. */
   readonly sweepMs: number
-  /** Messages for one name. */
+  /** The rate limit on messages to one name. */
   readonly recipientMessagesPerSecond: number
   readonly recipientMessageBurst: number
-  /** Key packages given out to one sender. */
+  /** The rate limit on key packages handed out to one sender. */
   readonly packagesPerMinute: number
   readonly packageBurst: number
-  /** Key packages of one name; beyond that only last resorts are given out. */
+  /** The rate limit on key packages of one name. Beyond it, only last-resort packages are handed out. */
   readonly namePackagesPerHour: number
   readonly namePackageBurst: number
-  /** Questions after the states of messages, by one sender. */
+  /** The rate limit on one sender's requests for the delivery state of messages. */
   readonly statesPerMinute: number
   readonly stateBurst: number
 }
 
-/** How long messages wait in the mailboxes of a new federation: its policy says so to all its nodes. */
+/** The default time for which messages wait in mailboxes. A new federation's policy sets it for all its nodes. */
 export const defaultRetentionMs = 14 * 86_400_000
 
 export const defaultMailboxSettings: MailboxSettings = {
-  // Two weeks of 700 a day, and of 4.5 MiB a day.
+  // Enough for two weeks at 700 messages and 4.5 MiB a day.
   messagesPerName: 10_000,
   bytesPerName: 64 * 2 ** 20,
   strangersPart: 1 / 2,
   bytesMax: 4_096 * 2 ** 20,
-  // About 250 bytes each.
+  // A trace takes about 250 bytes.
   atRestPerName: 20_000,
   atRestMax: 1_000_000,
-  // Whoever was away for a season still learns it.
+  // A sender who was offline for three months still learns the delivery state.
   finishedKnownMs: 90 * 86_400_000,
-  // About 80 bytes each.
+  // A commit slot takes about 80 bytes.
   placesPerName: 10_000,
   placesMax: 2_000_000,
   placesKnownMs: 400 * 86_400_000,

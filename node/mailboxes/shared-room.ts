@@ -1,20 +1,23 @@
 /**
- * Room that many share: three quarters are for whoever comes first, the last is for those who have little. Names
- * cost little to make, and whoever fills the room by many of them must not keep everybody else out.
+ * The rule for a quota that many names share. The first three quarters are first come, first served; the last quarter
+ * is reserved for names that use little. Names are cheap to create, and an attacker who fills the quota through many
+ * names must not lock out all others.
  */
 
-/** Of all room: so many small shares are in the last quarter as there are names to be made to fill it. */
+/**
+ * The fraction of the quota up to which a name may use the reserved quarter. Filling that quarter takes 1,024 names.
+ */
 const smallShare = 1 / 4_096
 
 export interface Sharing {
-  /** All room there is, and what is taken of it. */
+  /** The whole quota, and how much of it is in use. */
   readonly max: number
   readonly taken: number
-  /** What one of them has. */
+  /** The amount that this name uses already. */
   readonly own: number
-  /** What it would have besides. */
+  /** The amount that this name wants to add. */
   readonly more: number
-  /** How much of its small share it may use; 1 when absent. */
+  /** The fraction of its small share that the name may use for this request. The default is 1. */
   readonly part?: number
 }
 

@@ -1,66 +1,83 @@
 /**
- * The time by which what waits expires, and what date it is. That time goes on as this process counts it, so that a
- * clock that is set wrong costs nobody a message. While the node is off or the machine asleep for more than a day, it
- * stands still: nobody could fetch anything. So it may fall behind the date, which others are told.
+ * Provides two times: the steady time (`now`), by which stored messages expire, and the calendar time (`date`).
+ *
+ * Steady time never jumps, so a wrongly set system clock does not make messages expire. It stands still while the node
+ * is off or the machine sleeps for more than a day, because no client could fetch anything then. It may therefore fall
+ * behind calendar time, which is what clients and other nodes are given. The difference is called the lead.
  */
 import { faulting } from '../store/fault.js'
 import type { MailboxDatabase } from './database.js'
 
-/** Further from what was counted than this, a clock is doubted: of two weeks a message may lose a day. */
+/**
+ * The system clock is distrusted if it differs from the counted time by more than this. So a message can lose at most
+ * one day of its two weeks.
+ */
 export const toleratedMs = 86_400_000
-/** How long a clock that is ahead has to stay there: an operator has a weekend to set it right. */
+/** How long a clock must stay ahead before it is trusted. This gives the operator a weekend to correct it. */
 export const aheadBelievedMs = 3 * 86_400_000
-/** And one that is behind: in time others refuse what is said to be new. */
+/**
+ * How long a clock must stay behind before it is trusted. This is short, because others eventually refuse times that
+ * lie in their future.
+ */
 export const behindBelievedMs = 3_600_000
-/** How often is noted how late it is. */
+/** The interval at which the current time is saved to the database. */
 const markedMs = 3_600_000
 
 export interface ClockDoubt {
-  /** How far the clock is ahead of what was counted; negative: behind. */
+  /** How far the system clock is ahead of the counted time. Negative if it is behind. */
   readonly aheadMs: number
-  /** After how much longer of it the clock is believed. */
+  /** The time left until the system clock is trusted, if the difference persists. */
   readonly believedInMs: number
 }
 
-/** How far dates are ahead of `now`. */
+/** Estimates of how far calendar time is ahead of steady time. */
 export interface DateLead {
-  /** By the machine's clock, right or wrong. */
+  /** The lead according to the system clock, whether that is right or wrong. */
   readonly byClockMs: number
-  /** The same, or by what was counted if that is later. */
+  /** The lead according to the system clock or the counted time, whichever is later. */
   readonly atMostMs: number
-  /** The most that was ever believed, if that is more: pauses only add to it, and a clock that says less is wrong. */
+  /**
+   * The larger of `atMostMs` and the highest lead ever trusted. Downtime only increases the lead, so a clock that shows
+   * less is wrong.
+   */
   readonly highestMs: number
 }
 
 export interface SteadyClock {
-  /** Milliseconds that never jump; since 1970 on a node that was never off for more than a day. */
+  /** Returns the steady time in milliseconds. It equals Unix time on a node that was never off for more than a day. */
   now(): number
-  /** Milliseconds since 1970, by the machine's clock unless that is doubted. */
+  /**
+   * Returns the calendar time in milliseconds since 1970: the system clock, or the counted time while that is
+   * distrusted.
+   */
   date(): number
   lead(): DateLead
-  /** Undefined while the clock is believed. */
+  /** Returns why the system clock is distrusted, or undefined while it is trusted. */
   doubt(): ClockDoubt | undefined
-  /** Ends a doubt: others say that the machine's clock is right. */
+  /** Trusts the system clock at once. Call this when other nodes confirm that it is right. */
   believe(): void
-  /** Notes, once an hour, how late it is, for the next start. @throws StoreFault */
+  /**
+   * Saves the current time for the next start, at most once an hour.
+   * @throws StoreFault
+   */
   keepMark(): Promise<void>
 }
 
 export interface SteadyClockParts {
   readonly database: Pick<MailboxDatabase, 'sql' | 'write'>
-  /** The machine's clock, milliseconds since 1970. */
+  /** Returns the system clock's time, in milliseconds since 1970. */
   readonly wallMs: () => number
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
 }
 
 interface Mark {
-  /** Of `now`. */
+  /** The steady time at which this state was saved. */
   readonly atMs: number
-  /** How far the date was ahead of it. */
+  /** How far calendar time was ahead of `atMs`. */
   readonly leadMs: number
   readonly highestMs: number
-  /** For how long the clock had been doubted then. */
+  /** How long the system clock had been distrusted at that time. */
   readonly doubtedMs: number
 }
 
@@ -70,7 +87,10 @@ interface Seen {
   readonly doubt?: ClockDoubt
 }
 
-/** @throws StoreFault */
+/**
+ * Creates the clock, and resumes from the state that was last saved.
+ * @throws StoreFault
+ */
 export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockParts): SteadyClock {
   const { sql } = database
   const setMark = sql.prepare<number[]>(
@@ -85,12 +105,12 @@ export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockPart
       )
       .get(),
   )
-  /** Of the date, over `now`. */
+  /** How far calendar time is ahead of steady time. */
   let leadMs = mark?.leadMs ?? 0
   let highestMs = mark?.highestMs ?? 0
-  /** A date that was believed, and is counted on from. */
+  /** The last trusted calendar time, from which the time is counted on with the monotonic clock. */
   let base = { dateMs: mark ? mark.atMs + leadMs : wallMs(), elapsedMs: elapsedMs() }
-  /** Since when the clock is doubted, as counted; of a doubt that was there at the last mark, since then. */
+  /** The monotonic time since which the system clock is distrusted. A distrust saved before a restart continues. */
   let doubtedFromMs = mark === undefined ? undefined : base.elapsedMs - mark.doubtedMs
   let markedAtMs: number | undefined
 
@@ -112,7 +132,7 @@ export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockPart
     return { wall, date: wall }
   }
 
-  /** The date jumps to what the clock says, and `now` does not. */
+  /** Moves calendar time to the system clock's time, and adjusts the lead so that steady time does not jump. */
   function believe(): void {
     const wall = wallMs()
     leadMs += wall - countedMs()
@@ -139,7 +159,8 @@ export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockPart
       if (markedAtMs !== undefined && atElapsedMs - markedAtMs < markedMs) return
       markedAtMs = atElapsedMs
       const { date } = look()
-      // Counted on from here, as after a restart: what a clock drifts in an hour is nothing to doubt.
+      // Count on from here, as after a restart. Otherwise the small hourly drift of the clock would add up to a
+      // distrust.
       base = { dateMs: date, elapsedMs: atElapsedMs }
       const doubtedMs = doubtedFromMs === undefined ? 0 : atElapsedMs - doubtedFromMs
       const values = [date - leadMs, leadMs, highestMs, doubtedMs].map(Math.floor)

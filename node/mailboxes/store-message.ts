@@ -1,4 +1,4 @@
-/** How a message gets into the queues of a name's devices: once, in its order, and as far as there is room. */
+/** Stores a message in the queues of a name's devices, after checking for repeats, commit conflicts and quotas. */
 import type Database from 'better-sqlite3'
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -12,37 +12,37 @@ import { leavesRoom } from './shared-room.js'
 import { type MailboxTotals, rowBytes, type Totals, totalsOfOne, withoutOne } from './totals.js'
 
 export interface StoreOptions {
-  /** Login keys of the recipient's newest registration; each gets it. */
+  /** The login keys of the recipient's newest registration. Each of these devices gets the message. */
   readonly devices: readonly Uint8Array[]
-  /** What its envelope counts for; its length when absent. */
+  /** The size that the envelope counts for against quotas. The default is its length. */
   readonly bytes?: number
   readonly order?: CommitOrder | undefined
-  /** It fits no word that its recipient gives contacts. */
+  /** Whether the message matches none of the recipient's contact tokens. */
   readonly isByStranger?: boolean
   readonly nowMs: number
-  /** How far the date is ahead of that, at most. */
+  /** An upper bound on how far calendar time is ahead of `nowMs`, which is steady time. */
   readonly leadMs?: number
-  /** From when it was sent. */
+  /** How long the message is kept, counted from when it was sent. */
   readonly retentionMs: number
 }
 
-/** A message that has come into a device's queue. */
+/** Describes a message that was just added to a device's queue. */
 export interface Arrival {
   readonly device: Uint8Array
   readonly place: number
-  /** In the queue, this one included. */
+  /** The number of messages in the queue, including this one. */
   readonly waiting: number
 }
 
 export interface Stored {
   readonly outcome: SendOutcome
-  /** None for a repeat. */
+  /** One entry for each device. Empty if nothing new was stored, as for a repeat. */
   readonly arrivals: readonly Arrival[]
 }
 
-/** It takes a device that fetches, or an operator, to make room. */
+/** The retry delay given with `mailbox-full`. Space is freed only when a device fetches or the operator acts. */
 const fullRetryMs = 60_000
-/** Messages of a queue that are checked each time when room is needed. */
+/** The number of messages per queue that are considered for eviction each time space is needed. */
 const givenUpMax = 64
 
 interface EarlierRow {
@@ -61,11 +61,11 @@ export interface StorageParts {
   readonly finished: FinishedMessages
   readonly places: Pick<CommitPlaces, 'winner'>
   readonly settings: MailboxSettings
-  /** How much of the node's room is used, by messages and key packages. */
+  /** Returns the bytes of the node's quota that messages and key packages use. */
   readonly bytesTaken: () => number
 }
 
-/** Stores messages. Each device of a name has a queue, and a message is in all of them, or in none. */
+/** Stores messages. Each device of a name has a queue, and a message is added to all of them or to none. */
 export class MessageStorage {
   readonly #parts: StorageParts
   readonly #statements: ReturnType<typeof prepare>
@@ -76,10 +76,10 @@ export class MessageStorage {
   }
 
   /**
-   * What became of a message that came before, durably.
-   * @returns undefined also for one that no device has fetched in its time: it may try again. A place in an order is
-   * taken once.
-   * @throws RefusedError `malformed` when another message has its id
+   * Returns the outcome of an earlier, durably stored copy of this message.
+   * @returns Undefined if there is none, or if it expired unfetched, so that it can be stored again. An expired commit
+   *   is not stored again, because a commit slot is taken only once.
+   * @throws RefusedError `malformed` if another message has the same id
    */
   earlier(
     { recipient, messageId, receiptHash }: RelayedMessage,
@@ -97,14 +97,17 @@ export class MessageStorage {
     return { outcome: 'stored', untilMs: row.untilMs }
   }
 
-  /** @throws RefusedError `malformed`, `superseded` @returns undefined: nobody has the place */
+  /**
+   * Returns the earlier outcome of this commit, or a conflict with the slot's winner, or undefined if the slot is free.
+   * @throws RefusedError `malformed`, `superseded`
+   */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
     return this.earlier(message, order) ?? this.#winner(orderKeysOf(message.recipient, order))
   }
 
   /**
-   * Part of a transaction.
-   * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`, having changed nothing
+   * Stores a message, unless it is a repeat or its commit slot is taken. Must run inside a transaction.
+   * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`. Nothing has changed in that case.
    */
   store(message: RelayedMessage, options: StoreOptions): Stored {
     const { recipient, envelope, sentAtMs } = message
@@ -112,7 +115,7 @@ export class MessageStorage {
     const keys = order && orderKeysOf(recipient, order)
     const known = this.earlier(message, order) ?? (keys && this.#winner(keys))
     if (known !== undefined) return { outcome: known, arrivals: [] }
-    // Another node's clock may be ahead; it does not make a message last longer.
+    // A relaying node's clock may be ahead. That must not extend the retention of the message.
     const untilMs = Math.min(sentAtMs, nowMs) + retentionMs
     if (untilMs <= nowMs) throw new RefusedError('stale', 'The message expired before it arrived.')
     const { bytes = envelope.length, isByStranger = false } = options
@@ -125,7 +128,10 @@ export class MessageStorage {
     }
   }
 
-  /** The message that has a place in an order. @throws RefusedError `superseded` when it is no longer kept */
+  /**
+   * Returns a `conflict` with the commit that won a slot, or undefined if the slot is free.
+   * @throws RefusedError `superseded` if the winning commit is no longer kept
+   */
   #winner(keys: OrderKeys): SendOutcome | undefined {
     const row = this.#statements.inOrder.get(keys.key) ?? this.#parts.places.winner(keys)
     if (row === undefined) return undefined
@@ -147,7 +153,7 @@ export class MessageStorage {
     throw new RefusedError('mailbox-full', 'This node has no space for more messages.', fullRetryMs)
   }
 
-  /** Whether a mailbox with these contents has no room for one more message. */
+  /** Returns whether a mailbox with the totals `current` has no space for the message `added`. */
   #isFull(all: MailboxTotals, one: MailboxTotals): boolean {
     const { settings, bytesTaken } = this.#parts
     const { messagesPerName, bytesPerName, strangersPart, bytesMax } = settings
@@ -161,16 +167,17 @@ export class MessageStorage {
       return areTooMany || areTooLarge || !leavesRoom({ ...room, own, part: strangersPart })
     }
     const ofStrangers = strangerBytes + strangerMessages * rowBytes
-    // Together no more than the small share comes in while the node is nearly full.
+    // Contacts have their own part of the small share, so strangers and contacts together add at most one small share
+    // while the node is nearly full.
     const part = 1 - strangersPart
     return !leavesRoom({ ...room, own }) && !leavesRoom({ ...room, own: own - ofStrangers, part })
   }
 
   /**
-   * Devices that have not been here for long make room for the others: they lose what another device has
-   * fetched, oldest first, and see it by the places that are missing. For a stranger's message those of strangers go first, and
-   * those of contacts only while these have more than their part.
-   * @throws RefusedError `mailbox-full`
+   * Evicts messages if the mailbox is full. Inactive devices lose messages that another device has fetched, oldest
+   * first, and notice that by the gaps in their positions. For a message from a stranger, messages from strangers are
+   * evicted first, and those from contacts only while contacts exceed their reserved part.
+   * @throws RefusedError `mailbox-full` if eviction would not free enough space
    */
   #makeRoom(recipient: string, one: MailboxTotals, nowMs: number): void {
     const { totals, settings, finished } = this.#parts
@@ -192,14 +199,14 @@ export class MessageStorage {
     throw new RefusedError('mailbox-full', sentence, fullRetryMs)
   }
 
-  /** What only devices wait for that have not been here since then. */
+  /** Yields the fetched messages that only devices inactive since `sinceMs` still wait for. */
   *#heldUp(recipient: string, isByStranger: boolean, sinceMs: number): Iterable<MessageRow> {
     const { awayQueues, heldUp, heldUpOfStrangers } = this.#statements
     if (isByStranger) yield* heldUpOfStrangers.all(recipient, sinceMs)
     for (const { queue } of awayQueues.all(recipient, sinceMs)) yield* heldUp.all(queue, sinceMs)
   }
 
-  /** More than what strangers cannot take from them. */
+  /** Returns whether messages from contacts use more than the part of the mailbox that is reserved for them. */
   #haveContactsMore({ messages, bytes, strangerMessages, strangerBytes }: MailboxTotals): boolean {
     const { messagesPerName, bytesPerName, strangersPart } = this.#parts.settings
     const part = 1 - strangersPart
@@ -229,10 +236,10 @@ export class MessageStorage {
     })
   }
 
-  /** Its first place tells neither when it began nor how much has come since. */
+  /** Creates a device's queue with a random first position, which hides its age and how many messages it has had. */
   #beginQueue(recipient: string, device: Uint8Array, nowMs: number): QueuedRow {
     const { droppedPlace, begin } = this.#statements
-    // Behind a queue that was dropped a moment ago: its device may be fetching.
+    // Start behind any queue that was just dropped, because its device may still be fetching from the old positions.
     const before = droppedPlace.get(recipient)?.place ?? 0
     const place = before + randomFirstPlace()
     const queued = begin.get(recipient, device, place, toWholeDays(nowMs))
@@ -247,7 +254,10 @@ interface QueuedRow {
   readonly waiting: number
 }
 
-/** Of the first of these, those that a device has fetched and that no device waits for which was here lately. */
+/**
+ * Builds the query that selects messages to evict, among the first rows of the subquery `messages`: one device has
+ * fetched them, and only inactive devices still wait for them.
+ */
 function heldUpOf(messages: string): string {
   return `SELECT ${messageColumns} FROM messages CROSS JOIN (${messages} LIMIT ${givenUpMax}) ON message = held
     WHERE state = 'fetched' AND NOT EXISTS (

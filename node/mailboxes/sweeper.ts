@@ -1,4 +1,4 @@
-/** What has to be done with mailboxes now and then, in steps of a few milliseconds. */
+/** Periodic maintenance of the mailboxes, in steps of a few milliseconds. */
 
 import type { CommitPlaces } from './commit-places.js'
 import type { MailboxDatabase } from './database.js'
@@ -7,7 +7,7 @@ import type { KeyPackages } from './key-packages.js'
 import { monthMs } from './message-traces.js'
 import type { Queues } from './queues.js'
 
-/** Of one step: each may be an envelope of 64 KiB that is written over. */
+/** Limits of one step. Each expired message may have an envelope of 64 KiB, which is overwritten. */
 const dueMax = 32
 const droppedMax = 64
 const packagesMax = 128
@@ -24,7 +24,7 @@ export interface SweeperParts {
 }
 
 export interface Sweeper {
-  /** @returns whether there is more to do */
+  /** Does one step of maintenance, and returns whether there is more to do. */
   step(nowMs: number, dateMs: number): Promise<boolean>
 }
 
@@ -47,7 +47,9 @@ export function createSweeper(parts: SweeperParts): Sweeper {
     `SELECT name FROM queues WHERE name > ? UNION SELECT name FROM key_packages WHERE name > ?
      UNION SELECT name FROM contact_words WHERE name > ? ORDER BY name LIMIT ?`,
   )
-  /** Names up to this one were compared with what is certified since the start; undefined: all. */
+  /**
+   * The last name that was checked against its registration since the node started. Undefined once all were checked.
+   */
   let comparedUpTo: string | undefined = ''
 
   function sweep(nowMs: number, dateMs: number): boolean {
@@ -60,7 +62,10 @@ export function createSweeper(parts: SweeperParts): Sweeper {
     return isMore || emptied >= droppedMax || old === packagesMax
   }
 
-  /** What was certified while the node was down, or between a certificate and a crash. */
+  /**
+   * Drops the data of unlisted devices for a batch of names. This covers registrations that were certified while the
+   * node was down, or just before a crash. Returns the last name of the batch, or undefined at the end.
+   */
   function compare(after: string): string | undefined {
     const names = namesAfter.all(after, after, after, namesMax).map(({ name }) => name)
     for (const name of names) {

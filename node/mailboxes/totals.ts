@@ -1,34 +1,36 @@
-/** What the messages that wait add up to, of each name and of all. Changed only within a transaction. */
+/** Running totals of the waiting messages, per name and for the whole node. They change only inside a transaction. */
 import type Database from 'better-sqlite3'
 
 export interface NameTotals {
-  /** That some device waits for, each counted once. */
+  /** The number of waiting messages. A message counts once, however many devices wait for it. */
   readonly messages: number
   readonly bytes: number
 }
 
-/** Of one name: also those by strangers among them (contact-words.ts). */
+/** The totals of one name, including how much of them comes from strangers (contact-tokens.ts). */
 export interface MailboxTotals extends NameTotals {
   readonly strangerMessages: number
   readonly strangerBytes: number
 }
 
 export interface NodeTotals extends NameTotals {
-  /** Names that have messages waiting. */
+  /** The number of names that have messages waiting. */
   readonly names: number
 }
 
-/** What a message takes in tables and indexes beside its envelope. For short messages that is most of it. */
+/**
+ * The overhead of a message in tables and indexes, beyond its envelope. For short messages, this is most of the size.
+ */
 export const rowBytes = 512
 
 export interface Totals {
   readonly all: NodeTotals
-  /** What all of them take on disk, roughly. */
+  /** The approximate disk space that all waiting messages use. */
   readonly bytesTaken: number
   of(name: string): MailboxTotals
-  /** Names that have messages waiting, in their order. */
+  /** Returns up to `namesMax` names that have messages waiting, in sorted order, starting behind `after`. */
   namesAfter(after: string, namesMax: number): readonly string[]
-  /** @returns what the name has from now on */
+  /** Adds `change`, which may be negative, to a name's totals, and returns the new totals. */
   add(name: string, change: MailboxTotals): MailboxTotals
 }
 
@@ -39,7 +41,7 @@ export const noTotals: MailboxTotals = {
   strangerBytes: 0,
 }
 
-/** One message, as part of the totals. */
+/** Returns the totals of a single message. */
 export function totalsOfOne(bytes: number, isByStranger: boolean): MailboxTotals {
   const stranger = isByStranger ? 1 : 0
   return { messages: 1, bytes, strangerMessages: stranger, strangerBytes: stranger * bytes }

@@ -1,6 +1,7 @@
 /**
- * Tells devices that are logged in what has come for them. A hint: what counts is the mailbox. While replies are
- * scarce, or a hint was given that nobody followed yet, no envelope is pushed: the next Fetch brings it.
+ * Notifies logged-in devices of new messages. A notification is only a hint: the mailbox is authoritative. If the
+ * session is short of reply blocks, the hint carries no envelope, and no further hint follows while the device has not
+ * fetched. The next Fetch delivers those messages.
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
@@ -9,21 +10,21 @@ import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Arrival } from '../mailboxes/store-message.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 
-/** Reply blocks that are kept for answers to the device's next requests. */
+/** The number of reply blocks reserved for responses to the device's next requests. */
 const reservedReplyBlocks = 4
-/** Around an envelope. */
+/** The size of an `arrived` push beyond its envelope. */
 const overheadBytes = 64
 
 export interface ArrivalHints {
-  /** Right after they came. */
+  /** Notifies the devices in `arrivals` that are logged in. Call this right after the message was stored. */
   hint(message: RelayedMessage, arrivals: readonly Arrival[]): void
 }
 
 export interface ArrivalHintsParts {
   readonly routes: Pick<ReplyRoutes, 'tagOf' | 'session' | 'hint' | 'isHinted'>
-  /** Says something to a sender without being asked, and counts its packets at once. */
+  /** Sends an unsolicited response to a sender tag, and counts its packets against the reply blocks at once. */
   readonly push: (senderTag: SenderTag, body: ResponseBody) => void
-  /** The machine's clock. */
+  /** Returns the system clock's time. */
   readonly clock: () => number
 }
 

@@ -1,4 +1,4 @@
-/** What this node knows of a message, by its mailboxes and its relay. */
+/** Determines the delivery state of a message from this node's mailboxes and its relay. */
 import type { DeliveryState } from '../../proto/requests/messages.js'
 import type { Mailboxes } from '../mailboxes/mailboxes.js'
 import type { RelayPort } from '../relay/relay-port.js'
@@ -8,7 +8,7 @@ export interface KnowingStates {
   readonly relay: Pick<RelayPort, 'stateOf'>
 }
 
-/** `unknown` also with another receipt key. */
+/** Returns the delivery state of a message. A wrong receipt key gives `unknown`, just as an unknown message does. */
 export function deliveryState(
   { mailboxes, relay }: KnowingStates,
   recipient: string,
@@ -17,6 +17,6 @@ export function deliveryState(
 ): DeliveryState {
   const kept = mailboxes.stateOf(recipient, messageId, receiptKey)
   const brought = relay.stateOf(recipient, messageId, receiptKey)
-  // A name may have left this node and come back: a device that had the message before still has it.
+  // A name may have moved away and back. If a device fetched the message before that, it still counts as fetched.
   return kept === 'unknown' || brought === 'fetched' ? brought : kept
 }

@@ -1,13 +1,17 @@
-/** What an envelope counts for in a mailbox: nobody fills one for free with tiny ones. */
+/**
+ * The size that an envelope counts for against quotas. It is rounded up, so tiny envelopes cannot fill a mailbox
+ * cheaply.
+ */
 import { RefusedError } from '../../proto/errors.js'
 import { envelopeBuckets } from '../../proto/limits.js'
 
-/** Its first byte, where it is one of our own clients. */
+/** The first byte of an envelope from a Rookery client. */
 const sealedVersion = 1
 
 /**
- * The size of our own envelopes, which is one of a few. Others, as those of nymCHAT, count as the next larger one.
- * @throws RefusedError `malformed`
+ * Returns the size that an envelope counts for. Envelopes of Rookery's clients must have one of a few fixed sizes.
+ * Others, such as those of nymCHAT, count as the next larger of these sizes.
+ * @throws RefusedError `malformed` if an envelope of a Rookery client has another size
  */
 export function countedBytes(envelope: Uint8Array): number {
   const { length } = envelope

@@ -1,6 +1,7 @@
 /**
- * What waits here for names that have other home nodes by now. A device that was away would never look for it here, so it
- * goes on to those nodes: after some minutes, for a device that knows of the change fetches its own part first.
+ * Forwards the waiting messages of names that have moved to other home nodes. A device that was offline would never
+ * look for them here. Forwarding starts some minutes after the move, so that a device that knows of it can fetch its
+ * own messages first.
  */
 import type { StoredCertificate } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -10,7 +11,7 @@ import type { HandedOn, LeavingMessage } from '../mailboxes/left-mailboxes.js'
 import type { Mailboxes } from '../mailboxes/mailboxes.js'
 import type { Relay } from '../relay/relay.js'
 
-/** Names that are looked at in one step after the start. */
+/** The number of names checked in one step of the scan that follows a start of the node. */
 const namesMax = 64
 
 export interface HandingOnParts {
@@ -19,30 +20,33 @@ export interface HandingOnParts {
   readonly relay: Pick<Relay, 'takeOver'>
   readonly names: { newest(name: string): StoredCertificate | undefined }
   readonly isHomeOf: (registration: Registration) => boolean
-  /** Of the newest manifest's policy. */
+  /** Returns the message retention in the newest manifest's policy. */
   readonly retentionMs: () => number
-  /** How long after the change. */
+  /** The delay between a name's move and the forwarding of its messages. */
   readonly leftMs: number
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
 }
 
-/** Everything of it may throw or reject with a StoreFault. */
+/** Forwards the mailboxes of names that have moved. Every method may throw or reject with a StoreFault. */
 export interface HandingOn {
-  /** A newer registration of a name is certified. */
+  /** Handles a newly certified registration of a name: schedules forwarding if the name has moved away. */
   registered(name: string): Promise<void>
-  /** Hands some messages on. @returns whether there is more to do now */
+  /** Does one step of scanning or forwarding, and returns whether there is more to do right away. */
   step(): Promise<boolean>
 }
 
 export function createHandingOn(parts: HandingOnParts): HandingOn {
   const { database, mailboxes, relay, names, isHomeOf, retentionMs, leftMs, elapsedMs } = parts
-  /** From when on what waits for a name goes on. Only in memory: after a start it is counted anew. */
+  /**
+   * The time at which each name's messages are due to be forwarded. It is not stored, so a restart begins the delay
+   * anew.
+   */
   const due = new Map<string, number>()
-  /** Names up to this one were looked at since the start; undefined: all. */
+  /** The last name that was scanned since the node started. Undefined once all were scanned. */
   let lookedUpTo: string | undefined = ''
 
-  /** Whether it has home nodes, and this is none of them. */
+  /** Returns whether the name has home nodes, and this node is not among them. */
   function hasLeft(name: string): boolean {
     const registration = names.newest(name)?.certificate.registration
     if (registration === undefined || registration.action === 'retire') return false
@@ -56,7 +60,7 @@ export function createHandingOn(parts: HandingOnParts): HandingOn {
 
   function take({ message, expiresAtMs, state }: LeavingMessage): 'taken' | 'full' | 'refused' {
     try {
-      // Its new home node lets it expire when this one would have.
+      // Choose the send time so that the message expires at the new home node when it would have expired here.
       const sentAtMs = expiresAtMs - retentionMs()
       relay.takeOver({ ...message, sentAtMs }, expiresAtMs, state)
       return 'taken'
@@ -81,7 +85,8 @@ export function createHandingOn(parts: HandingOnParts): HandingOn {
   return {
     async registered(name) {
       const hasMessages = () => mailboxes.hasMessages(name)
-      // One may be about to be written that came when this was still its home.
+      // A message that arrived while this was still a home node may be queued for writing, so check after the queued
+      // writes.
       if (database.isBusy ? await database.write(hasMessages) : hasMessages()) note(name)
     },
     async step() {
@@ -95,7 +100,7 @@ export function createHandingOn(parts: HandingOnParts): HandingOn {
       const handedOn = await database.write<HandedOn>(() =>
         hasLeft(name) ? mailboxes.handOn(name, take) : 'all',
       )
-      // Behind the others, and when there was no room, later.
+      // Requeue the name behind the others. If the relay was full, wait before the next attempt.
       if (handedOn !== 'all') due.set(name, elapsedMs() + (handedOn === 'full' ? leftMs : 0))
       return true
     },

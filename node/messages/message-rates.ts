@@ -1,16 +1,16 @@
-/** How often may be asked about messages, beside what all requests cost (requests/rate-limits.ts). */
+/** Rate limits on requests about messages. They apply in addition to the general limits (requests/rate-limits.ts). */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { RefusedError } from '../../proto/errors.js'
 import { createKeyedTokenBuckets, type KeyedTokenBuckets } from '../limits/token-buckets.js'
 import type { MailboxSettings } from '../mailboxes/settings.js'
 
-/** Names and senders whose rates are known at once. */
+/** The maximum number of names or senders that each rate limit tracks. */
 const keysMax = 100_000
 
 export interface MessageRates {
-  /** Messages for one name, whoever sends them. */
+  /** The limit on messages to one name, from all senders together. */
   readonly ofRecipient: KeyedTokenBuckets<string>
-  /** Those of them that are by strangers, where the name can tell. */
+  /** The limit on messages to one name from strangers. It applies only if the name has a contact token. */
   readonly ofStrangers: KeyedTokenBuckets<string>
   readonly states: KeyedTokenBuckets<SenderTag>
   readonly packagesOfSender: KeyedTokenBuckets<SenderTag>
@@ -42,7 +42,10 @@ export function createMessageRates(settings: MailboxSettings): MessageRates {
   }
 }
 
-/** @throws RefusedError `rate-limited` */
+/**
+ * Takes one token from the bucket of `key`.
+ * @throws RefusedError `rate-limited` if the bucket is empty
+ */
 export function expectRate<Key>(
   rate: KeyedTokenBuckets<Key>,
   key: Key,

@@ -1,4 +1,7 @@
-/** Puts together all parts that handle messages: mailboxes, this node as a home node, and the relay to others. */
+/**
+ * Wires up the node's handling of messages: the mailboxes (mailboxes/mailboxes.ts), its role as a home node
+ * (mailboxes/home-node.ts), and the relay to other home nodes (relay/relay.ts).
+ */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Known, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
@@ -34,7 +37,7 @@ export interface MessagesParts {
   readonly look: (name: string) => Known
   readonly routes: ReplyRoutes
   readonly timers: Timers
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   readonly nodeKey: Uint8Array
   readonly presences: Pick<Presences, 'of' | 'all'>
@@ -44,7 +47,7 @@ export interface MessagesParts {
 }
 
 export interface MessageCounts extends MailboxCounts {
-  /** Since the start: messages that came into a mailbox, and those that were refused. */
+  /** The number of messages stored in a mailbox since the node started, and the number refused. */
   readonly stored: number
   readonly refused: number
   readonly outbox: RelayCounts
@@ -55,28 +58,33 @@ export interface MessageService {
   readonly home: HomeNode
   readonly relay: Relay
   readonly rates: MessageRates
-  /** The time by which messages expire. It never jumps, and may be behind the date. */
+  /** Returns the steady time, by which messages expire. It never jumps, and may be behind calendar time. */
   now(): number
-  /** Milliseconds since 1970, as well as this node knows. */
+  /** Returns the calendar time in milliseconds since 1970, as well as this node knows it. */
   date(): number
-  /** How far the machine's clock is ahead of `now`: what clients are told is a date. */
+  /** Returns how far the system clock is ahead of `now`. Add this to a steady time before it is sent to a client. */
   lead(): number
-  /** Why the machine's clock is not used; undefined while it is. */
+  /** Returns why the system clock is distrusted, or undefined while it is trusted. */
   clockDoubt(): ClockDoubt | undefined
   /**
-   * Takes a message for a name: keeps it when this is one of its home nodes, else takes it for relay.
-   * @returns until when, as a date
-   * @throws RefusedError as Home.keep and RelaySide.take; `not-home` also for an order that is not ours to give
+   * Accepts a message for a name: stores it if this is one of the name's home nodes, and otherwise queues it for relay.
+   * @returns The outcome. Its `untilMs` is calendar time.
+   * @throws RefusedError `unknown-name`, `not-ready`, `rate-limited`, `malformed`, `superseded`, `stale`,
+   *   `mailbox-full`, `busy`; `not-home` if the name has no home node, or if a commit asks for a free slot at a node
+   *   that is not a home node
    */
   take(message: RelayedMessage, order?: CommitOrder): Promise<SendOutcome>
-  /** Calls back with the name whenever something was stored in its mailbox here. Once, at the start. */
+  /**
+   * Sets the listener that is called with the name whenever a message was stored in its mailbox. Call this once, at
+   * startup.
+   */
   onStored(listener: (name: string) => void): void
-  /** The same with the devices that it came for. */
+  /** Sets a listener like that of `onStored`, which also gets the devices that the message was queued for. */
   onArrived(listener: (name: string, arrivals: readonly Arrival[]) => void): void
-  /** Drops what is kept for devices that a name no longer lists. */
+  /** Handles a newly certified registration: drops the data of unlisted devices, and follows changed home nodes. */
   onCertified(certificate: Certificate): void
   counts(): MessageCounts
-  /** Resolves when nothing is being stored or swept any more. */
+  /** Stops the service, and resolves when no write or maintenance is running any more. */
   close(): Promise<void>
 }
 
@@ -127,7 +135,7 @@ export function createMessageService(given: MessagesParts): MessageService {
     async sweep() {
       if (clock.doubt() !== undefined && isClockConfirmed(parts)) clock.believe()
       await clock.keepMark()
-      // What has expired or was dropped goes first: it is not handed on.
+      // Sweep first, so that expired and dropped messages are not forwarded.
       return (await mailboxes.sweep(clock.now(), clock.date())) || handingOn.step()
     },
     onFault,
@@ -187,7 +195,7 @@ async function take(
     throw notHome('This name has no home node and cannot receive messages.')
   }
   if (order !== undefined) {
-    // It was a home of the name when it gave places, and members may still ask which are taken.
+    // This node may have been the group's sequencer before the name moved. Members may still ask which slots are taken.
     const known = home.placed(message, order)
     if (known !== undefined) return known
     throw notHome('Only a home node of the name accepts ordered messages.')
@@ -202,7 +210,7 @@ async function take(
   return { outcome: 'queued', untilMs: (await relay.take(message)).untilMs }
 }
 
-/** The devices for which something is kept. */
+/** Returns the devices for which this node stores data. A retired name has none. */
 function listedDevices(registration: Registration): readonly Uint8Array[] {
   return registration.action === 'retire' ? [] : loginKeys(registration)
 }
@@ -229,8 +237,9 @@ function relayOf(parts: MessagesParts, home: HomeNode, clock: SteadyClock): Rela
 }
 
 /**
- * Whether most members of the federation, this one included, have the time of the machine's clock: presences of other
- * times are not taken. So those that lie cannot make up a time.
+ * Returns whether a quorum of members, including this one, agrees with the system clock. A member that is present
+ * agrees, because presences with a very different time are ignored. So dishonest members alone cannot confirm a wrong
+ * time.
  */
 function isClockConfirmed({ federation, presences, nodeKey }: MessagesParts): boolean {
   const { members, quorum } = federation.current

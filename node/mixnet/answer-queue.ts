@@ -1,66 +1,80 @@
 /**
- * Answers that wait for the mixnet. A node can give thousands a second, and the public network takes some dozens from one
- * client. If the others waited, their senders would repeat the requests, and the queue would grow. The carrier does not
- * say how much waits, since its client accepts packets that it cannot send yet. So this node sends probes among the
- * answers. A probe that comes back shows that all packets before it have left, and how long that took.
+ * Estimates the backlog of responses that wait for the mixnet, and sheds requests when it is too long. A node can
+ * produce thousands of responses a second, while the public network accepts a few dozen from one client. If the rest
+ * waited, their senders would repeat the requests, and the backlog would keep growing.
+ *
+ * The transport does not report its backlog, because its Nym client accepts packets that it cannot send yet. So this
+ * node sends loop probes among the responses. A returning probe shows that all packets before it have left, and how
+ * long that took.
  */
 
-/** How long an answer may wait. */
+/** The longest time that a response should wait in the backlog. */
 const waitMsMax = 2_000
 /**
- * So many packets may always wait: the public network takes them in two seconds. With fewer, a machine that is busy for
- * a moment would pass for a slow mixnet, and having little to send would make it one.
+ * The backlog, in packets, that is always allowed. The public network accepts it in two seconds. With a lower limit, a
+ * briefly busy machine would be mistaken for a slow mixnet, and sending little would then confirm that estimate.
  */
 const packetsMin = 128
-/** So many may wait until it is measured what the mixnet can take. */
+/** The backlog, in packets, that is allowed until the mixnet's throughput has been measured. */
 const packetsUnmeasured = 256
-/** It is measured once answers have waited for so long. A minute without such waiting ends the measurement. */
+/**
+ * Throughput is measured once a probe has queued for `queueMsMin`. A measurement expires after a minute without such
+ * queueing.
+ */
 const queueMsMin = 1_500
 const measuredMs = 60_000
-/** Preferred senders may have so many more packets waiting, so that a flood of others does not shut them out. */
+/** The extra backlog, in packets, allowed for preferred senders, so that a flood from others does not shut them out. */
 const packetsPreferred = 256
-/** A carrier's queue has 4,096 places, and pushes and probes need some of them. */
+/**
+ * The upper limit of the backlog, in packets. A transport's queue holds 4,096, and pushes and probes need some of that.
+ */
 const packetsMax = 1_500
-/** One probe among so many packets. */
+/** The number of packets after which another probe is sent. */
 const markEvery = 32
-/** While no request is admitted, no packets trigger probes: one is sent after this time. */
+/** While no request is admitted, no packets trigger probes, so one is sent after this time instead. */
 const remarkMs = 3_000
-/** When a probe has not come back for so long, the packets before it no longer count as waiting. */
+/** If a probe has not returned after this time, the packets before it no longer count as waiting. */
 const lostMs = 30_000
-/** Drops that are no further apart belong to the same flood. */
+/** The longest gap between two dropped requests that still counts as the same overload. */
 const pauseMsMax = 60_000
 const slotMs = 250
-/** Slots kept: a minute of them, or more when some are empty. */
+/** The number of time slots kept. They cover a minute, or more if no packets left in some of them. */
 const slotsMax = 240
 
 export interface AnswerQueueParts {
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
-  /** Sends a message of this node to itself. @param onBack called when it comes back, if it does */
+  /**
+   * Sends a loop probe, a message from this node to itself.
+   * @param onBack Called when the probe returns, if it does.
+   */
   readonly probe: (onBack: () => void) => void
-  /** What the last such message took, whoever sent it. */
+  /** Returns the round-trip time of the last loop probe, including probes that this class did not send. */
   readonly roundTripMs: () => number | undefined
 }
 
-/** A probe among the answers. */
+/** A probe that was sent among the responses. */
 interface Mark {
   readonly sentMs: number
-  /** Packets that were handed over before it, since the start. */
+  /** The total number of packets that were handed to the transport before this probe. */
   readonly before: number
 }
 
 export class AnswerQueue {
   readonly #parts: AnswerQueueParts
   readonly #pace: Pace
-  /** Packets since the start: all, and those that have left. */
+  /** The total number of packets handed to the transport, and the number known to have left it. */
   #handed = 0
   #left = 0
-  /** The last probe, and those that are awaited, oldest first. */
+  /** The last probe sent, and the probes that have not returned yet, oldest first. */
   #last: Mark = { sentMs: Number.NEGATIVE_INFINITY, before: 0 }
   #awaited: Mark[] = []
-  /** What a probe takes when nothing waits before it. */
+  /** The shortest round-trip time seen, which is the time that a probe takes without a backlog. */
   #wayMs = Number.POSITIVE_INFINITY
-  /** Packets that left in the time that an answer may take, when some had to wait for that. */
+  /**
+   * The last measurement of throughput: the packets that left within the allowed waiting time, while there was a
+   * backlog.
+   */
   #measured = { packets: 0, atMs: Number.NEGATIVE_INFINITY }
   #firstDropMs = Number.NEGATIVE_INFINITY
   #lastDropMs = Number.NEGATIVE_INFINITY
@@ -70,15 +84,16 @@ export class AnswerQueue {
     this.#pace = new Pace(parts.elapsedMs)
   }
 
-  /** Notes packets that are handed to the carrier. */
+  /** Records packets that are handed to the transport, and sends a probe if one is due. */
   add(packets: number): void {
     this.#handed += packets
     if (this.#handed - this.#last.before >= markEvery) this.#mark()
   }
 
   /**
-   * Whether the answer to a request that has just come would leave in time.
-   * @param isPreferred whose session a flood of strangers must not end, or who never asks again
+   * Returns whether the response to a request that just arrived would leave in time. If not, records a dropped request.
+   * @param isPreferred True for a sender whose session must survive a flood from strangers, or that never repeats
+   *   requests.
    */
   admits(isPreferred: boolean): boolean {
     const isAdmitted = this.#isInTime(isPreferred)
@@ -87,8 +102,8 @@ export class AnswerQueue {
   }
 
   /**
-   * Whether a piece of a file may leave, which takes up to 41 packets. Pieces have half of what may wait, so that texts
-   * find room behind them. One that has to wait says nothing about how busy the node is.
+   * Returns whether a large response may be sent, such as a file chunk of up to 41 packets. These may use half of the
+   * allowed backlog, so that messages still fit behind them. Refusing one does not count as overload.
    */
   admitsPiece(): boolean {
     this.#forgetLost()
@@ -97,13 +112,13 @@ export class AnswerQueue {
     return isAdmitted
   }
 
-  /** For how long requests have not been admitted, off and on; 0 when it is over. */
+  /** How long the current overload has lasted, during which requests were dropped off and on. 0 if there is none. */
   get droppingMs(): number {
     const nowMs = this.#parts.elapsedMs()
     return nowMs - this.#lastDropMs > pauseMsMax ? 0 : nowMs - this.#firstDropMs
   }
 
-  /** Sends a probe behind the packets that were handed over by now. */
+  /** Sends a probe behind the packets that were handed to the transport so far. */
   #mark(): void {
     const one: Mark = { sentMs: this.#parts.elapsedMs(), before: this.#handed }
     this.#last = one
@@ -112,7 +127,7 @@ export class AnswerQueue {
   }
 
   #isBack(mark: Mark): void {
-    // Earlier probes are lost, or this one has overtaken them.
+    // Stop waiting for earlier probes: they are lost, or this one has overtaken them.
     this.#awaited = this.#awaited.filter(({ before }) => before > mark.before)
     if (mark.before > this.#left) {
       this.#pace.count(mark.before - this.#left)
@@ -138,7 +153,10 @@ export class AnswerQueue {
     return this.#parts.elapsedMs() - sentMs - this.#leastWayMs() > queueMsMin
   }
 
-  /** Packets that left lately. Those on their way do not wait, though no probe has come back from behind them. */
+  /**
+   * Returns the number of packets that left within the allowed waiting time plus one round trip. The round trip is
+   * added because packets in transit are not waiting, although no probe behind them has returned yet.
+   */
   #lately(): number {
     return this.#pace.within(waitMsMax + this.#leastWayMs())
   }
@@ -150,7 +168,7 @@ export class AnswerQueue {
     if (isQueue || this.#parts.elapsedMs() - atMs < measuredMs) {
       return Math.max(packetsMin, packets, this.#lately())
     }
-    // The mixnet takes at least one packet after the other.
+    // Assume that the mixnet carries at least one packet per round trip.
     return Math.max(packetsUnmeasured, this.#lately(), waitMsMax / Math.max(1, this.#leastWayMs()))
   }
 
@@ -174,7 +192,7 @@ export class AnswerQueue {
   }
 }
 
-/** Packets that have left lately, by the quarter of a second. */
+/** Counts the packets that left recently, in slots of a quarter of a second. */
 class Pace {
   readonly #elapsedMs: () => number
   #slots: { readonly number: number; packets: number }[] = []
@@ -191,7 +209,10 @@ class Pace {
     if (this.#slots.length > slotsMax) this.#slots.shift()
   }
 
-  /** @param ms never more than before */
+  /**
+   * Returns the number of packets that left in the last `ms` milliseconds, and discards older slots.
+   * @param ms Must not be larger than in earlier calls.
+   */
   within(ms: number): number {
     const oldest = Math.floor((this.#elapsedMs() - ms) / slotMs)
     this.#slots = this.#slots.filter(({ number }) => number > oldest)

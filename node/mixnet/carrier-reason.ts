@@ -1,11 +1,14 @@
-/** Cleans the reasons that a carrier gives for logs and terminals: a gateway may have written part of them. */
+/** Sanitises a transport's error reasons for logs and terminals, because a gateway may have written part of them. */
 import { senderTagToBytes } from '../../client/mixnet/address.js'
 
 const reasonLengthMax = 300
-/** Text that may be a sender tag: those stay in memory, whatever a carrier writes. */
+/** Matches base58 text, which may be a sender tag. Sender tags must never be logged, whatever a transport reports. */
 const tagLike = /[1-9A-HJ-NP-Za-km-z]+/g
 
-/** @returns one line without its full stop, to stand within a sentence */
+/**
+ * Returns the reason as one line of limited length, without sender tags or a final full stop, for use within a
+ * sentence.
+ */
 export function plainReason(reason: string): string {
   const line = reason
     .replace(/[\p{C}\s]+/gu, ' ')

@@ -1,44 +1,47 @@
 /**
- * Messages of this node to itself. One that comes back has gone through the mixnet as questions and answers do, so
- * others reach this node, too; an open socket shows nothing of the kind.
+ * Loop probes are messages from this node to itself. One that returns has crossed the mixnet just as requests and
+ * responses do, which shows that others can reach this node. An open socket to the gateway does not show that.
  */
 import type { Asker, Frame } from '../../client/mixnet/carrier.js'
 import type { Timers } from '../../cluster/ports.js'
 import { byteKey } from '../limits/byte-key.js'
 
-/** Random, so that nobody else can make a frame that passes for a probe. */
+/** The length of a probe. Its bytes are random, so that others cannot forge one. */
 const probeBytes = 32
-/** Probes remembered, so that one that comes late or twice is not taken for a request. */
+/** The number of probes remembered, so that a late or duplicated one is not mistaken for a request. */
 const rememberedMax = 4_096
 
 export interface LoopProbeCounts {
   readonly sent: number
   readonly returned: number
-  /** Did not come back in time. */
+  /** The number of probes that did not return in time. */
   readonly lost: number
 }
 
 export interface LoopProbesParts {
-  /** How long one may take. */
+  /** The time after which a probe counts as lost. */
   readonly patienceMs: number
   readonly random: (length: number) => Uint8Array
   readonly timers: Pick<Timers, 'after'>
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
-  /** Each is told when its probe was sent, by `elapsedMs`. */
+  /** Called when a probe returns in time. Like the next two callbacks, it gets the probe's send time by `elapsedMs`. */
   readonly onReturned: (sentAtMs: number) => void
   readonly onLost: (sentAtMs: number) => void
-  /** Came back after it was counted as lost. */
+  /** Called when a probe returns after it was counted as lost. */
   readonly onLate: (sentAtMs: number) => void
 }
 
 export interface LoopProbes {
   readonly counts: LoopProbeCounts
-  /** @param onBack called when it comes back, be it in time or late */
+  /**
+   * Sends a probe.
+   * @param onBack Called when the probe returns, whether in time or late.
+   */
   send(carrier: Pick<Asker, 'address' | 'send'>, onBack?: () => void): void
-  /** @returns whether the frame is a probe, so that nobody else has to see it */
+  /** Consumes a frame if it is a probe. Returns whether it was one, in which case it needs no further handling. */
   take(frame: Frame): boolean
-  /** From here on nothing is told. */
+  /** Cancels all timeouts. No callback is called afterwards. */
   stop(): void
 }
 
@@ -76,7 +79,7 @@ export function createLoopProbes(parts: LoopProbesParts): LoopProbes {
       const callOff = timers.after(patienceMs, () => lose(key))
       keep(key, { sentAtMs: elapsedMs(), callOff, onBack, state: 'underway' })
       counts.sent += 1
-      // A probe that the carrier does not accept counts as lost when its time is up.
+      // A probe that the transport does not accept counts as lost once it times out.
       carrier.send(carrier.address, bytes, 0).catch(() => undefined)
     },
     take({ bytes }) {

@@ -1,6 +1,6 @@
 /**
- * Whether others reach this node through the mixnet: they do when messages of the node to itself come back. What the
- * carrier says of itself only tells when sending any is of no use.
+ * Tracks whether others can reach this node through the mixnet. They can if the node's loop probes, messages to itself,
+ * come back. The transport's own state only shows when sending probes is pointless.
  */
 
 import type { Answerer, CarrierState, Frame } from '../../client/mixnet/carrier.js'
@@ -12,15 +12,17 @@ import type { ReachabilitySettings } from '../settings.js'
 import { plainReason } from './carrier-reason.js'
 import { createLoopProbes, type LoopProbeCounts, type LoopProbes } from './loop-probes.js'
 
-/** While no probe comes back, the next one follows after this time, and later ones after twice the time before. */
+/** The delay before the next probe while none comes back. It doubles with each further probe. */
 const firstRepeatMs = 2_000
-/** A node counts as unreachable after so many lost probes in a row: any network may lose a single message. */
+/**
+ * The number of consecutive lost probes after which the node counts as unreachable. Any network may lose one message.
+ */
 const lostMax = 2
-/** When no probe comes back for so long, not even late, the mixnet client is restarted. */
+/** The mixnet client is restarted when no probe has come back for this long, not even late. */
 const silentMsMax = 120_000
-/** Between restarts, doubled each time: a restarted client has lost everybody's reply blocks. */
+/** The minimum delay between restarts, doubled each time, because a restart loses the reply blocks of all clients. */
 const renewalDelays = { firstMs: 120_000, longestMs: 3_600_000 }
-/** A carrier reconnects to its gateway within seconds. Clients need not hear of shorter outages. */
+/** The grace period for outages. A transport reconnects within seconds, so clients need not learn of shorter ones. */
 const healingMs = 30_000
 
 const notYetBack = 'checking whether clients can reach this node through the mixnet'
@@ -30,7 +32,7 @@ const notListed = 'nym-api does not list its gateway right now, so new clients c
 export interface ReachabilityParts {
   readonly settings: ReachabilitySettings
   readonly timers: Pick<Timers, 'now' | 'after'>
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   readonly random: (length: number) => Uint8Array
   readonly log: Loggers['mixnet']
@@ -44,19 +46,19 @@ export class Reachability {
   #carrier: Answerer | undefined
   #carrierState: CarrierState = 'connecting'
   #carrierReason: string | undefined
-  /** Whether probes come back. */
+  /** Whether probes currently come back. */
   #isReachable = false
   #isListed = true
   #wasReachable = false
   #sinceMs: number
   #roundTripMs: number | undefined
-  /** Probes from before, by `elapsedMs`, tell nothing about now. */
+  /** The time, by `elapsedMs`, before which sent probes say nothing about the current state. */
   #provenMs = 0
-  /** Probes since then: all, and those lost. */
+  /** The number of probes sent since `#probesCountFromMs`, and the number of those that were lost. */
   #unanswered = 0
   #lost = 0
   #firstLostMs = 0
-  /** When the first was sent of those that did not come late either. */
+  /** The send time of the first lost probe since any probe last came back, whether in time or late. */
   #silentSinceMs: number | undefined
   #renewals = 0
   #renewableMs = 0
@@ -84,14 +86,14 @@ export class Reachability {
     })
   }
 
-  /** As the carrier's own, but `connected` only while probes come back. */
+  /** The transport's state, except that it is `connected` only while probes come back. */
   get state(): CarrierState {
     if (this.#carrierState !== 'connected') return this.#carrierState
     if (this.isReachable) return 'connected'
     return this.#wasReachable || this.#lost > 0 ? 'reconnecting' : 'connecting'
   }
 
-  /** What keeps others from reaching this node, if anything is known to. */
+  /** The reason why others cannot reach this node, if one is known. */
   get reason(): string | undefined {
     if (this.isReachable) return undefined
     const isConnected = this.#carrierState === 'connected'
@@ -101,7 +103,7 @@ export class Reachability {
     return isConnected && this.#unanswered > 1 ? notYetBack : this.#carrierReason
   }
 
-  /** Since when it can be reached, or cannot; milliseconds since 1970. */
+  /** The time at which the node became reachable or unreachable, in milliseconds since 1970. */
   get sinceMs(): number {
     return this.#sinceMs
   }
@@ -110,7 +112,7 @@ export class Reachability {
     return this.#isReachable && this.#isListed
   }
 
-  /** Whether clients that start now find its gateway. */
+  /** Whether nym-api lists this node's gateway, so that newly started clients can find it. */
   get isListed(): boolean {
     return this.#isListed
   }
@@ -119,18 +121,18 @@ export class Reachability {
     return this.#carrierState === 'connected'
   }
 
-  /** Whether others should send clients here. */
+  /** Whether clients should be directed to this address: it is reachable, or only briefly interrupted. */
   get isForClients(): boolean {
     return this.isReachable || (this.#wasReachable && !this.isLost)
   }
 
-  /** Out of reach for longer than a carrier takes to heal. */
+  /** Whether the node has been unreachable for longer than a transport needs to reconnect. */
   get isLost(): boolean {
     const passedMs = Math.abs(this.#parts.timers.now() - this.#sinceMs)
     return !this.isReachable && passedMs >= healingMs
   }
 
-  /** Of the last probe that came back. */
+  /** The round-trip time of the last probe that came back. */
   get roundTripMs(): number | undefined {
     return this.#roundTripMs
   }
@@ -139,7 +141,7 @@ export class Reachability {
     return this.#probes.counts
   }
 
-  /** From here on probes are sent. */
+  /** Starts sending probes through a transport. */
   open(carrier: Answerer): void {
     this.#carrier = carrier
     this.#carrierState = carrier.state
@@ -147,7 +149,7 @@ export class Reachability {
     this.#logChange()
   }
 
-  /** Takes the state that the carrier reports, also when it has not changed. */
+  /** Handles a state that the transport reports, which may be the same as before. */
   heed(state: CarrierState, reason: string | undefined): void {
     const isNew = state !== this.#carrierState
     this.#carrierState = state
@@ -161,7 +163,7 @@ export class Reachability {
     this.#logChange()
   }
 
-  /** Takes what nym-api says of the gateway. */
+  /** Handles nym-api's information on whether it lists the gateway. */
   heedListing(isListed: boolean): void {
     if (isListed === this.#isListed) return
     if (this.#isReachable) this.#sinceMs = this.#parts.timers.now()
@@ -169,12 +171,15 @@ export class Reachability {
     this.#logChange()
   }
 
-  /** @returns whether it is a message of this node to itself, which nobody else has to see */
+  /** Consumes a frame if it is a loop probe. Returns whether it was one, in which case it needs no further handling. */
   take(frame: Frame): boolean {
     return this.#probes.take(frame)
   }
 
-  /** Sends a probe out of turn. @param onBack called when it comes back, if it does */
+  /**
+   * Sends an extra probe outside the schedule.
+   * @param onBack Called when the probe returns, if it does.
+   */
   probe(onBack: () => void): void {
     if (this.#carrier !== undefined) this.#probes.send(this.#carrier, onBack)
   }
@@ -252,7 +257,9 @@ export class Reachability {
     this.#sinceMs = sinceMs
   }
 
-  /** Restarts a client whose gateway answers while no message gets through, which the carrier cannot notice. */
+  /**
+   * Restarts the mixnet client if its gateway answers but no message gets through. The transport cannot detect that.
+   */
   #renewStuck(): void {
     const { elapsedMs, log } = this.#parts
     const carrier = this.#carrier
@@ -267,7 +274,7 @@ export class Reachability {
     carrier.renew()
   }
 
-  /** Logs each change once, however often the carrier tries. */
+  /** Logs each change of state once, however often the transport retries. */
   #logChange(): void {
     const { state, reason } = this
     const told = `${state} ${reason ?? ''}`

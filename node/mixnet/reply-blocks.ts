@@ -1,18 +1,18 @@
-/** How long the reply blocks that come with a message can be answered by. */
+/** Computes when the reply blocks (SURBs) that come with a message expire. */
 
-/** The mixes change their keys at least as often. */
+/** The longest lifetime of a reply block. The mix nodes rotate their keys at least this often. */
 const liveMsMax = 24 * 3_600_000
 
-/** @returns until when reply blocks work that came at a moment; both in milliseconds since 1970 */
+/** Returns the expiry time of reply blocks that arrived at a given time. Both are in milliseconds since 1970. */
 export type ReplyBlocksEnd = (cameMs: number) => number
 
 /**
- * Of blocks that came just now.
- * @param keysEndMs when the keys that they are made for end, as far as the carrier knows
+ * Returns the expiry time of reply blocks that have just arrived.
+ * @param keysEndMs The time at which the current keys of the mix nodes expire, if the transport knows it.
  */
 export function replyBlocksEnd(cameMs: number, keysEndMs?: number): number {
   const latestMs = cameMs + liveMsMax
-  // An end that has passed belongs to earlier keys.
+  // An expiry time in the past belongs to earlier keys.
   const isKnown = keysEndMs !== undefined && keysEndMs > cameMs
   return isKnown ? Math.min(latestMs, keysEndMs) : latestMs
 }

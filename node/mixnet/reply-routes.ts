@@ -1,37 +1,38 @@
 /**
- * The SURB routing table: which sender tag reaches which device. In memory only, this node's alone, never
- * logged, exported or shown by tag. A route moves only by a fresh signed login. docs/protocol/requests.md, "Sessions".
+ * The SURB routing table: which sender tag reaches which device. It exists only in this node's memory, and tags are
+ * never logged, exported or shown. A route changes only through a fresh signed login. See docs/protocol/requests.md,
+ * "Sessions".
  *
- * A session lasts from its login on. The way back to its device ends earlier, with the newest reply blocks; the next
- * request brings others, and the session goes on.
+ * A session lasts for a fixed time from its login. The route back to its device may stop working earlier, when the
+ * newest reply blocks expire. The device's next request brings new ones, and the session continues.
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { byteKey } from '../limits/byte-key.js'
 import { type ReplyBlocksEnd, replyBlocksEnd } from './reply-blocks.js'
 
-/** Most reply blocks that a carrier keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
+/** The most reply blocks that a transport keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
 const budgetMax = 200
-/** A hint may get lost; after so long another is worth a reply block. */
+/** A hint to fetch may get lost. After this time, it is worth spending a reply block on another one. */
 const hintSecondsMax = 60
 
 export interface RouteSettings {
-  /** From login to the end, whatever is heard. */
+  /** The lifetime of a session from its login. Activity does not extend it. */
   readonly sessionSeconds: number
   readonly routesMax: number
-  /** Told of sessions that end within so many seconds, once each. */
+  /** How long before its end a session is reported as expiring, which happens once. */
   readonly noticeSeconds: number
-  /** Without it reply blocks live as long as they can. */
+  /** Computes when reply blocks expire. By default, they are assumed to have the longest possible lifetime. */
   readonly replyBlocksEndMs?: ReplyBlocksEnd
 }
 
-/** A device's session, as its holder may see it. */
+/** The state of a device's session that may be shown to that device. */
 export interface Session {
   readonly name: string
   readonly device: Uint8Array
   readonly sessionSeconds: number
-  /** Reply packets handed to the carrier since login. */
+  /** The number of reply packets handed to the transport since the login. */
   readonly repliesSpent: number
-  /** Reply blocks left, by estimate: what a client should have sent along, less what was spent. */
+  /** The estimated number of reply blocks left: those that the client should have sent, minus those spent. */
   readonly budget: number
 }
 
@@ -40,18 +41,21 @@ export interface Swept {
   readonly expiring: readonly { readonly senderTag: SenderTag; readonly sessionSeconds: number }[]
 }
 
-/** Small in memory: strings of Latin-1 instead of byte arrays, and whole seconds, which V8 stores in place. */
+/**
+ * An entry of the table. To save memory, it uses Latin-1 strings instead of byte arrays, and whole seconds, which V8
+ * stores inline.
+ */
 interface Route {
   readonly senderTag: SenderTag
   readonly name: string
   readonly device: string
   readonly loginSecond: number
-  /** Until then its newest reply blocks work. */
+  /** The second at which the newest reply blocks expire. */
   reachedSecond: number
   repliesSpent: number
   budget: number
   noticed: boolean
-  /** When it was told to fetch; -1: it has fetched since. */
+  /** The second at which the device was sent a hint to fetch, or -1 if it has fetched since. */
   hintedSecond: number
 }
 
@@ -62,7 +66,7 @@ export class ReplyRoutes {
   readonly #originMs: number
   #madeRoomSecond = -1
 
-  /** @param nowMs counts as second 0, so that seconds stay small numbers */
+  /** @param nowMs The time that counts as second 0, so that seconds stay small integers. */
   constructor(settings: RouteSettings, nowMs: number) {
     this.#settings = settings
     this.#originMs = nowMs
@@ -73,9 +77,9 @@ export class ReplyRoutes {
   }
 
   /**
-   * Binds a session to a sender tag. It ends what the device and the tag had before.
-   * @param replyBlocks that came with the login
-   * @returns false, changing nothing, when the table is full
+   * Starts a session for a device under a sender tag, and ends any earlier session of that device or tag.
+   * @param replyBlocks The number of reply blocks that came with the login.
+   * @returns False if the table is full. Nothing has changed in that case.
    */
   login(
     senderTag: SenderTag,
@@ -111,19 +115,19 @@ export class ReplyRoutes {
   }
 
   /**
-   * Notes that a sender was heard, with a reply block for the answer.
-   * @param replyBlocksKept how many there are of it now at least
+   * Records a request from a sender, which brings one reply block for the response.
+   * @param replyBlocksKept The number of that sender's reply blocks that this node can assume to have at least.
    */
   noteRequest(senderTag: SenderTag, replyBlocksKept: number, nowMs: number): void {
     const route = this.#live(senderTag, nowMs)
     if (route === undefined) return
-    // Reply blocks that have expired are useless, though their sender may still count on them.
+    // Expired reply blocks are useless, although their sender may still count on them.
     const left = this.#isReached(route, nowMs) ? Math.max(replyBlocksKept, route.budget) : 0
     route.budget = Math.min(budgetMax, left + 1)
     route.reachedSecond = this.#replyBlocksEndSecond(nowMs)
   }
 
-  /** Notes that so many packets, answered or pushed, were handed to the carrier. */
+  /** Records that packets of a response or push were handed to the transport. Each uses up one reply block. */
   spent(senderTag: SenderTag, packets: number): void {
     const route = this.#byTag.get(senderTag)
     if (route === undefined) return
@@ -131,7 +135,7 @@ export class ReplyRoutes {
     route.budget = Math.max(0, route.budget - packets)
   }
 
-  /** Whether a sender has a session. */
+  /** Returns whether a sender tag has a session. */
   has(senderTag: SenderTag, nowMs: number): boolean {
     return this.#live(senderTag, nowMs) !== undefined
   }
@@ -148,41 +152,42 @@ export class ReplyRoutes {
     }
   }
 
-  /** Notes that a session was told to fetch. */
+  /** Records that a session was sent a hint to fetch. */
   hint(senderTag: SenderTag, nowMs: number): void {
     const route = this.#byTag.get(senderTag)
     if (route !== undefined) route.hintedSecond = this.#second(nowMs)
   }
 
-  /** Whether a session was told to fetch, and has not yet. */
+  /** Returns whether a session was recently sent a hint to fetch, and has not fetched since. */
   isHinted(senderTag: SenderTag, nowMs: number): boolean {
     const { hintedSecond } = this.#byTag.get(senderTag) ?? { hintedSecond: -1 }
     const passed = this.#second(nowMs) - hintedSecond
-    // When the clock was set back, the device must not wait until it has caught up.
+    // A negative age means that the clock was set back. The device must not wait for a hint until the clock has caught
+    // up.
     return hintedSecond >= 0 && passed >= 0 && passed < hintSecondsMax
   }
 
-  /** Notes that a session fetches. */
+  /** Records that a session has fetched, so that it can be sent another hint. */
   followHint(senderTag: SenderTag): void {
     const route = this.#byTag.get(senderTag)
     if (route !== undefined) route.hintedSecond = -1
   }
 
-  /** The sender tag that reaches a device; undefined also while its session has no reply blocks that work. */
+  /** Returns the sender tag that reaches a device. Undefined if it has no session, or its reply blocks have expired. */
   tagOf(name: string, device: Uint8Array, nowMs: number): SenderTag | undefined {
     const known = this.#byDevice.get(deviceKey(name, device))
     const route = known && this.#live(known.senderTag, nowMs)
     return route && this.#isReached(route, nowMs) ? route.senderTag : undefined
   }
 
-  /** Ends a device's session, wherever it is bound. @returns whether there was one */
+  /** Ends a device's session, under whichever sender tag. Returns whether there was one. */
   end(name: string, device: Uint8Array): boolean {
     const route = this.#byDevice.get(deviceKey(name, device))
     this.#end(route)
     return route !== undefined
   }
 
-  /** Forgets what is over, and names the sessions that soon will be. */
+  /** Removes expired sessions, and returns those that expire soon and have not been reported yet. */
   sweep(nowMs: number): Swept {
     const before = this.#byTag.size
     const expiring: { senderTag: SenderTag; sessionSeconds: number }[] = []
@@ -198,7 +203,7 @@ export class ReplyRoutes {
     return { ended: before - this.#byTag.size, expiring }
   }
 
-  /** Forgets what is over; at most once a second, so that refusing a login stays cheap. */
+  /** Removes expired sessions. It scans at most once a second, so that refusing a login stays cheap. */
   #makeRoom(nowMs: number): void {
     const second = this.#second(nowMs)
     if (second === this.#madeRoomSecond) return
@@ -239,7 +244,7 @@ export class ReplyRoutes {
   }
 }
 
-/** A device key has a fixed length, so name and device together are unambiguous. */
+/** Returns the map key of a name's device. It is unambiguous, because device keys have a fixed length. */
 function deviceKey(name: string, device: Uint8Array): string {
   return name + byteKey(device)
 }

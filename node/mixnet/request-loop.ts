@@ -1,4 +1,4 @@
-/** Takes frames from the carrier of one mixnet address to the frame handler, and answers back to it. */
+/** Passes frames from the transport of one mixnet address to the frame handler, and sends the responses back. */
 import { randomBytes } from 'node:crypto'
 import type {
   Answerer,
@@ -22,39 +22,39 @@ import { Reachability } from './reachability.js'
 import { replyBlocksEnd } from './reply-blocks.js'
 import type { ReplyRoutes } from './reply-routes.js'
 
-/** Frames that wait until the node can answer. */
+/** Limits on the frames that are buffered until the node is ready to answer. */
 const earlyFramesMax = 1_024
 const earlyBytesMax = 16 * 2 ** 20
-/** So many of them are answered in one turn. */
+/** The number of buffered frames handled in one turn of the event loop. */
 const earlyAtOnce = 32
 
 export interface RequestLoopParts {
   readonly frameHandler: FrameHandler
   readonly settings: ReachabilitySettings
   readonly timers: Timers
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
-  /** The presence that clients get at this address. */
+  /** Returns the presence that clients get at this address. */
   readonly presence: Entrance['presence']
-  /** Put before the sender tags that come by this address, to tell them from those of other addresses. */
+  /** The prefix added to sender tags that arrive at this address, to distinguish them from those of other addresses. */
   readonly tagPrefix: string
   readonly log: Loggers['mixnet']
-  /** Told of the reply packets that were handed to the carrier. */
+  /** The routing table, in which the reply packets handed to the transport are counted. */
   readonly routes: Pick<ReplyRoutes, 'spent'>
-  /** Takes answers to what this node itself has asked others. */
+  /** Consumes a response to one of this node's own requests. Returns whether the bytes were such a response. */
   readonly takeAnswer: (response: Uint8Array) => boolean
-  /** Told when the carrier has given up, and why. */
+  /** Called with the reason when the transport has failed permanently. */
   readonly onFailed: (fault: Error) => void
 }
 
 export class RequestLoop {
   readonly #parts: RequestLoopParts
-  /** Whether messages get through, by those that this node sends to itself once it can answer. */
+  /** Tracks whether messages get through, using loop probes that start once the node can answer. */
   readonly reachability: Reachability
   readonly backlog: AnswerQueue
-  /** What requests know of this address. */
+  /** The view of this address that request handlers get. */
   readonly entrance: Entrance
-  /** What the carrier is opened with. Frames wait until `answerBy` says how they are answered. */
+  /** The event handlers to open the transport with. Frames are buffered until `startAnswering` is called. */
   readonly events: CarrierEvents = {
     onFrame: (frame) => this.#onFrame(frame),
     onState: (state, reason) => this.#onState(state, reason),
@@ -63,7 +63,7 @@ export class RequestLoop {
   readonly #traffic: ReturnType<typeof createDayTraffic>
   readonly #received = createPerSecondCounter()
   readonly #sent = createPerSecondCounter()
-  /** Answers and pushes on their way to the carrier. */
+  /** The responses and pushes that have not been handed to the transport yet. */
   readonly #leaving = new Set<Promise<unknown>>()
   #carrier: Answerer | undefined
   #unanswered = 0
@@ -81,33 +81,36 @@ export class RequestLoop {
     this.#traffic = createDayTraffic(elapsedMs)
   }
 
-  /** @returns when the frames that have waited are with the frame handler */
+  /** Starts answering through a transport. Resolves when all buffered frames were passed to the frame handler. */
   async answerBy(carrier: Answerer): Promise<void> {
     this.#carrier = carrier
     const waiting = this.#early.takeAll()
     this.reachability.open(carrier)
     for (const [i, frame] of waiting.entries()) {
-      // The frame handler counts answers that wait when it decides whether to take more.
+      // Yield between batches: the frame handler looks at the backlog of responses to decide whether to accept more.
       if (i % earlyAtOnce === 0) await new Promise(setImmediate)
       this.#onFrame(frame)
     }
   }
 
-  /** Says something to a sender without being asked, and counts its packets at once; it may be lost. */
+  /**
+   * Sends an unsolicited message to a sender tag, and counts its packets against the reply blocks at once. It may be
+   * lost.
+   */
   push(senderTag: SenderTag, bytes: Uint8Array): void {
     if (this.#carrier === undefined) return
-    // At once, so that each of many pushes knows how many reply blocks are left.
+    // Count before sending, so that each of several pushes in a row knows how many reply blocks are left.
     this.#parts.routes.spent(senderTag, replyPackets(bytes.length))
     void this.#untilDone(this.#leave(this.#carrier, senderTag, bytes))
   }
 
-  /** Says something, counting nothing. @returns whether the carrier took it */
+  /** Sends bytes to a sender tag without counting reply blocks. Returns whether the transport accepted them. */
   async send(senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
     if (this.#carrier === undefined) return false
     return this.#untilDone(this.#leave(this.#carrier, senderTag, bytes))
   }
 
-  /** Packets of the last second, as far as this side of the carrier knows. */
+  /** Returns the packets sent and received in the last second, as estimated on this side of the transport. */
   packets(nowMs: number): { readonly sent: number; readonly received: number } {
     return { sent: this.#sent.lastSecond(nowMs), received: this.#received.lastSecond(nowMs) }
   }
@@ -117,8 +120,8 @@ export class RequestLoop {
   }
 
   /**
-   * Bytes to and from the gateway in the last 24 hours; undefined where the carrier does not know. To be asked once
-   * an hour at least, so that each hour has its own.
+   * Returns the bytes sent to and received from the gateway in the last 24 hours, or undefined if the transport does
+   * not count them. Call this at least once an hour, so that traffic is attributed to the right hour.
    */
   dayTraffic(): CarrierTraffic | undefined {
     if (this.#carrier?.traffic === undefined) return undefined
@@ -130,12 +133,12 @@ export class RequestLoop {
     return this.#unanswered
   }
 
-  /** Resolves when all answers have been handed to the carrier. */
+  /** Resolves when all responses have been handed to the transport. */
   async settled(): Promise<void> {
     await Promise.all(this.#leaving)
   }
 
-  /** For asking other nodes; undefined while there is no way into the mixnet. */
+  /** The transport for sending requests to other nodes. Undefined while the gateway is not connected. */
   get asker(): Pick<Asker, 'send'> | undefined {
     return this.reachability.isGatewayConnected ? this.#carrier : undefined
   }
@@ -167,7 +170,7 @@ export class RequestLoop {
     try {
       reply = await frameHandler.handle(bytes, senderTag, this.entrance)
     } catch {
-      // The frame handler has told of the fault, and the node is about to stop.
+      // The frame handler has reported the fault, and the node is about to stop.
       return
     }
     if (reply === undefined || senderTag === undefined) return
@@ -175,7 +178,10 @@ export class RequestLoop {
     if (isSent) routes.spent(senderTag, replyPackets(reply.length))
   }
 
-  /** What the carrier cannot send is lost like anything in the mixnet: its asker will repeat. */
+  /**
+   * Hands a reply to the transport. One that cannot be sent is lost like any packet, and the client repeats its
+   * request.
+   */
   async #leave(to: Answerer, senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
     const { tagPrefix, timers, log } = this.#parts
     const packets = replyPackets(bytes.length)
@@ -200,7 +206,10 @@ export class RequestLoop {
   }
 }
 
-/** Frames that came before the node could answer. What is beyond the bounds is dropped, and its sender repeats it. */
+/**
+ * Buffers frames that arrive before the node can answer. Frames beyond the limits are dropped; their senders repeat
+ * them.
+ */
 class EarlyFrames {
   #frames: Frame[] = []
   #bytes = 0
@@ -220,7 +229,7 @@ class EarlyFrames {
   }
 }
 
-/** The carrier's code and never its message, which may name a tag. */
+/** Returns the code of a transport error. Its message is never used, because it may contain a sender tag. */
 function codeOf(error: unknown): string {
   const { code } = error as { code?: unknown }
   return typeof code === 'string' ? code : 'unknown'

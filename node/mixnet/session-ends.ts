@@ -1,5 +1,6 @@
 /**
- * How sessions end other than by a Logout: by a newer registration, and in time. docs/protocol/requests.md, "Sessions".
+ * Ends sessions without a Logout: when a newer registration drops the device, and when they expire. See
+ * docs/protocol/requests.md, "Sessions".
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -9,7 +10,7 @@ import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Store } from '../store/store.js'
 import type { ReplyRoutes } from './reply-routes.js'
 
-/** A session ends when a newer certified registration no longer lists its device. */
+/** Ends the sessions of devices that a newly certified registration no longer lists. */
 export function endUnlistedSessions(
   { registration }: Certificate,
   store: Pick<Store, 'certificateAt'>,
@@ -24,7 +25,7 @@ export function endUnlistedSessions(
   }
 }
 
-/** Forgets the sessions that are over, and tells the holders of those that soon will be. */
+/** Removes expired sessions, and pushes `expiring` to the devices whose sessions end soon. */
 export function sweepSessions(
   routes: ReplyRoutes,
   push: (senderTag: SenderTag, body: ResponseBody) => void,

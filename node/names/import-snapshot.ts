@@ -1,4 +1,4 @@
-/** Takes a snapshot of names into the store of a stopped node. */
+/** Imports a snapshot of names into the store of a stopped node. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
@@ -7,17 +7,20 @@ import type { Signatures } from '../../proto/signatures/signatures.js'
 import type { Store } from '../store/store.js'
 import { readSnapshot, SnapshotError, type SnapshotItem } from './snapshot.js'
 
-/** Certificates of one transaction. */
+/** The most certificates written in one transaction. */
 const batchMax = 500
 
 export interface ImportParts {
   readonly store: Store
   readonly signatures: Signatures
-  /** Opens the file: it is read twice. */
+  /** Opens the snapshot file. It is called twice, because the file is read twice. */
   readonly open: () => AsyncIterable<Uint8Array>
-  /** Milliseconds since 1970: quarantines of names in the snapshot begin now. */
+  /** The current time in milliseconds since 1970. Quarantines of names in the snapshot begin at this time. */
   readonly nowMs: number
-  /** Whether this node votes: then newer manifests come from the others, with what closes an epoch. */
+  /**
+   * Whether this node is a member. A member must get newer manifests from the other members, together with the epoch
+   * closes.
+   */
   readonly isMember: boolean
   readonly onProgress?: (step: 'verified' | 'stored', certificates: number) => void
 }
@@ -29,8 +32,8 @@ export interface Imported {
 }
 
 /**
- * Verifies all of it before anything is changed. What is stored already stays; an import that was cut short
- * is finished by doing it again.
+ * Verifies the whole snapshot, and only then imports it. Stored data is never replaced, and an interrupted import can
+ * be completed by running it again.
  * @throws SnapshotError, StoreFault
  */
 export async function importSnapshot(parts: ImportParts): Promise<Imported> {
@@ -62,7 +65,7 @@ export async function importSnapshot(parts: ImportParts): Promise<Imported> {
   return { manifestsAdded, certificatesAdded, certificates: seen }
 }
 
-/** Each of the two readings verifies the chain: the file may have changed in between. */
+/** Reads the snapshot. Both passes verify it, because the file may have changed in between. */
 function items({ store, signatures, open }: ImportParts): AsyncIterable<SnapshotItem> {
   const [genesis] = store.manifests()
   if (genesis === undefined) throw new RangeError('A store to import into has a genesis')

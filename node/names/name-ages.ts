@@ -1,4 +1,7 @@
-/** How long a name has had its owner, by the members' clocks. docs/protocol/names.md, "The age of a name". */
+/**
+ * Determines how long a name has had its owner, by the members' clocks. See docs/protocol/names.md, "The age of a
+ * name".
+ */
 import type { StoredCertificate } from '../../cluster/ports.js'
 import { isFormerOwner } from '../../cluster/rules/validity.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -7,7 +10,10 @@ import { RecentEntries } from '../limits/recent-entries.js'
 
 /** How long the other members have to answer before a name counts as too young. */
 const answerMs = 3_000
-/** They may have been away, so a later request asks them again, but at most this often for a name. */
+/**
+ * The minimum interval between two queries about one name. Members may have been offline, so a later request asks
+ * again.
+ */
 const askAgainMs = 60_000
 const questionsMax = 1_024
 
@@ -37,7 +43,10 @@ export function registrationsSince(
   return found
 }
 
-/** The owner chooses the signed time, and a mirror can pass on any. So it can make a name younger, but never older. */
+/**
+ * Returns the later of a certificate's storage time and its signed time. The owner chooses the signed time, and a
+ * mirror can report any storage time, so either can make a name look younger, but never older.
+ */
 function certifiedAtMs({ certificate, storedAtMs }: StoredCertificate): number {
   return Math.max(storedAtMs, certificate.registration.issuedAtMs)
 }

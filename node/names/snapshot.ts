@@ -1,7 +1,9 @@
 /**
- * Everything that a node knows about names, as one file that anybody can verify: a first line, records
- * (kind, length as four bytes big-endian, bytes) of manifests by rising epoch and certificates by rising
- * (name, sequence), and a last record with the SHA-256 of all before it.
+ * The snapshot format: all that a node knows about names, in one file that anyone can verify.
+ *
+ * The file has a header line, then records of manifests by rising epoch, then records of certificates by rising (name,
+ * sequence), and a last record with the SHA-256 of everything before it. A record is its kind (one byte), its length
+ * (four bytes, big-endian) and its bytes.
  */
 import { createHash } from 'node:crypto'
 import { uint32Bytes } from '../../proto/basics/bytes.js'
@@ -34,7 +36,7 @@ export interface SnapshotSource {
   certificates(): IterableIterator<Uint8Array>
 }
 
-/** The file's bytes, piece by piece. */
+/** Yields the bytes of a snapshot file in chunks. */
 export function* writeSnapshot(source: SnapshotSource): Generator<Uint8Array> {
   const hash = createHash('sha256')
   for (const piece of pieces(source)) {
@@ -58,7 +60,7 @@ function record(kind: number, bytes: Uint8Array): Uint8Array {
 
 export interface SnapshotFacts {
   readonly federationId: Uint8Array
-  /** Of the newest manifest. */
+  /** The epoch of the newest manifest. */
   readonly epoch: number
   readonly certificates: number
 }
@@ -68,9 +70,9 @@ export type SnapshotItem =
   | { readonly kind: 'certificate'; readonly certificate: Verified<Certificate> }
 
 /**
- * Verifies a snapshot: its hash, the chain of its manifests, and every certificate.
- * @param federationId to expect; without one the snapshot's own is believed
- * @throws SnapshotError, saying what does not hold and where
+ * Verifies a snapshot: its hash, its chain of manifests, and every certificate.
+ * @param federationId The expected federation. If it is omitted, the snapshot's own id is trusted.
+ * @throws SnapshotError with a message that says what is invalid, and where
  */
 export async function verifySnapshot(
   chunks: AsyncIterable<Uint8Array>,
@@ -90,10 +92,10 @@ export async function verifySnapshot(
 }
 
 /**
- * Reads a snapshot: its chain first, then each certificate, verified. Only at the end is it known that the
- * whole is undamaged.
- * @param federationId to expect; without one the snapshot's own is believed
- * @throws SnapshotError, saying what does not hold and where
+ * Reads a snapshot, and yields its verified chain first, then each verified certificate. The file's hash is checked
+ * only at the end, so the file is not known to be intact before then.
+ * @param federationId The expected federation. If it is omitted, the snapshot's own id is trusted.
+ * @throws SnapshotError with a message that says what is invalid, and where
  */
 export async function* readSnapshot(
   chunks: AsyncIterable<Uint8Array>,
@@ -161,7 +163,7 @@ function openSnapshotChain(
   }
 }
 
-/** Splits chunks into records, and checks the hash at their end. */
+/** Splits a stream of chunks into records, and checks the hash in the last record. */
 async function* records(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly kind: number; readonly bytes: Uint8Array }> {

@@ -1,4 +1,4 @@
-/** Re-checks all that a store says is certified, against the chain from the genesis on. */
+/** Verifies every certificate in a store again, against the chain of manifests from the genesis on. */
 
 import { expectSuccession } from '../../cluster/rules/validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -11,24 +11,24 @@ import { FederationError, openChain } from '../membership/federation.js'
 import { StoreFault } from '../store/fault.js'
 import type { Store } from '../store/store.js'
 
-/** Faults that are told in words; more are counted. */
+/** The maximum number of faults that are described. Further ones are only counted. */
 const faultsListedMax = 20
 
 export interface StoreFindings {
   readonly federationId: Uint8Array | undefined
-  /** Of the newest manifest that holds. */
+  /** The epoch of the newest manifest. Undefined if the chain is invalid. */
   readonly epoch: number | undefined
   readonly certificates: number
-  /** Registrations whose predecessor is not here: it was not fetched yet. */
+  /** The number of registrations whose predecessor is missing, because it has not been fetched yet. */
   readonly gaps: number
   readonly faultsCount: number
-  /** What is wrong, in sentences. */
+  /** Descriptions of the first faults found. */
   readonly faults: readonly string[]
 }
 
 /**
- * Reads the whole store once, in bounded memory, and changes nothing.
- * @param onProgress told from time to time how many certificates were looked at, of how many
+ * Verifies the whole store in one pass, in bounded memory, without changing it.
+ * @param onProgress Called periodically with the number of certificates checked and their total number.
  */
 export function verifyStore(
   store: Pick<Store, 'manifests' | 'certificates' | 'certificateOf' | 'counts'>,
@@ -92,7 +92,7 @@ function openStoredChain(
   }
 }
 
-/** @returns the registration, if its certificate can be read at all */
+/** Verifies one certificate and its index entry. Returns its registration, or undefined if it cannot be decoded. */
 function check(
   bytes: Uint8Array,
   chain: ManifestChain,

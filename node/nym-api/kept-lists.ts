@@ -1,4 +1,4 @@
-/** The lists of nym-nodes as they lie in the data directory. */
+/** Reads and writes the file in the data directory that holds the members' lists of nym-nodes. */
 import { existsSync, readFileSync } from 'node:fs'
 import {
   decodeNymNodeList,
@@ -8,7 +8,10 @@ import {
 import { writeDurably } from '../keys/durable-file.js'
 import { FederationError } from '../membership/federation.js'
 
-/** @throws FederationError for a file that is damaged */
+/**
+ * Reads the stored lists. Returns none if the file does not exist.
+ * @throws FederationError if the file is damaged
+ */
 export function readNymNodeLists(path: string): readonly NymNodeList[] {
   if (!existsSync(path)) return []
   try {

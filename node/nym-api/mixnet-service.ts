@@ -1,4 +1,7 @@
-/** The federation's own mixnet, as one of its nodes knows, tells and serves it. */
+/**
+ * This node's service for the federation's own mixnet: gossips the lists of nym-nodes, monitors them, and builds the
+ * topology.
+ */
 import type { Overlay, Timers } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { NymNodeList } from '../../proto/members/nym-node-list.js'
@@ -10,9 +13,9 @@ import { NymNodeLists, type NymNodeListsParts } from './nym-node-lists.js'
 import { isGood, NymNodeWatch, type SeenNymNode, unseen } from './nym-node-watch.js'
 import { epochOrigin, type MixnetNode, missingIn, viewMixnet } from './own-mixnet.js'
 
-/** Lists are sent again, since who was away then has missed them. */
+/** The interval at which lists are broadcast again, for members that were offline and missed them. */
 const againMs = 60_000
-/** A node that has just come takes a moment before it hears everything. */
+/** The delay before lists are sent after a peer connects, because a new peer takes a moment to receive all gossip. */
 const greetingMs = 1_000
 
 const ownMultiaddr = /^\/(ip4\/127\.|ip6\/::1\/|dns[46]?\/localhost\/)/
@@ -22,16 +25,16 @@ export interface MixnetServiceParts extends Omit<NymNodeListsParts, 'onNamed'> {
   readonly timers: Timers
   readonly elapsedMs: () => number
   readonly quality: () => Pick<QualityService, 'table' | 'reportSoon'>
-  /** Of the mixnet: the same at every member. */
+  /** The length of the mixnet's epochs. It must be the same at every member, as must `rotationEpochs`. */
   readonly epochMs: number
   readonly rotationEpochs: number
 }
 
 export interface MixnetSummary {
   readonly nodes: number
-  /** Those that do not answer. */
+  /** The number of nym-nodes that do not answer. */
   readonly failing: number
-  /** What keeps clients from using it; undefined: nothing. */
+  /** A message that says what the mixnet lacks before clients can use it. Undefined if it is complete. */
   readonly missing: string | undefined
 }
 
@@ -42,7 +45,7 @@ export class MixnetService {
   #isServedHere = false
   #callOff: () => void
   #greeting: (() => void) | undefined
-  /** Which of the others' lists is sent again next. */
+  /** The round-robin index of the other member's list that is broadcast next. */
   #next = 0
 
   constructor(parts: MixnetServiceParts) {
@@ -56,8 +59,8 @@ export class MixnetService {
   }
 
   /**
-   * From now on this node asks the mixnet's nodes how they are.
-   * @param isServedHere whether only this machine gets its answers
+   * Starts monitoring the mixnet's nodes.
+   * @param isServedHere Whether this node's nym-api can be reached from this machine only.
    */
   watch(isServedHere: boolean): void {
     this.#isServedHere = isServedHere
@@ -72,7 +75,7 @@ export class MixnetService {
     })
   }
 
-  /** Whether all members run on this machine, so that an address of its own means the same to everybody. */
+  /** Whether all members run on this machine, so that a loopback address means the same to all of them. */
   get isLocal(): boolean {
     const { members } = this.#parts.federation.current
     const others = members.filter(({ nodeKey }) => bytesToHex(nodeKey) !== this.#ownKey)
@@ -86,7 +89,7 @@ export class MixnetService {
     return this.#watch !== undefined
   }
 
-  /** Undefined where there is none, or this node does not look after it. */
+  /** A summary of the mixnet. Undefined if it has no nodes, or this node does not monitor it. */
   get summary(): MixnetSummary | undefined {
     const { nodes } = this.lists
     if (this.#watch === undefined || nodes.length === 0) return undefined
@@ -97,7 +100,7 @@ export class MixnetService {
     return { nodes: nodes.length, failing: failing.length, missing: missingIn(this.view()) }
   }
 
-  /** Resolves when all that are named have been asked. */
+  /** Resolves when all running checks of nym-nodes have finished. */
   async settled(): Promise<void> {
     await this.#watch?.settled()
   }
@@ -115,24 +118,24 @@ export class MixnetService {
     const reported = quality().table.nymNodes
     const nodes = this.lists.nodes.map(({ key, identity, isMix }): MixnetNode => {
       const { host, details, asked, answered } = this.seen(key)
-      // Until members have reported on it, what this one has seen counts.
+      // Until members have reported on a nym-node, use this node's own measurements.
       const performance = reported.get(key) ?? (asked === 0 ? 0 : answered / asked)
       return { key, identity, isMix, host, details, performance }
     })
     return viewMixnet(nodes, epochOrigin(epochMs, rotationEpochs), clock())
   }
 
-  /** Of another member. @returns what gossip does with it */
+  /** Handles another member's list, and returns the gossip verdict for it. */
   take(list: NymNodeList): Verdict {
     return this.lists.take(list)
   }
 
-  /** Tells everyone this member's own list. */
+  /** Broadcasts this member's own list. */
   publishOwn(): void {
     for (const list of this.lists.lists) if (this.#isOwn(list)) this.#broadcast(list)
   }
 
-  /** Somebody has come into reach, who may have missed everything. */
+  /** Handles a newly connected peer, which may have missed all lists, by broadcasting them shortly afterwards. */
   readonly connected = (): void => {
     this.#greeting ??= this.#parts.timers.after(greetingMs, () => {
       this.#greeting = undefined

@@ -1,7 +1,7 @@
 /**
- * Which nym-nodes belong to the federation's own mixnet: all that its members name. Each member has one list and signs it,
- * and of two lists of one member the later one counts everywhere, in whatever order they come. So nothing has to be
- * decided by votes. docs/protocol/nym.md, "The federation's own mixnet".
+ * Determines which nym-nodes belong to the federation's own mixnet: all that any member lists. Each member signs its
+ * own list, and the later of two lists wins everywhere, in whichever order they arrive. So no consensus is needed. See
+ * docs/protocol/nym.md, "The federation's own mixnet".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { refusedBy } from '../../proto/errors.js'
@@ -18,34 +18,34 @@ import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { Verdict } from '../quality/quality-table.js'
 
-/** Where a nym-node answers over HTTP. */
+/** The host and port of a nym-node's HTTP interface. */
 export type Place = Pick<NamedNymNode, 'host' | 'httpPort'>
 
-/** One nym-node with all that members say of it. */
+/** One nym-node, with the entries of all members merged. */
 export interface KnownNymNode {
-  /** Base58 is for people; here as hex digits. */
+  /** The identity key in hex. Base58 is used only for display. */
   readonly key: string
   readonly identity: Uint8Array
-  /** Several where members name different ones, the first one by the first member. */
+  /** The node's HTTP endpoints, in the order of the members. There are several if members list different ones. */
   readonly places: readonly Place[]
-  /** Node keys of members. */
+  /** The node keys of the members that list this nym-node. */
   readonly namedBy: readonly string[]
-  /** Whether any of them calls it a mix node. */
+  /** Whether any member lists it as a mix node. */
   readonly isMix: boolean
 }
 
-/** Lists of one member that are taken: an operator may name some nodes one after the other. */
+/** The rate limit on one member's new lists. The burst lets an operator add several nodes in a row. */
 const changes = { perSecond: 0.2, burst: 16 }
 
 export interface NymNodeListsParts {
   readonly federation: Federation
   readonly signatures: Signatures
-  /** Milliseconds since 1970. */
+  /** Returns the time in milliseconds since 1970. */
   readonly clock: () => number
-  /** As they were last kept. */
+  /** The lists as they were last saved. */
   readonly kept: readonly NymNodeList[]
   readonly keep: (lists: readonly NymNodeList[]) => void
-  /** This member names a node that is new, or at another place. */
+  /** Called when this member adds a nym-node, or changes its endpoint. */
   readonly onNamed: (key: string) => void
 }
 
@@ -60,7 +60,9 @@ export class NymNodeLists {
     this.#lists = new Map(parts.kept.map((list) => [bytesToHex(list.nodeKey), list]))
   }
 
-  /** @returns what gossip does with it; only what nobody honest says is rejected */
+  /**
+   * Handles a list from another node, and returns the gossip verdict. It rejects only what an honest node never sends.
+   */
   take(list: NymNodeList): Verdict {
     const { federation, signatures, clock } = this.#parts
     if (!equalBytes(list.federationId, federation.id)) return 'reject'
@@ -70,7 +72,7 @@ export class NymNodeLists {
     if (before !== undefined && !isLater(list, before)) return 'ignore'
     const bucket = this.#buckets.get(key) ?? createTokenBucket(changes)
     this.#buckets.set(key, bucket)
-    // It is sent again within a minute.
+    // Ignoring the list is safe, because it is sent again within a minute.
     if (bucket.take(clock()) > 0) return 'ignore'
     if (refusedBy(() => verifyNymNodeList(list, signatures)) !== undefined) {
       bucket.giveBack()
@@ -80,12 +82,12 @@ export class NymNodeLists {
     return 'accept'
   }
 
-  /** Those of members, to be told to others. */
+  /** The lists of the current members, to be sent to other nodes. */
   get lists(): readonly NymNodeList[] {
     return this.#members.flatMap((key) => this.#lists.get(key) ?? [])
   }
 
-  /** By rising identity: the same at every member that has heard the same lists. */
+  /** All listed nym-nodes, sorted by identity. The result is the same at every member that has the same lists. */
   get nodes(): readonly KnownNymNode[] {
     const members = this.#members.join()
     if (this.#known?.members !== members) {
@@ -94,7 +96,10 @@ export class NymNodeLists {
     return this.#known.nodes
   }
 
-  /** Names a node, or says that it is elsewhere now. @throws OperatorError */
+  /**
+   * Adds a nym-node to this member's list, or updates its entry.
+   * @throws OperatorError if the list is full, or this node is not a member
+   */
   name(node: NamedNymNode): void {
     const before = this.#own.filter((one) => isSameNode(one, node) || isSamePlace(one, node))
     const [known, ...more] = before
@@ -110,7 +115,11 @@ export class NymNodeLists {
     this.#parts.onNamed(bytesToHex(node.identity))
   }
 
-  /** @returns whether this member had named it. @throws OperatorError */
+  /**
+   * Removes a nym-node from this member's list.
+   * @returns Whether it was on the list.
+   * @throws OperatorError if this node is not a member
+   */
   remove(gone: Uint8Array): boolean {
     const left = this.#own.filter(({ identity }) => !equalBytes(identity, gone))
     if (left.length === this.#own.length) return false
@@ -140,7 +149,8 @@ export class NymNodeLists {
       )
     }
     const nodes = [...unsorted].sort((a, b) => compareBytes(a.identity, b.identity))
-    // Higher than any before, also after a backup that lacks the last ones.
+    // Using the clock keeps the number above all earlier ones, even after restoring a backup that lacks the latest
+    // lists.
     const number = Math.max(clock(), (this.#lists.get(this.#ownKey)?.number ?? 0) + 1)
     const content = { federationId, nodeKey: nodeKey.publicKey, number, nodes }
     this.#set(this.#ownKey, signNymNodeList(content, nodeKey))
@@ -158,13 +168,19 @@ const isSameNode = (one: NamedNymNode, other: NamedNymNode): boolean =>
 const isSamePlace = (one: Place, other: Place): boolean =>
   one.host === other.host && one.httpPort === other.httpPort
 
-/** Two lists of one number are a member's lie: then everybody takes the same one. */
+/**
+ * Returns whether `list` supersedes `before`. Only a dishonest member signs two lists with one number. Their bytes then
+ * break the tie, so that all nodes choose the same one.
+ */
 function isLater(list: NymNodeList, before: NymNodeList): boolean {
   if (list.number !== before.number) return list.number > before.number
   return compareBytes(list.bytes, before.bytes) > 0
 }
 
-/** @param lists by rising node key */
+/**
+ * Merges the members' lists into one entry for each nym-node.
+ * @param lists Sorted by node key.
+ */
 function joined(lists: readonly NymNodeList[]): readonly KnownNymNode[] {
   const byKey = new Map<string, KnownNymNode>()
   for (const { nodeKey, nodes } of lists) {

@@ -1,4 +1,4 @@
-/** Asks every nym-node of the federation's own mixnet every few seconds how it is. */
+/** Checks the health of every nym-node in the federation's own mixnet every few seconds. */
 import { hostAndPort } from '../../client/platform/files/ports.js'
 import type { Timers } from '../../cluster/ports.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
@@ -20,48 +20,53 @@ import {
 import type { KnownNymNode, Place } from './nym-node-lists.js'
 
 const everyMs = 10_000
-/** One that has never answered may just be starting: it is asked more often, and not judged yet. */
+/**
+ * The retry delays for a node that has never answered. It may just be starting, so it is checked more often, and not
+ * yet rated.
+ */
 const firstDelays = { firstMs: 500, longestMs: everyMs }
 const tickMs = 500
-/** What hardly ever changes. */
+/** The interval at which a node's details are read again. They rarely change. */
 const detailsMs = 60_000
-/** Nodes log every connection that brings no packets, so an open port is not looked at often. */
+/**
+ * The interval between checks of an open mix port. It is long, because nym-nodes log every connection without packets.
+ */
 const portMs = 600_000
 /**
- * A nym-node opens its mix port once nym-api tells it a complete mixnet, which may need this very node. So a closed port
- * counts against it only after the mixnet has been complete for so long.
+ * How long a mix port may stay closed after the mixnet became complete. A nym-node opens the port only once nym-api
+ * reports a complete mixnet, which may need this very node, so an earlier closed port does not count against it.
  */
 const closedMsMax = 180_000
-/** The latest answers by which a node is judged: one minute. */
+/** The number of recent checks by which a node is rated. They cover one minute. */
 const answersCounted = 6
 
 export interface NymNodeWatchParts {
   readonly timers: Pick<Timers, 'after'>
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   readonly nodes: () => readonly KnownNymNode[]
-  /** Whether all members run on this machine, so that an address of its own means the same to everybody. */
+  /** Returns whether all members run on this machine, so that a loopback address means the same to all of them. */
   readonly isLocal: () => boolean
-  /** Whether the mixnet has all that clients need. */
+  /** Returns whether the mixnet has all the nodes that clients need. */
   readonly isComplete: () => boolean
-  /** A node was seen for the first time, or is judged otherwise than before. */
+  /** Called when a node becomes healthy, which includes its first answer, or stops being healthy. */
   readonly onChanged: () => void
 }
 
-/** Packets a second, and all that were dropped. */
+/** The packets that a nym-node receives and sends per second, and the total number that it has dropped. */
 export interface PacketRates {
   readonly received: number
   readonly sent: number
   readonly dropped: number
 }
 
-/** What this node has seen of a nym-node. */
+/** The results of this node's checks of a nym-node. */
 export interface SeenNymNode {
-  /** As it last told them; undefined before its first answer. */
+  /** The host information that the nym-node last reported. Like `details`, it is undefined before the first answer. */
   readonly host: HostInformation | undefined
   readonly details: NymNodeDetails | undefined
   readonly packets: PacketRates | undefined
-  /** Why it did not answer the last time, or what else is wrong. */
+  /** The reason why the last check failed, or a description of another problem. */
   readonly fault: string | undefined
   readonly asked: number
   readonly answered: number
@@ -70,20 +75,22 @@ export interface SeenNymNode {
 
 interface Watched {
   seen: SeenNymNode
-  /** When it is asked again. */
+  /** The time of the next check. */
   dueMs: number
-  /** Questions before the first answer. */
+  /** The number of failed checks before the first answer. */
   misses: number
   detailsMs: number
-  /** When its mix port was last looked at, and since when it has been closed; undefined: it is open. */
+  /**
+   * The time at which the mix port was last checked, and since when it has been closed (undefined while it is open).
+   */
   portMs: number
   closedSinceMs: number | undefined
   counts: (PacketCounts & { readonly atMs: number }) | undefined
-  /** Round trips of the latest answers; undefined: there was none. */
+  /** The round-trip times of the recent checks, with undefined for each one that failed. */
   answers: (number | undefined)[]
 }
 
-/** Of a node that was never asked. */
+/** The health of a node that was never checked. */
 export const unseen: SeenNymNode = {
   host: undefined,
   details: undefined,
@@ -110,7 +117,7 @@ export class NymNodeWatch {
     return this.#watched.get(key)?.seen ?? unseen
   }
 
-  /** For the other members; those that were never asked are missing. */
+  /** The measurements to report to the other members. Nodes that have not been rated yet are left out. */
   get measured(): readonly MeasuredNode[] {
     return this.#parts.nodes().flatMap(({ key, identity }) => {
       const { asked, answered, roundTripMs } = this.of(key)
@@ -118,14 +125,14 @@ export class NymNodeWatch {
     })
   }
 
-  /** Asks a node at once, unless that is under way: it is new, or at another place. */
+  /** Checks a node at once, unless a check is already running. Call this when a node is new or has a new endpoint. */
   lookAt(key: string): void {
     const node = this.#parts.nodes().find((one) => one.key === key)
     const isUnderway = this.#watched.get(key)?.dueMs === Number.POSITIVE_INFINITY
     if (node !== undefined && !isUnderway) this.#ask(node)
   }
 
-  /** Resolves when nobody is being asked. */
+  /** Resolves when all running checks have finished. */
   async settled(): Promise<void> {
     await Promise.all(this.#underway)
   }
@@ -166,7 +173,7 @@ export class NymNodeWatch {
     }
     this.#watched.set(node.key, watched)
     const startedMs = elapsedMs()
-    // Whoever answers slowly is not asked twice at once.
+    // Block further checks, so that a slow node is not checked twice at the same time.
     watched.dueMs = Number.POSITIVE_INFINITY
     const before = watched.seen
     try {
@@ -175,7 +182,7 @@ export class NymNodeWatch {
       watched.seen = { ...before, ...now, ...judged(watched, roundTripMs) }
       watched.dueMs = startedMs + everyMs
     } catch (error) {
-      // Whatever a node answers, it harms itself only.
+      // Catch every error, so that a nym-node with a bad answer harms only its own rating.
       const fault = (error as Error).message
       const isNew = before.host === undefined
       const judgement = isNew ? {} : judged(watched, undefined)
@@ -185,7 +192,10 @@ export class NymNodeWatch {
     if (!this.#isStopped && isGood(watched.seen) !== isGood(before)) onChanged()
   }
 
-  /** @throws NymNodeError */
+  /**
+   * Reads a node's host information, details and packet counts, and checks its mix port.
+   * @throws NymNodeError
+   */
   async #look({ identity, places }: KnownNymNode, watched: Watched) {
     const { isLocal, elapsedMs } = this.#parts
     const asked = places.filter(({ host }) => isLocal() || !isLoopback(host))
@@ -206,7 +216,11 @@ export class NymNodeWatch {
     return { host, details, fault, packets }
   }
 
-  /** @returns what its operator should know. @throws NymNodeError when packets have not come through for long */
+  /**
+   * Checks the mix port.
+   * @returns A warning for the operator if the port is closed.
+   * @throws NymNodeError if it has been closed for longer than `closedMsMax`
+   */
   async #portFault(
     { ipAddresses }: HostInformation,
     { mixPort }: NymNodeDetails,
@@ -235,7 +249,7 @@ export class NymNodeWatch {
     watched.counts = counts
     if (before === undefined) return undefined
     const seconds = Math.max(0.001, (counts.atMs - before.atMs) / 1_000)
-    // It counts from zero again when it was started again.
+    // A nym-node counts from zero again after a restart.
     const perSecond = (now: number, then: number) =>
       Math.round((now - (now < then ? 0 : then)) / seconds)
     return {
@@ -246,7 +260,7 @@ export class NymNodeWatch {
   }
 }
 
-/** Whether it answered most of the latest questions. */
+/** Returns whether a node has answered at least half of the recent checks. */
 export function isGood({ asked, answered }: Pick<SeenNymNode, 'asked' | 'answered'>): boolean {
   return asked > 0 && answered * 2 >= asked
 }
@@ -261,12 +275,15 @@ function judged(watched: Watched, roundTripMs: number | undefined) {
   }
 }
 
-/** Those where the node itself answers. */
+/** Returns the endpoints at which the nym-node itself answers, according to its signed addresses. */
 function placesOf(host: HostInformation, places: readonly Place[]): readonly Place[] {
   return places.map((place) => ownPlace(host, place))
 }
 
-/** @throws NymNodeError */
+/**
+ * Returns the host information from the first endpoint that answers with the expected identity.
+ * @throws NymNodeError
+ */
 function firstAnswer(places: readonly Place[], identity: Uint8Array): Promise<HostInformation> {
   return firstOf(places, async (place) => {
     const host = await readHostInformation(place)
@@ -275,7 +292,10 @@ function firstAnswer(places: readonly Place[], identity: Uint8Array): Promise<Ho
   })
 }
 
-/** What the first place says that does. @throws with what the last one said */
+/**
+ * Tries the endpoints in order, and returns the first answer.
+ * @throws The error of the last endpoint if all of them fail.
+ */
 async function firstOf<Answer>(
   places: readonly Place[],
   ask: (place: Place) => Promise<Answer>,

@@ -1,4 +1,4 @@
-/** What a nym-node tells of itself over HTTP. docs/protocol/nym.md, "What nym-nodes tell". */
+/** Reads what a nym-node reports about itself over HTTP. See docs/protocol/nym.md, "What nym-nodes tell". */
 import { connect, isIP } from 'node:net'
 import { base58 } from '@scure/base'
 import { fetchReason } from '../../client/mixnet/fetch-reason.js'
@@ -10,18 +10,18 @@ import type { EntryPlace } from '../../proto/nym-api/documents.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import type { Place } from './nym-node-lists.js'
 
-/** What it signs. */
+/** The information that a nym-node signs with its identity key. */
 export interface HostInformation {
   readonly identity: Uint8Array
   readonly ipAddresses: readonly string[]
   readonly hostname: string | null
-  /** Of this rotation, and of the next one once that is announced. */
+  /** The Sphinx key of the current rotation, and that of the next one once it is announced. */
   readonly sphinxKeys: readonly SphinxKey[]
-  /** Null: it speaks plain TCP. */
+  /** The node's Noise key, or null if it uses plain TCP. */
   readonly noiseKey: NoiseKey | null
 }
 
-/** As nym-api has it. */
+/** A Noise key in nym-api's JSON format. */
 export interface NoiseKey {
   readonly supported_version: number
   readonly x25519_pubkey: string
@@ -32,21 +32,21 @@ export interface SphinxKey {
   readonly key: Uint8Array
 }
 
-/** What hardly ever changes. */
+/** The role and ports of a nym-node, which rarely change. */
 export interface NymNodeDetails {
   readonly isGateway: boolean
   readonly mixPort: number
   readonly entry: Omit<EntryPlace, 'hostname'>
 }
 
-/** Since the node started. */
+/** The packets that a nym-node has handled since it started. */
 export interface PacketCounts {
   readonly received: number
   readonly sent: number
   readonly dropped: number
 }
 
-/** What is wrong with a nym-node, in words for its operator. */
+/** A problem with a nym-node. The message is written for its operator. */
 export class NymNodeError extends Error {
   override readonly name = 'NymNodeError'
 }
@@ -57,13 +57,16 @@ const addressesMax = 8
 const defaultMixPort = 1_789
 const defaultEntryPort = 9_000
 
-/** @throws NymNodeError */
+/**
+ * Fetches a nym-node's host information, and verifies its signature.
+ * @throws NymNodeError
+ */
 export async function readHostInformation(place: Place): Promise<HostInformation> {
   const { data, signature } = fieldsOf(await read(place, 'host-information'))
   const { ip_address: addresses, hostname, keys } = fieldsOf(data)
   const { ed25519_identity, primary_x25519_sphinx_key, ...more } = fieldsOf(keys)
   const identity = keyOf(ed25519_identity, place)
-  // It signs the very text that it sends, which JavaScript writes the same way.
+  // The node signs the exact JSON text that it sends, and `JSON.stringify` reproduces that text.
   const signed = Buffer.from(JSON.stringify(data))
   if (!nodeSignatures.verifyEd25519(identity, signed, bytesOf(signature))) {
     throw new NymNodeError(
@@ -94,7 +97,10 @@ export async function readHostInformation(place: Place): Promise<HostInformation
   }
 }
 
-/** Whoever asks nym-api can read the whole answer, or nothing of it: so every value has to be what Nym expects. */
+/**
+ * Returns whether a value is an IP address that Nym can parse. A single bad value makes a whole nym-api response
+ * unreadable for its clients.
+ */
 const isAddress = (value: unknown): value is string =>
   typeof value === 'string' && isIP(value) !== 0 && !value.includes('%')
 
@@ -105,7 +111,10 @@ function noiseKeyOf(value: unknown): NoiseKey | null {
   return { supported_version: Number(version), x25519_pubkey: String(key) }
 }
 
-/** @throws NymNodeError */
+/**
+ * Fetches a nym-node's role and ports.
+ * @throws NymNodeError
+ */
 export async function readDetails(place: Place): Promise<NymNodeDetails> {
   const [roles, auxiliary, websockets] = await Promise.all([
     read(place, 'roles'),
@@ -121,7 +130,10 @@ export async function readDetails(place: Place): Promise<NymNodeDetails> {
   }
 }
 
-/** @throws NymNodeError */
+/**
+ * Fetches a nym-node's packet counters.
+ * @throws NymNodeError
+ */
 export async function readPacketCounts(place: Place): Promise<PacketCounts> {
   const { ingress_mixing, egress_mixing } = fieldsOf(await read(place, 'metrics/packets-stats'))
   const [into, out] = [fieldsOf(ingress_mixing), fieldsOf(egress_mixing)]
@@ -137,7 +149,7 @@ export async function readPacketCounts(place: Place): Promise<PacketCounts> {
   }
 }
 
-/** Whether other nodes can bring it packets. */
+/** Returns whether a TCP port accepts connections, so that other nodes can deliver packets to it. */
 export function isPortOpen(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host, port, timeout: answerMsMax })
@@ -194,7 +206,10 @@ function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
 }
 
-/** 32 bytes. @throws NymNodeError */
+/**
+ * Decodes a 32-byte key from base58.
+ * @throws NymNodeError
+ */
 function keyOf(value: unknown, place: Place): Uint8Array {
   const key = bytesOf(value)
   if (key.length === 32) return key
@@ -202,7 +217,7 @@ function keyOf(value: unknown, place: Place): Uint8Array {
 }
 
 function bytesOf(value: unknown): Uint8Array {
-  // Longer ones are no key and no signature, and cost much to decode.
+  // A longer string is neither a key nor a signature, and would be expensive to decode.
   if (typeof value !== 'string' || value.length > 100) return new Uint8Array()
   try {
     return base58.decode(value)
@@ -216,14 +231,15 @@ function portOf(value: unknown): number | undefined {
   return port > 0 && port < 65_536 ? port : undefined
 }
 
-/** 0 for everything else. */
+/** Returns the value if it is a positive safe integer, and 0 otherwise. */
 function countOf(value: unknown): number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : 0
 }
 
 /**
- * Where to ask for what the node does not sign. Whoever names a node may have sent us to a server that only repeats what the
- * node once signed; the addresses in it are its own.
+ * Returns the endpoint at which to fetch data that the nym-node does not sign. The member that listed the node may have
+ * given a server that only replays the signed host information. The addresses inside that information are the node's
+ * own.
  */
 export function ownPlace({ ipAddresses, hostname }: HostInformation, place: Place): Place {
   const [address = ''] = ipAddresses
@@ -231,7 +247,10 @@ export function ownPlace({ ipAddresses, hostname }: HostInformation, place: Plac
   return isOwn ? place : { host: address, httpPort: place.httpPort }
 }
 
-/** @throws NymNodeError when packets of other machines cannot find it */
+/**
+ * Checks that a nym-node announces no loopback address, which other machines could not send packets to.
+ * @throws NymNodeError
+ */
 export function expectPublic({ ipAddresses }: HostInformation): void {
   const own = ipAddresses.find(isLoopback)
   if (own === undefined) return
@@ -240,7 +259,10 @@ export function expectPublic({ ipAddresses }: HostInformation): void {
   )
 }
 
-/** @throws NymNodeError when somebody else answers there */
+/**
+ * Checks that the expected nym-node has answered.
+ * @throws NymNodeError if another nym-node answers at the endpoint
+ */
 export function expectIdentity({ identity }: HostInformation, expected: Uint8Array, place: Place) {
   if (equalBytes(identity, expected)) return
   throw new NymNodeError(`Another nym-node answers at ${shown(place)}: ${base58.encode(identity)}.`)

@@ -1,4 +1,4 @@
-/** Answers as nym-api where the operator wants that. */
+/** Starts the nym-api server if the operator has enabled it. */
 import type { ServedPlace } from '../../client/platform/files/ports.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { within } from '../shutdown.js'
@@ -7,16 +7,20 @@ import type { NymApiServer } from './server.js'
 
 const firstLookMs = 3_000
 
-/** @returns undefined where nobody is to be answered. @throws HttpPortError */
+/**
+ * Starts monitoring the mixnet and serving nym-api.
+ * @returns Undefined if no address to listen on is configured.
+ * @throws HttpPortError
+ */
 export async function openNymApi(
   place: ServedPlace | undefined,
   service: MixnetService,
 ): Promise<NymApiServer | undefined> {
   if (place === undefined) return undefined
   service.watch(isLoopback(place.host))
-  // Most nodes need none of what it loads.
+  // Imported on demand, because most nodes need none of its dependencies.
   const { serveNymApi } = await import('./server.js')
-  // Whoever asks at once should not hear of an empty mixnet.
+  // Wait briefly for the first checks, so that early clients do not see an empty mixnet.
   await within(firstLookMs, service.settled())
   return serveNymApi(place, () => service.view())
 }

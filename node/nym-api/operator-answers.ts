@@ -1,4 +1,4 @@
-/** What the operator is told of the federation's own mixnet, and how nodes come into it and leave. */
+/** Handles the operator's `mixnet` command, which lists, adds and removes nodes of the federation's own mixnet. */
 import { base58 } from '@scure/base'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
@@ -19,23 +19,23 @@ import { missingIn } from './own-mixnet.js'
 
 /** One line of `rookery-node mixnet list`. */
 export interface NymNodeLine {
-  /** Base58, as Nym writes it. */
+  /** The identity key in base58, as Nym displays it. */
   readonly identity: string
-  /** Null until it has answered here. */
+  /** The node's role, or null until it has answered this node. */
   readonly role: 'mix' | 'gateway' | null
-  /** Null: none at the moment. */
+  /** The node's mix layer, or null if it currently has none. */
   readonly layer: number | null
-  /** `HOST:PORT`. */
+  /** The node's HTTP endpoints, each as `HOST:PORT`. */
   readonly at: readonly string[]
-  /** Node keys of members. */
+  /** The node keys of the members that list this nym-node. */
   readonly namedBy: readonly string[]
-  /** 0 to 1, as members report it. */
+  /** The performance that members report, from 0 to 1. */
   readonly performance: number | null
-  /** Packets in the last seconds, each second. */
+  /** The packets received and sent per second over the last few seconds. `dropped` is a total. */
   readonly received: number | null
   readonly sent: number | null
   readonly dropped: number | null
-  /** What is wrong. */
+  /** A description of the node's problem, if it has one. */
   readonly fault: string | null
 }
 
@@ -46,7 +46,10 @@ export interface MixnetAnswer {
   readonly notes: readonly string[]
 }
 
-/** @throws OperatorError */
+/**
+ * Applies the change that the operator asked for, if any, and returns the list of nodes.
+ * @throws OperatorError
+ */
 export async function answerMixnet(service: MixnetService, given: Given): Promise<MixnetAnswer> {
   const { change, what } = given
   const items = Array.isArray(what) ? what.map(String) : []
@@ -57,14 +60,17 @@ export async function answerMixnet(service: MixnetService, given: Given): Promis
     }
     if (change === 'remove') for (const item of items) remove(service, item)
   } finally {
-    // Also what was done before something was refused.
+    // Publish even after an error, because other items may have been applied.
     if (change !== 'list') service.publishOwn()
   }
   if (change === 'add') await service.settled()
   return mixnetAnswer(service)
 }
 
-/** @throws OperatorError with all that was refused */
+/**
+ * Checks that all nodes were added.
+ * @throws OperatorError with the messages of all that failed
+ */
 function expectAll(done: readonly PromiseSettledResult<void>[]): void {
   const faults = done.flatMap((one) => (one.status === 'rejected' ? [one.reason as Error] : []))
   const bug = faults.find((fault) => !(fault instanceof OperatorError))
@@ -74,7 +80,10 @@ function expectAll(done: readonly PromiseSettledResult<void>[]): void {
   throw new OperatorError([...faults.map(({ message }) => message), ...rest].join(' '))
 }
 
-/** A node is read before it is named: what cannot be used is not told to others. */
+/**
+ * Adds a nym-node to this member's list. The node is queried first, so that an unusable one is never announced to
+ * others.
+ */
 async function add(service: MixnetService, text: string): Promise<void> {
   const place = placeOf(text)
   if (isLoopback(place.host) && !service.isLocal) {
@@ -92,7 +101,10 @@ async function add(service: MixnetService, text: string): Promise<void> {
   }
 }
 
-/** @throws OperatorError */
+/**
+ * Removes the nym-nodes that match `text` from this member's list.
+ * @throws OperatorError if none matches, or only other members list them
+ */
 function remove(service: MixnetService, text: string): void {
   const meant = service.lists.nodes.filter((one) => isMeant(one, text))
   if (meant.length === 0) throw new OperatorError(`The mixnet has no node ${text}.`)
@@ -104,10 +116,10 @@ function remove(service: MixnetService, text: string): void {
   )
 }
 
-/** So many characters of a key, as `list` shows them. */
+/** The number of characters of a key that `mixnet list` shows. */
 const shownKeyLength = 8
 
-/** By its place, its key, or the beginning of that. */
+/** Returns whether `text` is one of the node's endpoints, its key, or a prefix of its key. */
 function isMeant({ identity, places }: KnownNymNode, text: string): boolean {
   const key = base58.encode(identity)
   if (text.length >= shownKeyLength && key.startsWith(text)) return true
@@ -117,7 +129,10 @@ function isMeant({ identity, places }: KnownNymNode, text: string): boolean {
 
 const defaultHttpPort = 8_080
 
-/** @throws OperatorError */
+/**
+ * Parses a host with an optional port, as the operator typed it.
+ * @throws OperatorError
+ */
 function placeOf(text: string): Place {
   const [, bracketed, plain, port] =
     /^(?:http:\/\/)?(?:\[([\da-f:.]+)\]|([^:[\]\s/]+))(?::(\d{1,5}))?\/?$/i.exec(text.trim()) ?? []

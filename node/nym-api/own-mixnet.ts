@@ -1,7 +1,7 @@
 /**
- * The federation's own mixnet at one moment: who is in it, with which key, and in which layer. All of it follows from the
- * lists, the clock and what members report, so that every member answers alike. docs/protocol/nym.md, "The
- * federation's own mixnet".
+ * Computes the topology of the federation's own mixnet at a given time: its nodes, their keys and their layers. It is
+ * derived from the lists, the clock and the members' reports, so that every member serves the same. See
+ * docs/protocol/nym.md, "The federation's own mixnet".
  */
 import { createHash } from 'node:crypto'
 import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
@@ -12,18 +12,21 @@ import type { HostInformation, NymNodeDetails } from './nym-node.js'
 import type { KnownNymNode } from './nym-node-lists.js'
 
 export interface MixnetNode extends Pick<KnownNymNode, 'key' | 'identity' | 'isMix'> {
-  /** Undefined until it has answered here: then it cannot be told. */
+  /**
+   * The node's host information. Undefined until it has answered this node, and until then it is left out of the
+   * topology.
+   */
   readonly host: HostInformation | undefined
   readonly details: NymNodeDetails | undefined
-  /** 0 to 1. */
+  /** The fraction of checks that the node has answered, from 0 to 1. */
   readonly performance: number
 }
 
-/** As on the public network: clients do not use worse ones. */
+/** The minimum performance of a usable node. Clients on the public network apply the same threshold. */
 export const performanceMin = 0.5
 const layers = [1, 2, 3] as const
 
-/** Epochs count from 1970 at every member, so that nobody has to tell them. */
+/** Returns the origin of the mixnet's epochs. Every member counts them from 1970, so they need no coordination. */
 export function epochOrigin(epochMs: number, rotationEpochs: number): EpochOrigin {
   return { rotationId: 0, epochId: 0, startMs: 0, epochMs, rotationEpochs }
 }
@@ -41,7 +44,7 @@ export function viewMixnet(
     if (host === undefined || details === undefined) return []
     const { sphinxKeys, ipAddresses, noiseKey } = host
     const sphinxKey = sphinxKeys.find(({ rotationId }) => rotationId === epoch.rotationId)
-    // A node that is late with its keys still opens packets by those that it has.
+    // A node that is late in rotating its keys can still decrypt packets with the keys that it has.
     const { key: used } = sphinxKey ?? sphinxKeys[0] ?? {}
     const id = ids.get(key)
     if (used === undefined || id === undefined) return []
@@ -63,7 +66,7 @@ export function viewMixnet(
   return { nodes: listed, epoch, origin, nowMs }
 }
 
-/** A number for each identity; where two have the same, the second one gets the next. */
+/** Derives a numeric id from each identity. If two collide, the later node gets the next free number. */
 function idsOf(nodes: readonly MixnetNode[]): ReadonlyMap<string, number> {
   const taken = new Set<number>()
   const ids = nodes.map(({ key, identity }): [string, number] => {
@@ -76,9 +79,10 @@ function idsOf(nodes: readonly MixnetNode[]): ReadonlyMap<string, number> {
 }
 
 /**
- * Each epoch deals the mixes out anew, so that nobody can choose a layer: all that are named, whether or not this member has
- * seen them, or members would differ. Whoever is not well stands by; only when that empties a layer, another mix takes its
- * place, so that the others stay where they are.
+ * Assigns the mix nodes to layers. They are reshuffled in each epoch, so that no operator can choose a layer. The
+ * shuffle includes all listed mixes, even those that this member has not reached, because members would otherwise
+ * disagree. Unhealthy mixes then stand by. Another mix moves only if that leaves a layer empty, so that the rest keep
+ * their layers.
  */
 function layersOf(
   nodes: readonly MixnetNode[],
@@ -105,7 +109,7 @@ function layersOf(
   return new Map(dealt.map(({ key, layer }) => [key, { mixLayer: layer }]))
 }
 
-/** What keeps clients from using it; undefined: nothing. */
+/** Returns a message that says what the mixnet lacks before clients can use it, or undefined if it is complete. */
 export function missingIn({ nodes }: NetworkView): string | undefined {
   const missing = layers.filter(
     (layer) => !nodes.some(({ role }) => typeof role === 'object' && role.mixLayer === layer),

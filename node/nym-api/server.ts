@@ -1,4 +1,7 @@
-/** Answers as nym-api: anybody may ask, from any web site, because clients of a mixnet all need the same. */
+/**
+ * Serves nym-api over HTTP. It is open to everyone and to any origin, because all clients of a mixnet need the same
+ * data.
+ */
 import type { AddressInfo } from 'node:net'
 import fastify from 'fastify'
 import { type ServedPlace, urlOf } from '../../client/platform/files/ports.js'
@@ -13,15 +16,19 @@ import { portError } from '../http/port-error.js'
 import { remembered } from '../http/remembered.js'
 
 export interface NymApiServer {
-  /** Base URL, as clients are given it. */
+  /** The base URL to give to clients. */
   readonly url: string
   close(): Promise<void>
 }
 
-/** Many who ask at once cause no more work than one. */
+/** How long a topology is cached, so that many simultaneous requests cause no more work than one. */
 const freshMs = 500
 
-/** @param place port 0: any that is free @throws HttpPortError */
+/**
+ * Starts the nym-api server.
+ * @param address The host and port to listen on. Port 0 picks a free port.
+ * @throws HttpPortError
+ */
 export async function serveNymApi(
   place: ServedPlace,
   look: () => NetworkView,
@@ -31,11 +38,11 @@ export async function serveNymApi(
     bodyLimit: 65_536,
     requestTimeout: 30_000,
     forceCloseConnections: true,
-    // Nym's programs write two where a base URL ends with one.
+    // Nym's programs send a double slash if the base URL ends with a slash.
     routerOptions: { ignoreDuplicateSlashes: true },
   })
   const view = remembered(freshMs, look)
-  /** Of one view: most ask for the same. */
+  /** Caches the serialised documents of each topology, since most clients ask for the same ones. */
   const texts = new WeakMap<NetworkView, Map<string, string>>()
   function textOf({ path, answer }: NymApiDocument, page: number): string {
     const now = view()
@@ -43,14 +50,14 @@ export async function serveNymApi(
     texts.set(now, known)
     const text = page === 0 ? known.get(path) : undefined
     const answered = text ?? JSON.stringify(answer(now, { page }))
-    // Later pages are empty.
+    // Cache only the first page. Later pages are empty.
     if (page === 0) known.set(path, answered)
     return answered
   }
   app.addHook('onRequest', async (_, reply) => {
     reply.headers({ ...crossOriginHeaders, 'cache-control': 'no-store' })
   })
-  // Nym's programs say that they send JSON when they send nothing.
+  // Nym's programs declare a JSON body even when they send none.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', { parseAs: 'string' }, (_, body, done) =>
     done(null, parsed(`${body}`)),
@@ -62,7 +69,7 @@ export async function serveNymApi(
       url: `/api/${path}`,
       handler: async ({ query, body }, reply) => {
         const page = pageNumber(query.page)
-        // A string, for Fastify would send no `null`.
+        // Serialise here, because Fastify would not send a `null` body.
         const text =
           method === 'GET' ? textOf(document, page) : JSON.stringify(answer(view(), { page, body }))
         return reply.type('application/json').send(text)

@@ -1,4 +1,7 @@
-/** register, registrationResponse, login, loginResponse, query. docs/protocol/nymchat.md, "What servers answer". */
+/**
+ * Handles nymCHAT's actions `register`, `registrationResponse`, `login`, `loginResponse` and `query`. See
+ * docs/protocol/nymchat.md, "What servers answer".
+ */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -19,14 +22,17 @@ import { createPending } from './pending.js'
 import type { NymchatParts } from './ports.js'
 import { createRegistering, type Draft } from './registering.js'
 
-/** What a frame is answered with. */
+/** The result of handling a frame. */
 export interface Answer {
   readonly reply: Reply
-  /** The name whose messages the sender gets from now on. */
+  /**
+   * Set after a successful registration or login: the name whose messages are delivered to this sender tag from then
+   * on.
+   */
   readonly reached?: Pick<Registration, 'name' | 'ownerKey'>
 }
 
-/** @throws what is a fault of this node */
+/** Handles the frames of one action. Anything that it throws is a fault of this node. */
 export type AnswerFrame = (fields: JsonObject, senderTag: SenderTag) => Answer | Promise<Answer>
 
 type Accounts = Readonly<
@@ -41,7 +47,10 @@ export function createAccounts(parts: NymchatParts, holders: Holders): Accounts 
   const drafts = createPending<Draft>(settings)
   const logins = createPending<{ readonly name: string; readonly nonce: string }>(settings)
 
-  /** Only keys of P-256 are accepted. The real server takes others, to which nobody can then write. */
+  /**
+   * Starts a registration. Only P-256 keys are accepted. The original server accepts others, but clients cannot write
+   * to them.
+   */
   function register(fields: JsonObject, senderTag: SenderTag): Answer {
     const [name, pem] = [fields.get('usernym'), fields.get('publicKey')]
     if (isFalsy(name) || isFalsy(pem)) return registered(registrationErrors.missing)
@@ -49,7 +58,7 @@ export function createAccounts(parts: NymchatParts, holders: Holders): Accounts 
       return registered(registrationErrors.invalidName)
     }
     if (holders.isTaken(name)) return registered(registrationErrors.taken)
-    // These clients cannot show a code.
+    // nymCHAT's clients cannot present an invitation code.
     if (parts.federation.current.policy.isByInvitation)
       return registered(registrationErrors.uninvited)
     const ownerKey = ownerKeyOf(pem, parts)
@@ -59,7 +68,10 @@ export function createAccounts(parts: NymchatParts, holders: Holders): Accounts 
     return challenge('registration', draft.nonce)
   }
 
-  /** Like the real server, it forgets a draft that was signed wrongly, and not one that failed. */
+  /**
+   * Completes a registration. Like the original server, it discards the draft after a bad signature, but keeps it after
+   * a failure.
+   */
   async function registrationResponse(fields: JsonObject, senderTag: SenderTag): Promise<Answer> {
     const draft = drafts.get(senderTag, timers.now())
     if (draft === undefined) return registered(registrationErrors.nothingPending)
@@ -85,7 +97,9 @@ export function createAccounts(parts: NymchatParts, holders: Holders): Accounts 
     return challenge('login', nonce)
   }
 
-  /** Checks the signature with the present key of the name. A nonce is good for one answer only. */
+  /**
+   * Completes a login, checking the signature against the name's current key. A nonce is valid for one response only.
+   */
   function loginResponse(fields: JsonObject, senderTag: SenderTag): Answer {
     const asked = logins.get(senderTag, timers.now())
     if (asked === undefined) return loggedIn(loginErrors.nothingPending)

@@ -1,9 +1,9 @@
 /**
- * Takes messages out of mailboxes to the clients that can be reached.
+ * Pushes messages from mailboxes to the nymCHAT clients that can be reached.
  *
- * A client of nymCHAT acknowledges nothing and never says that it leaves, and a carrier takes replies for a tag that
- * nobody listens to any more. So a message stays in its mailbox after it was pushed, until the same tag is heard
- * again; whoever comes back under another tag gets it once more.
+ * A nymCHAT client acknowledges nothing and never logs out, and a transport accepts replies even for a tag whose client
+ * is gone. So a pushed message stays in its mailbox until another frame arrives from the same tag. A client that
+ * returns under another tag gets the message again.
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -21,16 +21,16 @@ import { RecentEntries } from '../limits/recent-entries.js'
 import type { NymchatParts, WaitingMessage } from './ports.js'
 import { NymchatRoutes, type Route } from './routes.js'
 
-/** Pushed messages that are in no mailbox here, so that a repeat is known. */
+/** The number of directly pushed messages that are remembered to recognise repeats. They are in no mailbox here. */
 const passedMax = 8_192
 
 type Parts = Pick<
   NymchatParts,
   'federation' | 'signatures' | 'timers' | 'mailbox' | 'settings' | 'replyBlocksEndMs'
 > & {
-  /** Who has a name now. */
+  /** Returns the current registration of a name, or undefined if the name is not in use. */
   readonly holderOf: (name: string) => Registration | undefined
-  /** Signs an incomingMessage and hands it to the carrier. @returns whether the carrier took it */
+  /** Signs an `incomingMessage` and hands it to the transport. Returns whether the transport accepted it. */
   readonly push: (senderTag: SenderTag, content: string) => Promise<boolean>
 }
 
@@ -51,7 +51,7 @@ export class Delivery {
     this.#routes = new NymchatRoutes(parts.settings.routesMax, parts.replyBlocksEndMs)
   }
 
-  /** A sender was heard: what was pushed to it a while ago has arrived. */
+  /** Records a frame from a sender tag. Messages pushed to that tag at least `confirmMs` ago count as delivered. */
   async noteFrame(senderTag: SenderTag): Promise<void> {
     const { timers, settings } = this.#parts
     const nowMs = timers.now()
@@ -61,17 +61,17 @@ export class Delivery {
       route.pushed = route.pushed.filter((one) => !isArrived(one))
       const ids = arrived.map(({ messageId }) => messageId)
       await this.#acknowledge(route, ids)
-      // Messages that came while no reply block worked have waited, and these clients never ask for them.
+      // Messages that arrived while the reply blocks were expired are still waiting, and nymCHAT's clients never fetch.
       if (isBack) await this.deliver(route.name)
     }
   }
 
-  /** From now on a name is reached by this tag; delivers nothing yet. */
+  /** Routes a name's messages to a sender tag from now on. It does not deliver anything yet. */
   reach(name: string, ownerKey: Uint8Array, senderTag: SenderTag): void {
     this.#routes.set(name, ownerKey, senderTag, this.#parts.timers.now())
   }
 
-  /** Pushes what waits in the mailbox of a name, if it can be reached, until nothing more does. */
+  /** Pushes all messages that wait in a name's mailbox, if the name can be reached. */
   deliver(name: string): Promise<void> {
     const known = this.#runs.get(name)
     if (known !== undefined) {
@@ -85,9 +85,9 @@ export class Delivery {
   }
 
   /**
-   * Pushes a message that no mailbox here keeps, once however often it comes.
-   * @param content of the incomingMessage
-   * @returns whether the carrier took it, now or before
+   * Pushes a message that is in no mailbox here. A repeated message is pushed only once.
+   * @param content The content of the `incomingMessage`.
+   * @returns Whether the transport has accepted the message, in this call or an earlier one.
    */
   async pass(name: string, messageId: Uint8Array, content: string): Promise<boolean> {
     const route = this.#routeTo(name)
@@ -99,18 +99,18 @@ export class Delivery {
     return isTaken
   }
 
-  /** From here on nothing is read for a push or pushed out of mailboxes. */
+  /** Stops reading and pushing messages from mailboxes. */
   stop(): void {
     this.#isStopped = true
   }
 
-  /** Resolves when no push is under way any more. Only for what has stopped. */
+  /** Resolves when no push is in flight any more. Call this only after `stop`. */
   async settled(): Promise<void> {
-    // What goes wrong is told by whoever has asked for the push.
+    // Errors are reported by the caller that requested the push.
     await Promise.allSettled([...this.#runs.values()].map(({ done }) => done))
   }
 
-  /** The route to a name, as long as its owner is the one that set it. */
+  /** Returns the route to a name, as long as the name still has the owner that set the route. */
   #routeTo(name: string): Route | undefined {
     const route = this.#routes.of(name, this.#parts.timers.now())
     if (route === undefined) return undefined
@@ -146,7 +146,7 @@ export class Delivery {
       const { place } = route
       const found = await mailbox.waiting(name, route.ownerKey, place, settings.fetchBytesMax)
       for (const message of found.messages) {
-        // Another login in the meantime begins from the front, on its own route.
+        // A new login in the meantime restarts from the front of the queue, on its own route.
         if (this.#isStopped || this.#routeTo(name) !== route) break
         if (!(await this.#deliverOne(route, message))) return
       }
@@ -160,11 +160,11 @@ export class Delivery {
     return holderOf(name)?.homeNodes.some((key) => equalBytes(key, own)) ?? false
   }
 
-  /** @returns false when the carrier takes no more for this route */
+  /** Pushes one message. Returns false if the transport accepts no more for this route. */
   async #deliverOne(route: Route, message: WaitingMessage): Promise<boolean> {
     const { push, timers } = this.#parts
     const { place, messageId, envelope } = message
-    // An envelope of our own clients waits for one of them.
+    // Envelopes in Rookery's own format are skipped: they wait for a Rookery client.
     if (isStoredMessage(envelope)) {
       const content = contentOf(this.#parts, route.name, message)
       if (content === undefined) await this.#acknowledge(route, [messageId])
@@ -177,7 +177,10 @@ export class Delivery {
   }
 }
 
-/** Checks a message once more: anyone can put an envelope into a mailbox. Undefined: it is none. */
+/**
+ * Verifies a stored message again, because anyone can put an envelope into a mailbox. Returns the content to push, or
+ * undefined if the envelope is not a valid message for this recipient.
+ */
 function contentOf(
   { holderOf, signatures }: Pick<Parts, 'holderOf' | 'signatures'>,
   recipient: string,
@@ -189,7 +192,7 @@ function contentOf(
     if (message.recipient !== recipient || sender === undefined) return undefined
     const { content, signature, fields } = message
     if (!isSignedText(signatures, sender.ownerKey, content, signature)) return undefined
-    // Under another id it is a copy by somebody who has seen it.
+    // Under any other id, the message is a replay by a third party that has seen it.
     const isFirst = equalBytes(storedMessageId(content, signature), messageId)
     return isFirst ? forwardedText(fields) : undefined
   } catch (error) {

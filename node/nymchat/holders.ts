@@ -1,4 +1,4 @@
-/** Who holds a name, as far as nymCHAT's clients are concerned. */
+/** Looks up the owners of names for nymCHAT's clients. */
 import { ECDH } from 'node:crypto'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { refusedBy } from '../../proto/errors.js'
@@ -13,11 +13,14 @@ import type { NymchatParts } from './ports.js'
 const pemsMax = 16_384
 
 export interface Holders {
-  /** The newest registration of a name in use; undefined for whatever is no name, too. */
+  /**
+   * Returns the newest registration of a name in use. Undefined for any other value, including one that is not a valid
+   * name.
+   */
   of(name: JsonValue | undefined): Registration | undefined
-  /** Whether anybody ever had a name: a retired one is not free for a first claim. */
+  /** Returns whether a name was ever registered. A retired name is not free for a first claim. */
   isTaken(name: string): boolean
-  /** The owner's key as PEM. */
+  /** Returns the owner key of a registration in PEM format. */
   pemOf(registration: Registration): string
 }
 
@@ -42,14 +45,17 @@ export function createHolders(names: NymchatParts['names']): Holders {
 }
 
 /**
- * Whether the owner key itself may log in: nymCHAT's clients have no other. A name that lists devices has
- * its mail where the owner key finds none.
+ * Returns whether the owner key itself may log in, which is the only key that a nymCHAT client has. If a name lists
+ * devices, its messages are queued for those devices, and the owner key would find none.
  */
 export function ownerMayLogIn(registration: Registration): boolean {
   return loginKeys(registration).some((key) => equalBytes(key, registration.ownerKey))
 }
 
-/** By OpenSSL, ten times as fast as in JavaScript. A certified key is on the curve. */
+/**
+ * Decompresses a P-256 key with OpenSSL, which is ten times as fast as JavaScript. A certified key is always on the
+ * curve.
+ */
 function uncompressed(key: Uint8Array): Uint8Array {
   return ECDH.convertKey(key, 'prime256v1', undefined, undefined, 'uncompressed') as Buffer
 }

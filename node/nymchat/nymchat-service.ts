@@ -1,4 +1,4 @@
-/** This node as a nymCHAT server, put together: on its mailboxes, its driver and its carrier. */
+/** Wires up the nymCHAT server with this node's mailboxes, consensus driver and transport. */
 import { randomBytes } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
@@ -19,7 +19,7 @@ export interface NymchatServiceParts {
   readonly timers: Timers
   readonly replyKey: Signer
   readonly messages: MessageService
-  /** Hands bytes to the carrier. @returns whether it took them */
+  /** Hands a reply to the transport. Returns whether the transport accepted it. */
   readonly reply: (senderTag: SenderTag, bytes: Uint8Array) => Promise<boolean>
   readonly replyBlocksEndMs: ReplyBlocksEnd
   readonly log: Loggers['node']
@@ -27,7 +27,10 @@ export interface NymchatServiceParts {
 }
 
 export interface NymchatService extends NymchatServer {
-  /** Once the driver and the carrier are closed. From then on no mailbox is asked. */
+  /**
+   * Stops the server. Call this after the driver and the transport are closed. Afterwards it no longer accesses
+   * mailboxes.
+   */
   close(): Promise<void>
 }
 
@@ -56,7 +59,7 @@ export function createNymchatService(parts: NymchatServiceParts): NymchatService
     ...server,
     async close() {
       server.stopTaking()
-      // Whoever waits for work is refused, and answered.
+      // Registrations that wait for a proof of work are refused, so that their clients get an answer.
       await work.close()
       await server.settled()
     },
@@ -67,7 +70,7 @@ function mailboxOf({ mailboxes, take, now }: MessageService): NymchatMailbox {
   return {
     async store(letter) {
       const { outcome } = await take({ ...letter, sentAtMs: now() })
-      // Only what asks for a place in an order can find it taken.
+      // Only a commit can conflict, and nymCHAT messages never ask for a commit slot.
       if (outcome === 'conflict') throw new Error('A conflict without an order')
       return outcome
     },

@@ -1,4 +1,7 @@
-/** Challenges that were given out and wait for their answer, one for each sender. Bounded in number and age. */
+/**
+ * Holds the challenges that were issued and await a response, one for each sender tag. Their number and age are
+ * limited.
+ */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { NymchatSettings } from './ports.js'

@@ -1,4 +1,4 @@
-/** What the nymCHAT server needs of the node around it. */
+/** The interfaces through which the nymCHAT server uses the rest of the node, and its settings. */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { nymchatConfirmMs } from '../../proto/limits.js'
@@ -7,67 +7,76 @@ import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Federation } from '../membership/federation.js'
 import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
 
-/** A message for a mailbox, as it is stored here or relayed. */
+/** A message to be stored in a mailbox here or relayed to a home node. */
 export interface NymchatLetter {
   readonly recipient: string
-  /** 16 bytes, the same for the same message. */
+  /** The 16-byte id, which is derived from the message, so that a repeat has the same one. */
   readonly messageId: Uint8Array
-  /** proto/nymchat/message.ts */
+  /** The message in the stored format of proto/nymchat/message.ts. */
   readonly envelope: Uint8Array
-  /** 32 bytes, the same for the same message: a nymCHAT client has no receipt key to ask with. */
+  /**
+   * A 32-byte hash derived from the message. A nymCHAT client has no receipt key with which to ask for the delivery
+   * state.
+   */
   readonly receiptHash: Uint8Array
 }
 
 export interface WaitingMessage {
-  /** Rises within the queue of a device; from 1. */
+  /** The message's position in the device's queue. Positions are at least 1, and rise. */
   readonly place: number
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
 }
 
-/** Mailboxes and relay. What throws anything but a RefusedError is a fault of this node. */
+/** Access to the mailboxes and the relay. Any error other than a RefusedError is a fault of this node. */
 export interface NymchatMailbox {
   /**
-   * Stores durably in the mailbox of a name that has its home here, or takes for relay. The same recipient and
-   * id again is answered alike and stored once.
-   * @throws RefusedError `mailbox-full`, and whatever else mailboxes refuse
+   * Stores a message durably in the recipient's mailbox if this is a home node of the name, and otherwise queues it for
+   * relay. A repeat with the same recipient and id gets the same result, and is stored only once.
+   * @throws RefusedError `mailbox-full`, and the other refusals of the mailboxes
    */
   store(letter: NymchatLetter): Promise<'stored' | 'queued'>
-  /** What waits for a device beyond a place, in order, at least one message if there is any. */
+  /**
+   * Returns a device's waiting messages behind position `after`, in order. It returns at least one if any are waiting.
+   */
   waiting(
     name: string,
     device: Uint8Array,
     after: number,
     bytesMax: number,
   ): Promise<{ readonly messages: readonly WaitingMessage[]; readonly more: boolean }>
-  /** Deletes from a device's queue; unknown ids are passed over. At most `acknowledgedMax` at once. */
+  /** Deletes messages from a device's queue, at most `acknowledgedMax` in one call. Unknown ids are ignored. */
   acknowledge(name: string, device: Uint8Array, messageIds: readonly Uint8Array[]): Promise<void>
 }
 
-/** Proof of work, off the main thread. */
+/** Computes proofs of work off the main thread. */
 export interface Work {
   /**
-   * One at a time for each sender, so that nobody waits for more than one of another's.
-   * @returns a counter that gives so many bits
+   * Finds a proof of work. Each sender may have one job at a time, so no other sender waits for more than one of its
+   * jobs.
+   * @returns A counter that gives at least `bits` bits of work.
    * @throws RefusedError `busy`
    */
   find(worked: Worked, bits: number, senderTag: SenderTag): Promise<number>
 }
 
 export interface NymchatSettings {
-  /** Challenges that wait for an answer, of each kind; the oldest are forgotten first. */
+  /** The maximum number of pending challenges, for registrations and logins each. The oldest are forgotten first. */
   readonly pendingMax: number
-  /** How long a challenge may take to come back. */
+  /** How long a challenge stays valid. */
   readonly challengeMs: number
-  /** How long a registration may take, work and decision together, until it is answered as failed. */
+  /**
+   * The timeout of a registration, for proof of work and consensus together. After it, the client is told that it
+   * failed.
+   */
   readonly decideMs: number
-  /** Names that can be reached; those not heard for longest are forgotten first. */
+  /** The maximum number of names with a route. Those that were silent for longest are forgotten first. */
   readonly routesMax: number
-  /** A client that is heard so long after a message was pushed to it has got that message. */
+  /** A pushed message counts as delivered if its client sends a frame at least this long after the push. */
   readonly confirmMs: number
-  /** Waiting messages that are read at once. */
+  /** The most bytes of waiting messages that are read at once. */
   readonly fetchBytesMax: number
-  /** Of one sender, and of all: frames that wait behind others of theirs, and their bytes. */
+  /** Limits on queued frames: their number and bytes for one sender, and the bytes for all senders together. */
   readonly queueFramesMax: number
   readonly queueBytesMax: number
   readonly queuesBytesMax: number
@@ -75,9 +84,9 @@ export interface NymchatSettings {
 
 export const defaultNymchatSettings: NymchatSettings = {
   pendingMax: 20_000,
-  // A journey through the mixnet and back, with a user's passphrase in between.
+  // Enough for a round trip through the mixnet, while the user types a passphrase in between.
   challengeMs: 10 * 60_000,
-  // nymCHAT's clients wait for ever; 18 bits take a second, and a busy node has a queue of them.
+  // nymCHAT's clients wait forever. A proof of 18 bits takes a second, and a busy node has a queue of them.
   decideMs: 60_000,
   routesMax: 50_000,
   confirmMs: nymchatConfirmMs,
@@ -90,22 +99,26 @@ export const defaultNymchatSettings: NymchatSettings = {
 export interface NymchatParts {
   readonly federation: Pick<Federation, 'id' | 'chain' | 'current' | 'nodeKey'>
   readonly signatures: Signatures
-  /** @param point of P-256, 65 bytes @returns SEC1 compressed; undefined for what is none */
+  /**
+   * Validates and compresses a P-256 point.
+   * @param point The uncompressed point, 65 bytes.
+   * @returns The key in compressed SEC1 form, or undefined if the point is invalid.
+   */
   readonly keyOfPoint: (point: Uint8Array) => Uint8Array | undefined
-  /** P-256. */
+  /** The P-256 key that signs the server's replies. */
   readonly replyKey: Signer
   readonly names: { newest(name: string): StoredCertificate | undefined }
   readonly driver: Pick<Driver, 'submit'>
   readonly timers: Pick<Timers, 'now' | 'after'>
   readonly work: Work
   readonly mailbox: NymchatMailbox
-  /** @returns so many random bytes */
+  /** Returns `length` random bytes. */
   readonly random: (length: number) => Uint8Array
-  /** Hands a text to the carrier. @returns whether it took it; never throws */
+  /** Hands a reply to the transport. Returns whether the transport accepted it, and never throws. */
   readonly reply: (senderTag: SenderTag, text: string) => Promise<boolean>
-  /** Without it reply blocks live as long as they can. */
+  /** Computes when reply blocks expire. By default, they are assumed to have the longest possible lifetime. */
   readonly replyBlocksEndMs?: ReplyBlocksEnd
-  /** Told of whatever is thrown that is no refusal. */
+  /** Called with any thrown error that is not a refusal. */
   readonly onFault: (fault: unknown) => void
   readonly settings: NymchatSettings
 }

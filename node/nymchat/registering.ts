@@ -1,6 +1,6 @@
 /**
- * Registers names for nymCHAT's clients, which can sign nothing but a nonce: this node writes the registration,
- * and the nonce commits to it. docs/protocol/nymchat.md, "A node as server".
+ * Registers names for nymCHAT's clients, which can sign only a nonce. This node builds the registration, and the nonce
+ * commits to it. See docs/protocol/nymchat.md, "A node as server".
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { expectLiveEpoch, expectValid } from '../../cluster/rules/validity.js'
@@ -20,32 +20,35 @@ import {
 import { type Verified, verified } from '../../proto/signatures/signatures.js'
 import type { NymchatParts } from './ports.js'
 
-/** A registration that its owner has yet to sign, or to hear of. */
+/** A registration that its owner has not signed yet, or whose result the owner has not received yet. */
 export interface Draft {
   readonly content: RegistrationContent
   readonly bytes: Uint8Array
   readonly id: Uint8Array
-  /** What the owner signs: 32 lower-case hex digits. */
+  /** The nonce that the owner signs: 32 lower-case hex digits. */
   readonly nonce: string
-  /** Once it is signed and its proof of work is found. */
+  /** The complete registration. It is set once the draft is signed and its proof of work is found. */
   claim?: Verified<Registration>
-  /** While its proof of work is looked for, and it is decided. */
+  /** The pending result, while the proof of work is computed and the members decide. */
   deciding?: Promise<Decision> | undefined
 }
 
-/** `failed` also when it takes too long; `busy` when this node has no time for the proof of work now. */
+/**
+ * The result of a registration. `failed` includes a timeout. `busy` means that this node cannot do the proof of work at
+ * the moment.
+ */
 export type Decision = 'certified' | 'failed' | 'busy'
 
 export interface Registering {
-  /** Whether a name can be registered here, and by nymCHAT's own rule too. */
+  /** Returns whether a name is valid under both the federation's rules and nymCHAT's own. */
   isName(name: string): boolean
   draft(name: string, ownerKey: Uint8Array): Draft
   /**
-   * Has a draft decided, once however often it is asked for.
-   * @param signature by the owner over the nonce, r || s, verified
-   * @param senderTag whose share of the work it takes
-   * @returns whether the name is certified for this draft
-   * @throws the store's fault
+   * Submits a draft for consensus. Repeated calls share one attempt.
+   * @param signature The owner's signature over the nonce, as r || s. The caller has verified it.
+   * @param senderTag The sender against whose limit the proof of work counts.
+   * @returns `certified` if the name is certified for this draft.
+   * @throws StoreFault
    */
   decide(draft: Draft, signature: Uint8Array, senderTag: SenderTag): Promise<Decision>
 }
@@ -55,7 +58,7 @@ type Parts = Pick<
   'federation' | 'signatures' | 'names' | 'driver' | 'timers' | 'work' | 'random' | 'settings'
 >
 
-/** nymCHAT's own rule without upper case, which our names do not have. */
+/** nymCHAT's rule for names, without upper case, which Rookery's names do not have. */
 const nymchatName = /^[a-z0-9_-]+$/
 
 export function createRegistering(parts: Parts): Registering {
@@ -79,7 +82,10 @@ export function createRegistering(parts: Parts): Registering {
     return { content, bytes, id: registrationId(bytes), nonce: nymchatNonce(bytes) }
   }
 
-  /** @throws RefusedError */
+  /**
+   * Computes a draft's proof of work, and returns the complete, validated registration.
+   * @throws RefusedError
+   */
   async function claimOf(
     one: Draft,
     signature: Uint8Array,
@@ -94,7 +100,10 @@ export function createRegistering(parts: Parts): Registering {
     return expectValid(readRegistration(signed), manifest, undefined, parts.signatures)
   }
 
-  /** @throws RefusedError; the store's fault */
+  /**
+   * Submits a registration to the consensus driver, and returns whether it was certified.
+   * @throws RefusedError, StoreFault
+   */
   function submit(registration: Verified<Registration>): Promise<boolean> {
     const claim = verified({ kind: 'registration', registration } as const)
     return new Promise((resolve, reject) => {
@@ -131,7 +140,7 @@ export function createRegistering(parts: Parts): Registering {
   }
 }
 
-/** Stops waiting after `decideMs`. The work goes on, and a repeated request gets its result. */
+/** Resolves with `failed` after `decideMs`. The work continues, and a repeated request gets its result. */
 function within(work: Promise<Decision>, { timers, settings }: Parts): Promise<Decision> {
   return new Promise((resolve, reject) => {
     const cancel = timers.after(settings.decideMs, () => resolve('failed'))

@@ -1,14 +1,17 @@
-/** Signs the server's replies. A signature covers the content alone, and most contents are sent again and again. */
+/**
+ * Signs and sends the server's replies. A signature covers only the content, and most contents recur, so signatures are
+ * cached.
+ */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { type Reply, replyText } from '../../proto/nymchat/frames.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { NymchatParts } from './ports.js'
 
-/** Signatures kept: of fixed sentences, and of the keys that are asked for most. */
+/** The number of cached signatures. They are those of fixed texts, and of the keys that are queried most. */
 const rememberedMax = 4_096
 
-/** @returns whether the carrier took it */
+/** Signs and sends a reply. Returns whether the transport accepted it. */
 export type SendReply = (senderTag: SenderTag, reply: Reply) => Promise<boolean>
 
 export function createReplies({

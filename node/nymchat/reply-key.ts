@@ -1,10 +1,13 @@
-/** The P-256 key that signs what this node says to nymCHAT's clients, in its data directory. */
+/** The P-256 key that signs this node's replies to nymCHAT's clients. It is stored in the data directory. */
 import { existsSync } from 'node:fs'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../keys/key-file.js'
 
-/** Opens the key, or makes it at the first start. @throws KeyFileError, in words for the operator */
+/**
+ * Opens the key, or creates it at the first start.
+ * @throws KeyFileError with a message for the operator
+ */
 export function openReplyKey(
   { nymchatKey: path }: Pick<DataPaths, 'nymchatKey'>,
   passphrase?: Uint8Array,

@@ -1,14 +1,14 @@
 /**
- * Which sender tag reaches a name. In memory only, never logged or shown. A route is set by a registration and a
- * login that succeeded, and by nothing else: a `send` proves who wrote it, not who carries it
- * (docs/protocol/nymchat.md, "A node as server").
+ * Maps names to the sender tags that reach them. The table exists only in memory, and is never logged or shown. Only a
+ * successful registration or login sets a route. A `send` does not, because it proves who wrote the message, not who
+ * transmitted it (docs/protocol/nymchat.md, "A node as server").
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { type ReplyBlocksEnd, replyBlocksEnd } from '../mixnet/reply-blocks.js'
 
-/** One person may change between a few accounts; more is a mistake. */
+/** The maximum number of names for one sender tag. A user may switch between a few accounts, but not more. */
 const namesOfTagMax = 8
 
 export interface PushedMessage {
@@ -20,11 +20,11 @@ export interface Route {
   readonly name: string
   readonly ownerKey: Uint8Array
   readonly senderTag: SenderTag
-  /** Until then its newest reply blocks work. */
+  /** The time at which the newest reply blocks expire. */
   reachedMs: number
-  /** In the mailbox: everything up to here was pushed, or is none of nymCHAT's. */
+  /** The position in the mailbox up to which every message was pushed, or is not a nymCHAT message. */
   place: number
-  /** Handed to the carrier, and not yet known to have arrived. */
+  /** The messages that were handed to the transport, but are not yet known to have arrived. */
   pushed: PushedMessage[]
 }
 
@@ -35,12 +35,12 @@ export class NymchatRoutes {
 
   constructor(routesMax: number, replyBlocksEndMs: ReplyBlocksEnd = replyBlocksEnd) {
     this.#replyBlocksEndMs = replyBlocksEndMs
-    // The newer half is never forgotten.
+    // Twice the size, because `RecentEntries` guarantees to keep only the newer half of its entries.
     this.#byName = new RecentEntries(2 * routesMax)
     this.#byTag = new RecentEntries(2 * routesMax)
   }
 
-  /** The same name, key and tag again keeps what is known of the route. */
+  /** Sets the route to a name. If name, key and tag are unchanged, the existing route and its state are kept. */
   set(name: string, ownerKey: Uint8Array, senderTag: SenderTag, nowMs: number): Route {
     const before = this.#byName.get(name)
     if (before?.senderTag === senderTag && equalBytes(before.ownerKey, ownerKey)) return before
@@ -49,20 +49,26 @@ export class NymchatRoutes {
     this.#byName.set(name, route)
     const others = (this.#byTag.get(senderTag) ?? []).filter((one) => one !== name)
     for (const one of others.splice(0, others.length + 1 - namesOfTagMax)) {
-      // It may be reached by another tag by now.
+      // The name may have been routed to another tag since.
       if (this.#byName.get(one)?.senderTag === senderTag) this.end(one)
     }
     this.#byTag.set(senderTag, [...others, name])
     return route
   }
 
-  /** Undefined also while no reply block works: the next frame of its sender brings new ones. */
+  /**
+   * Returns the route to a name. Undefined also while its reply blocks are expired; the client's next frame brings new
+   * ones.
+   */
   of(name: string, nowMs: number): Route | undefined {
     const route = this.#byName.get(name)
     return route !== undefined && nowMs < route.reachedMs ? route : undefined
   }
 
-  /** Notes that a sender was heard. @returns the routes that lead to it, and which of them did not a moment ago */
+  /**
+   * Records a frame from a sender tag, which brings new reply blocks.
+   * @returns The routes to that tag. `isBack` is true for those whose reply blocks had expired.
+   */
   noteFrame(
     senderTag: SenderTag,
     nowMs: number,

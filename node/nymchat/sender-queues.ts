@@ -1,6 +1,6 @@
 /**
- * A queue for each sender: its frames are answered one after another, in the order in which they came, and no sender
- * waits for another. What does not fit is dropped.
+ * Keeps a queue for each sender, so that its frames are handled one at a time in the order of arrival, and no sender
+ * waits for another. Frames beyond the limits are dropped.
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { NymchatSettings } from './ports.js'
@@ -14,8 +14,9 @@ interface Queue {
 export interface SenderQueues {
   readonly size: number
   /**
-   * @param work of one frame; it must not throw
-   * @returns when it is done; undefined when there is no room for it
+   * Queues the handling of one frame.
+   * @param work Handles the frame. It must not throw.
+   * @returns A promise that resolves when the frame is handled, or undefined if the queue is full.
    */
   enter(senderTag: SenderTag, bytes: number, work: () => Promise<void>): Promise<void> | undefined
   /** Resolves when every queue is empty. */

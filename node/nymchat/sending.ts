@@ -1,4 +1,4 @@
-/** send. docs/protocol/nymchat.md, "What clients send". */
+/** Handles nymCHAT's action `send`. See docs/protocol/nymchat.md, "What clients send". */
 import { RefusedError } from '../../proto/errors.js'
 import { sendErrors, success } from '../../proto/nymchat/answers.js'
 import { isFalsy, isJsonObject, type JsonValue, parseJson } from '../../proto/nymchat/json.js'
@@ -12,24 +12,25 @@ import type { NymchatLetter, NymchatParts } from './ports.js'
 
 type Parts = Pick<NymchatParts, 'signatures' | 'mailbox'>
 
-/** A message whose sender and recipient are certified and whose signature holds. */
+/** A message whose sender and recipient are registered, and whose signature is valid. */
 interface Message {
   readonly recipient: string
-  /** The exact signed text. */
+  /** The exact text that the sender signed. */
   readonly content: string
-  /** DER in lower-case hex. */
+  /** The signature, as DER in lower-case hex. */
   readonly signature: string
   readonly messageId: Uint8Array
-  /** Content of the incomingMessage. */
+  /** The content of the `incomingMessage` for the recipient. */
   readonly forwarded: string
 }
 
 /**
- * Who sends, and by which way, is told by the signature alone: no route is moved. `success` is answered once the
- * message is durable here, and was pushed if its recipient can be reached.
+ * Creates the handler of `send`. The sender is authenticated by the signature alone, whichever tag the frame came from,
+ * and no route changes. The handler answers `success` once the message is durable here, and was pushed if the recipient
+ * is reachable.
  */
 export function createSending(parts: Parts, holders: Holders, delivery: Delivery): AnswerFrame {
-  /** @returns the message, or what its sender is told */
+  /** Validates a `send`. Returns the message, or the error text for the sender. */
   function messageOf(content: JsonValue | undefined, signature: JsonValue | undefined) {
     if (isFalsy(content) || isFalsy(signature)) return sendErrors.missing
     const fields = parsed(content)
@@ -43,7 +44,7 @@ export function createSending(parts: Parts, holders: Holders, delivery: Delivery
       return sendErrors.badSignature
     }
     const to = holders.of(recipient)
-    // Where devices log in, no client of nymCHAT ever does: nobody could read it.
+    // If a name lists devices, no nymCHAT client can log in for it, so the message could never be read.
     if (to === undefined || to.homeNodes.length === 0 || !ownerMayLogIn(to)) {
       return sendErrors.unknownRecipient
     }
@@ -53,7 +54,7 @@ export function createSending(parts: Parts, holders: Holders, delivery: Delivery
     return { recipient: to.name, content, signature: hex, messageId, forwarded }
   }
 
-  /** @returns what the sender is told */
+  /** Stores and delivers a message. Returns the text to answer the sender with. */
   async function take(message: Message): Promise<string> {
     const { recipient, messageId, forwarded } = message
     let envelope: Uint8Array
@@ -61,15 +62,17 @@ export function createSending(parts: Parts, holders: Holders, delivery: Delivery
       envelope = encodeStoredMessage(message.content, message.signature)
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
-      // Too large for a mailbox, and yet no larger than the real server's frames.
+      // The message is too large for a mailbox, but within the original server's frame size, so push it directly.
       const isPassed = await delivery.pass(recipient, messageId, forwarded)
       return isPassed ? success : sendErrors.oversized
     }
-    // Nobody knows a receipt key of 32 bytes for it, and a repeat has the same one.
+    // The envelope's hash serves as receipt hash: no 32-byte receipt key is known for it, and a repeat gets the same
+    // one.
     const receiptHash = sha256(envelope)
     const kept = await store({ recipient, messageId, envelope, receiptHash })
     if (kept === 'stored') await delivery.deliver(recipient)
-    // It has its home elsewhere; whoever is logged in here need not go there for it.
+    // The recipient's home node is elsewhere. If it is logged in here, push the message, so that it need not fetch it
+    // there.
     else if (kept === 'queued') await delivery.pass(recipient, messageId, forwarded)
     else return kept.code === 'mailbox-full' ? sendErrors.mailboxFull : sendErrors.refused
     return success

@@ -1,6 +1,6 @@
 /**
- * This node as a server of nymCHAT: frames of its clients in, replies and pushed messages out. No frame makes it
- * throw; what is thrown is a fault of the node. docs/protocol/nymchat.md, "A node as server".
+ * The nymCHAT server: takes frames from clients, and sends replies and pushed messages. No frame can make it throw; any
+ * thrown error is a fault of the node. See docs/protocol/nymchat.md, "A node as server".
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -17,15 +17,15 @@ import { createSending } from './sending.js'
 import { verifyingOnce } from './verifying-once.js'
 
 export interface NymchatCounts {
-  /** Frames that had a sender and were read. */
+  /** The number of frames that had a sender tag and were processed. */
   readonly frames: number
   readonly replies: number
   readonly dropped: {
     readonly anonymous: number
     readonly oversized: number
-    /** Beyond what may wait. */
+    /** Frames dropped because their queue was full, or the server was stopping. */
     readonly flooding: number
-    /** No JSON object, or of an action that nobody knows. */
+    /** Frames that were not a JSON object, or had an unknown action. */
     readonly unreadable: number
   }
 }
@@ -33,15 +33,15 @@ export interface NymchatCounts {
 export interface NymchatServer {
   readonly counts: NymchatCounts
   /**
-   * Takes one frame whose first byte is not that of our own protocol.
-   * @returns when it is answered and everything that follows from it has left
+   * Handles a frame whose first byte is not that of Rookery's protocol. Resolves when the reply and all resulting
+   * pushes have been sent.
    */
   handle(frame: Uint8Array, senderTag: SenderTag | undefined): Promise<void>
-  /** Told whenever something was stored in the mailbox of a name, from wherever it came. */
+  /** Delivers a name's waiting messages. Call this whenever a message was stored in its mailbox, from any source. */
   arrived(name: string): Promise<void>
-  /** From here on every frame is dropped, and what arrives is not delivered. */
+  /** Stops the server: further frames are dropped, and newly stored messages are not delivered. */
   stopTaking(): void
-  /** Resolves when every frame that was taken is answered, and nothing is read from mailboxes any more. */
+  /** Resolves when every accepted frame is answered, and no mailbox is being read any more. */
   settled(): Promise<void>
 }
 
@@ -64,7 +64,7 @@ export function createNymchatServer(given: NymchatParts): NymchatServer {
   const counts = { frames: 0, replies: 0, dropped }
   let stopping = false
 
-  /** Frames that cannot be read get no answer, as from the real server. */
+  /** Answers one frame. An unreadable frame gets no answer, as with the original server. */
   async function answer(frame: Uint8Array, senderTag: SenderTag): Promise<void> {
     counts.frames += 1
     await delivery.noteFrame(senderTag)

@@ -1,13 +1,14 @@
 /**
- * P-256 signatures that were found good lately are not verified again: a registration's is held against its nonce
- * before the work for it and against the registration after it, a message's when it comes and when it is pushed.
+ * Caches P-256 signatures that were recently verified, because each is checked twice. A registration's signature is
+ * checked against its nonce before the proof of work, and against the registration after it. A message's signature is
+ * checked on arrival, and again when it is pushed.
  */
 import { createHash } from 'node:crypto'
 import { ownerKeyBytes, signatureBytes } from '../../proto/limits.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
-/** Some 150 bytes each. */
+/** The number of cached signatures. Each takes about 150 bytes. */
 const rememberedMax = 8_192
 
 export function verifyingOnce(signatures: Signatures): Signatures {
@@ -15,7 +16,7 @@ export function verifyingOnce(signatures: Signatures): Signatures {
   return {
     verifyEd25519: (...checked) => signatures.verifyEd25519(...checked),
     verifyP256(publicKey, message, signature) {
-      // Of fixed lengths, so that the three together are in one way only what they are.
+      // Key and signature must have fixed lengths, so that their concatenation with the message is unambiguous.
       if (publicKey.length !== ownerKeyBytes || signature.length !== signatureBytes) return false
       const hash = createHash('sha256').update(publicKey).update(signature).update(message)
       const key = hash.digest('base64')

@@ -1,4 +1,4 @@
-/** What the main thread and the working thread say to each other. */
+/** The messages between the main thread and the proof-of-work thread. */
 import type { Worked } from '../../proto/names/proof-of-work.js'
 
 export interface ToWork {

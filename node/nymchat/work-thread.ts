@@ -1,4 +1,4 @@
-/** Looks for proofs of work, one after the other. */
+/** The worker thread that computes proofs of work, one after the other. */
 import { parentPort } from 'node:worker_threads'
 import { findWork } from '../../proto/names/proof-of-work.js'
 import type { FromWork, ToWork } from './work-messages.js'

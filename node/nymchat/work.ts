@@ -1,7 +1,7 @@
 /**
- * Proof of work for registrations of nymCHAT's clients, which cannot do it themselves: on a thread of its own,
- * one at a time, so that a rush of registrations slows registrations and nothing else. Each sender has at most one
- * waiting or under way. Whoever has many tags can still fill the queue: then all others are told that it is full.
+ * Computes the proof of work for registrations of nymCHAT's clients, which cannot do it themselves. Jobs run one at a
+ * time on a separate thread, so that a rush of registrations slows only registrations. Each sender tag may have one job
+ * queued or running. An attacker with many tags can still fill the queue, and all others are then refused with `busy`.
  */
 import { Worker } from 'node:worker_threads'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -12,18 +12,21 @@ import type { FromWork, ToWork } from './work-messages.js'
 
 export interface WorkOptions {
   readonly log?: { warn(fields: object, text: string): void } | undefined
-  /** Another program for the thread, for tests. */
+  /** An alternative script for the worker thread, for tests. */
   readonly program?: URL
 }
 
 export interface ClosableWork extends Work {
-  /** Whoever waits is refused. */
+  /** Stops the thread. Unfinished jobs are refused with `busy`. */
   close(): Promise<void>
 }
 
-/** A minute of work at 18 bits; clients do not wait longer. */
+/** The maximum number of queued jobs. They take a minute at 18 bits, and registrations time out after that. */
 const jobsMax = 64
-/** Some 16 million hashes, half a minute. Under a policy that demands more, nymCHAT's clients cannot register here. */
+/**
+ * The most bits of work that this node computes: about 16 million hashes, or half a minute. If the policy demands more,
+ * nymCHAT's clients cannot register here.
+ */
 export const nodeWorkBitsMax = 24
 
 interface Job {
@@ -78,7 +81,7 @@ export function createWork(options: WorkOptions = {}): ClosableWork {
         jobs.set(job, { senderTag, resolve, reject })
         working.add(senderTag)
         thread ??= start()
-        // The thread keeps the process running only while somebody waits for its result.
+        // The thread keeps the process alive only while a job is pending.
         thread.ref()
         const { federationId, name, sequence, ownerKey, nonce } = worked
         const fields = { federationId, name, sequence, ownerKey, nonce }

@@ -1,9 +1,9 @@
-/** Tells others that this node is there: every few seconds, to whoever has just come, and when it changes. */
+/** Sends this node's presence to its peers: every few seconds, whenever it changes, and to each peer that connects. */
 import type { NodeId, Overlay } from '../../cluster/ports.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { OwnPresence } from './own-presence.js'
 
-/** How soon a change is told. */
+/** The interval at which the presence is checked for changes. */
 const lookMs = 500
 
 export interface HeartbeatParts {
@@ -13,9 +13,9 @@ export interface HeartbeatParts {
 }
 
 export interface Heartbeat {
-  /** To one node that can be reached from now on. */
+  /** Sends the presence to one newly connected peer. */
   greet(peer: NodeId): void
-  /** To everyone, now, unless they have heard it. */
+  /** Broadcasts the current presence at once, unless it was already broadcast. */
   publish(): void
   stop(): void
 }
@@ -23,7 +23,10 @@ export interface Heartbeat {
 export function startHeartbeat({ presence, overlay, onFault }: HeartbeatParts): Heartbeat {
   let published: Presence | undefined
 
-  /** A presence counts names, and the store may fail at that: the fault goes to `onFault`, not to the caller. */
+  /**
+   * Calls `send` with the current presence. Building it counts names in the store, which may fail. That fault goes to
+   * `onFault`, not to the caller.
+   */
   function withPresence(tell: (now: Presence) => void): void {
     try {
       tell(presence())

@@ -1,4 +1,4 @@
-/** Multiaddrs as operators write them. */
+/** Parses and validates the multiaddrs that operators enter. */
 import { multiaddr } from '@multiformats/multiaddr'
 import type { KnownNode } from '../../cluster/overlay/options.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -8,11 +8,11 @@ export class MultiaddrError extends Error {
   override readonly name = 'MultiaddrError'
 }
 
-/** The libp2p protocol that nodes speak over. */
+/** The multiaddr protocols that may give the host of a TCP address. */
 const transports = ['ip4', 'ip6', 'dns', 'dns4', 'dns6', 'dnsaddr']
 
 /**
- * An address over TCP, as it is listened at or announced.
+ * Checks that `text` is a TCP multiaddr that can be listened on or announced, and returns it.
  * @throws MultiaddrError
  */
 export function expectTcpMultiaddr(text: string): string {
@@ -24,7 +24,10 @@ export function expectTcpMultiaddr(text: string): string {
   return text
 }
 
-/** @throws MultiaddrError */
+/**
+ * Parses a multiaddr into its components.
+ * @throws MultiaddrError
+ */
 export function componentsOf(text: string) {
   if (text.length > multiaddrLengthMax) {
     throw new MultiaddrError(`An address can have at most ${multiaddrLengthMax} characters.`)
@@ -36,7 +39,7 @@ export function componentsOf(text: string) {
   }
 }
 
-/** Several ways to the same nodes, as one entry for each node. */
+/** Merges the addresses of entries with the same node key, so that each node has one entry. */
 export function joinKnown(nodes: Iterable<KnownNode>): KnownNode[] {
   const byKey = new Map<string, { nodeKey: Uint8Array; multiaddrs: Set<string> }>()
   for (const { nodeKey, multiaddrs } of nodes) {

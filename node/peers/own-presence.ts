@@ -1,4 +1,4 @@
-/** This node's signed presence. docs/protocol/requests.md, "Getting to know the federation". */
+/** Builds this node's signed presence. See docs/protocol/requests.md, "Getting to know the federation". */
 import { multiaddrLengthMax, multiaddrsMax } from '../../proto/limits.js'
 import {
   type NodeState,
@@ -10,14 +10,14 @@ import type { Federation } from '../membership/federation.js'
 import type { LoopProbeCounts } from '../mixnet/loop-probes.js'
 import { programVersion } from '../version.js'
 
-/** A new presence is signed this often, as a heartbeat; in between everybody gets the same one. */
+/** The interval at which a new presence is signed, as a heartbeat. In between, the same one is reused. */
 export const presenceMs = 5_000
 
 export interface OwnPresenceParts {
   readonly federation: Federation
   readonly names: {
     counts(): { readonly certificates: number }
-    /** The last finished names root, if any: no request waits for hashing. */
+    /** Returns the last completed names root, if any, so that no request has to wait for hashing. */
     namesRoot(): Uint8Array | undefined
   }
   readonly clock: () => number
@@ -25,13 +25,13 @@ export interface OwnPresenceParts {
   readonly state: () => NodeState
   readonly mixnetAddress: () => string
   readonly multiaddrs: () => readonly string[]
-  /** The key by which this node would vote in the next epoch, durable by now. */
+  /** Returns this node's voting key for the next epoch. The key is already on disk. */
   readonly nextVotingKey: () => Uint8Array | undefined
   readonly packets: (nowMs: number) => { readonly sent: number; readonly received: number }
   readonly loopProbes: () => LoopProbeCounts
 }
 
-/** What others should hear at once when it changes. */
+/** The fields of a presence whose change must be announced at once. */
 interface PresenceFacts {
   readonly role: Role
   readonly state: NodeState
@@ -41,7 +41,10 @@ interface PresenceFacts {
   readonly nextVotingKey: Uint8Array | undefined
 }
 
-/** This node's presence. It is signed anew for every heartbeat, and when an important part has changed. */
+/**
+ * Returns this node's presence. It is signed anew for every heartbeat, and whenever one of its `UrgentFields` has
+ * changed.
+ */
 export type OwnPresence = () => Presence
 
 export function createOwnPresence(parts: OwnPresenceParts): OwnPresence {
@@ -76,7 +79,7 @@ function isSame(last: Presence, now: PresenceFacts): boolean {
     last.epoch === now.epoch &&
     last.mixnetAddress === now.mixnetAddress &&
     last.multiaddrs.join() === now.multiaddrs.join() &&
-    // Key files are opened once, so the same key is the same bytes.
+    // Comparing by identity is enough: key files are opened once, so the same key is the same array.
     last.nextVotingKey === now.nextVotingKey
   )
 }

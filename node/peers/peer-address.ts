@@ -1,10 +1,10 @@
-/** Reads the peer id of a multiaddr. This is apart from multiaddrs.ts, because libp2p's key code takes long to load. */
+/** Reads the peer id of a multiaddr. This is separate from multiaddrs.ts, because libp2p's key code is slow to load. */
 import { peerIdFromString } from '@libp2p/peer-id'
 import type { KnownNode } from '../../cluster/overlay/options.js'
 import { componentsOf, expectTcpMultiaddr, MultiaddrError } from './multiaddrs.js'
 
 /**
- * The node behind an address that ends with /p2p/ and its peer id.
+ * Returns the node that a multiaddr names. The address must end with `/p2p/` and a peer id.
  * @throws MultiaddrError
  */
 export function nodeOfMultiaddr(text: string): KnownNode {

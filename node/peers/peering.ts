@@ -1,6 +1,6 @@
 /**
- * Connects this node with others: opens the overlay, tells it which nodes to dial, and passes incoming messages to the
- * parts that handle them. The driver exists before the overlay is open; until then it reaches nobody.
+ * Connects this node to other nodes: opens the libp2p overlay, gives it the nodes to dial, and routes incoming messages
+ * to their handlers. The consensus driver exists before the overlay is open, and reaches no peer until then.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type {
@@ -23,22 +23,28 @@ import type { Heartbeat } from './heartbeat.js'
 import { joinKnown } from './multiaddrs.js'
 import type { Presences } from './presences.js'
 
-/** How a node reaches others, as its operator has chosen. */
+/** The operator's configuration of how this node connects to other nodes. */
 export interface OverlayChoice {
   readonly open: (options: OverlayOptions) => Promise<OpenOverlay>
-  /** Multiaddrs to listen at; an empty list: it only dials. Undefined: the default for its federation. */
+  /**
+   * The multiaddrs to listen on. With an empty list, the node only dials. If undefined, the default for its federation
+   * applies.
+   */
   readonly listen?: readonly string[] | undefined
-  /** What others should dial instead. */
+  /** The multiaddrs that other nodes should dial instead of those in `listen`. */
   readonly announce?: readonly string[] | undefined
-  /** Nodes to dial beside those that the manifest lists. */
+  /** Nodes to dial in addition to those that the manifest lists. */
   readonly peers?: readonly KnownNode[] | undefined
-  /** Lets the operator cut connections. */
+  /** Whether the operator may cut connections, for testing. */
   readonly faultInjection?: boolean | undefined
 }
 
 const lastPresenceMs = 50
 
-/** Whether a node has anybody to talk to, or was told to wait for somebody. */
+/**
+ * Returns whether the node needs an overlay: its federation has other members, or it was given peers or a listen
+ * address.
+ */
 export function isAmongOthers(
   { listen, peers = [] }: OverlayChoice,
   { members }: Manifest,
@@ -48,7 +54,10 @@ export function isAmongOthers(
   return members.some((one) => !equalBytes(one.nodeKey, nodeKey))
 }
 
-/** What the driver is given before the overlay is open, and after it is closed. */
+/**
+ * An overlay that delegates to the real one while that is open, and does nothing before and after. The driver gets this
+ * one.
+ */
 export class LateOverlay implements Overlay {
   #overlay: OpenOverlay | undefined
 
@@ -56,12 +65,15 @@ export class LateOverlay implements Overlay {
     this.#overlay = overlay
   }
 
-  /** Undefined while there is none. */
+  /** The real overlay, or undefined while it is not open. */
   get opened(): OpenOverlay | undefined {
     return this.#overlay
   }
 
-  /** Messages leave at the end of a turn, so the last ones need a moment before the connections close. */
+  /**
+   * Closes the overlay after a short delay. Messages are sent at the end of an event-loop turn, so the last ones need a
+   * moment.
+   */
   async close(): Promise<void> {
     const overlay = this.#overlay
     this.#overlay = undefined
@@ -82,13 +94,19 @@ export class LateOverlay implements Overlay {
     return this.#overlay?.peers() ?? []
   }
 
-  /** @throws RelayError */
+  /**
+   * Relays a client's message to a connected node, and returns that node's outcome.
+   * @throws RelayError
+   */
   async relay(to: NodeId, message: RelayedMessage): Promise<RelayOutcome> {
     if (this.#overlay !== undefined) return this.#overlay.relay(to, message)
     throw new RelayError('not-connected', 'This node has no connections.')
   }
 
-  /** @returns false: that node cannot be asked now */
+  /**
+   * Asks a node to send a push notification for a push token. Returns false if that node cannot be reached at the
+   * moment.
+   */
   async ring(to: NodeId, number: Uint8Array): Promise<boolean> {
     return (await this.#overlay?.ring(to, number)) ?? false
   }
@@ -96,7 +114,7 @@ export class LateOverlay implements Overlay {
 
 export interface PeeringParts {
   readonly choice: OverlayChoice
-  /** Opened by this. */
+  /** The placeholder overlay, into which `openPeering` puts the real one. */
   readonly late: LateOverlay
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
@@ -107,17 +125,20 @@ export interface PeeringParts {
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
   readonly heartbeat: Pick<Heartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
-  /** Takes numbers of sleeping pages that other nodes ask to ring. */
+  /** Handles other nodes' requests to send a push notification for a push token. */
   readonly rings: { readonly ring: NonNullable<OverlayOptions['ring']> }
   readonly log: OverlayLog
 }
 
-/** The chosen address cannot be listened at. */
+/** The node cannot listen on the configured address. */
 export class ListenError extends Error {
   override readonly name = 'ListenError'
 }
 
-/** Opens the overlay. @throws ListenError */
+/**
+ * Opens the overlay and connects it to the handlers.
+ * @throws ListenError
+ */
 export async function openPeering(parts: PeeringParts): Promise<void> {
   const { choice, late, federationId, nodeSeed, driver, heartbeat, relay } = parts
   const listen = choice.listen ?? [defaultListen]
@@ -144,7 +165,7 @@ export async function openPeering(parts: PeeringParts): Promise<void> {
     throw listenErrorOf(cause, listen)
   })
   late.open(overlay)
-  // Nodes that connected while the overlay opened have got no answer yet.
+  // Nodes that connected while the overlay was opening have not been greeted yet.
   for (const peer of overlay.peers()) greet(peer)
 
   function greet(peer: NodeId): void {
@@ -155,7 +176,7 @@ export async function openPeering(parts: PeeringParts): Promise<void> {
   }
 }
 
-/** The system's one-line reason, out of libp2p's long error with its stacks. */
+/** Extracts the operating system's one-line reason from libp2p's long error, which includes stack traces. */
 function listenErrorOf(cause: Error, listen: readonly string[]): Error {
   const reason = /\blisten E[A-Z]+: ([^\n]+)/.exec(cause.message)?.[1]
   if (reason === undefined) return cause
@@ -163,7 +184,7 @@ function listenErrorOf(cause: Error, listen: readonly string[]): Error {
   return new ListenError(sentence, { cause })
 }
 
-/** What is accepted needs no word. */
+/** Converts a verdict to the overlay's convention, in which undefined means accepted. */
 const verdictOf = (verdict: Verdict) => (verdict === 'accept' ? undefined : verdict)
 
 function takePresence({ presences, late }: PeeringParts, from: NodeId, presence: Presence) {
@@ -174,12 +195,15 @@ function takePresence({ presences, late }: PeeringParts, from: NodeId, presence:
   return undefined
 }
 
-/** Members of the newest manifest and of the one before, whose members serve until the newest epoch works. */
+/** Returns the last two manifests. Members of the previous one keep serving until the newest epoch works. */
 function recent(chain: ManifestChain): Manifest[] {
   return chain.slice(-2).map(({ manifest }) => manifest)
 }
 
-/** Every incoming message asks for these, so they are computed once for each chain. */
+/**
+ * Returns a test for membership. It runs for every incoming message, so the set of members is computed once for each
+ * chain.
+ */
 function membersOf(driver: Pick<Driver, 'chain'>): (node: NodeId) => boolean {
   let chain: ManifestChain | undefined
   let ids: ReadonlySet<NodeId> = new Set()
@@ -194,8 +218,8 @@ function membersOf(driver: Pick<Driver, 'chain'>): (node: NodeId) => boolean {
 }
 
 /**
- * Members, at the addresses that the manifest lists and those in their presence. Other nodes dial us: this node never
- * dials an address that a stranger tells.
+ * Returns the nodes to dial: the configured peers, and the members at the addresses in the manifest and in their
+ * presence. Other nodes must dial in, because this node never dials an address that a non-member announces.
  */
 function knownNodes({ choice, driver, nodeKey, presences }: PeeringParts): KnownNode[] {
   const members = recent(driver.chain).flatMap((manifest) => manifest.members)

@@ -1,7 +1,6 @@
 /**
- * What other nodes say about themselves: the newest presence of each, verified, in bounded memory. A member
- * always finds room; of nodes that are none, so many at once. docs/protocol/requests.md, "Getting to know the
- * federation".
+ * Keeps the newest verified presence of each other node, in bounded memory. Members are always kept, and non-members up
+ * to a limit. See docs/protocol/requests.md, "Getting to know the federation".
  */
 
 import type { NodeId } from '../../cluster/ports.js'
@@ -12,20 +11,26 @@ import { type Presence, verifyPresence } from '../../proto/members/presence.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { createTokenBucket, type TokenBucket } from '../limits/token-buckets.js'
 
-/** How long a node counts as present after it was last heard: a dozen heartbeats. */
+/** How long a node counts as present after its last presence arrived: twelve heartbeats. */
 export const presentMs = 60_000
-/** A clock that is further ahead than this is broken, and would keep every later presence out. */
+/**
+ * How far a presence may be ahead of this node's clock. One from a broken clock would block all later presences of that
+ * node.
+ */
 const aheadMsMax = 10 * 60_000
-/** An older presence comes from before a restart, or is a replay. */
+/** The maximum age of a presence. An older one is from before a restart, or is a replay. */
 const ageMsMax = 10 * 60_000
-/** Presences of one node that are verified: heartbeats, and the changes while it starts. */
+/**
+ * The rate at which one node's presences are verified. It allows heartbeats, and a burst of changes while the node
+ * starts.
+ */
 const heartbeats = { perSecond: 1, burst: 8 }
-/** Mirrors, and nodes that want to be members. */
+/** The maximum number of non-members tracked. They are mirrors, and nodes that want to become members. */
 const strangersMax = 256
 
 export interface PresencesParts {
   readonly federationId: Uint8Array
-  /** Our own, which is not kept here. */
+  /** This node's key. Its own presence is not kept here. */
   readonly nodeKey: Uint8Array
   readonly chain: () => ManifestChain
   readonly signatures: Signatures
@@ -34,7 +39,7 @@ export interface PresencesParts {
 
 export interface ReceivedPresence {
   readonly presence: Presence
-  /** By this node's clock, milliseconds since 1970. */
+  /** The time of arrival by this node's clock, in milliseconds since 1970. */
   readonly heardAtMs: number
 }
 
@@ -50,8 +55,9 @@ export class Presences {
   }
 
   /**
-   * @param from who handed it on; undefined: nobody known
-   * @returns what gossip does with it; only what nobody honest says is rejected
+   * Handles an incoming presence.
+   * @param from The peer that delivered it, if that is known.
+   * @returns The gossip verdict. Only what an honest node never sends is rejected.
    */
   take(presence: Presence, from?: NodeId): Verdict {
     const { federationId, nodeKey, signatures, clock } = this.#parts
@@ -78,12 +84,14 @@ export class Presences {
     return 'accept'
   }
 
-  /** When this node last heard another member, by its own clock; undefined before the first. */
+  /**
+   * The time, by this node's clock, at which it last got a presence of another member. Undefined before the first one.
+   */
   get memberHeardAtMs(): number | undefined {
     return this.#memberHeardAtMs
   }
 
-  /** Present now, by rising node key. */
+  /** Returns the nodes that are currently present, sorted by node key. */
   all(): readonly ReceivedPresence[] {
     const nowMs = this.#parts.clock()
     this.#forget(nowMs)
@@ -97,7 +105,7 @@ export class Presences {
     return heard !== undefined && isPresent(heard, this.#parts.clock()) ? heard : undefined
   }
 
-  /** Whether a node calls itself a member of an epoch whose manifest does not list it. */
+  /** Returns whether a node claims to be a member of an epoch whose manifest does not list it. */
   #isFalseMember({ role, epoch, nodeKey }: Presence): boolean {
     const manifest = this.#parts.chain()[epoch]?.manifest
     if (role !== 'member' || manifest === undefined) return false
@@ -121,7 +129,7 @@ export class Presences {
     return strangers < strangersMax
   }
 
-  /** What a member said last is known for as long as it could be replayed. */
+  /** Removes nodes that are no longer present. A member's last presence is kept for as long as it could be replayed. */
   #forget(nowMs: number): void {
     for (const [key, heard] of this.#received) {
       const { nodeKey, issuedAtMs } = heard.presence
@@ -132,8 +140,9 @@ export class Presences {
 }
 
 /**
- * Old words of a node that is away, too, are worth nothing from others: they would bring it back to life, at
- * addresses that it may have left. From itself they mean that its clock was set back.
+ * Returns whether a presence must be ignored because it is not newer than the last one. This also applies to an absent
+ * node if another peer delivers the presence: it would make the node look alive, at addresses that it may have left. If
+ * the absent node delivers it itself, its clock was set back, and the presence is accepted.
  */
 function isReplay(
   before: ReceivedPresence,

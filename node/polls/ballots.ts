@@ -1,4 +1,7 @@
-/** The ballots that this member holds, and what it says of them. docs/protocol/polls.md, "Ballots" and "Counting". */
+/**
+ * Stores the ballots that this member holds, and signs receipts and the final list for them. See
+ * docs/protocol/polls.md, "Ballots" and "Counting".
+ */
 
 import { plainBytes } from '../../proto/basics/bytes.js'
 import { dayText } from '../../proto/basics/days.js'
@@ -18,7 +21,10 @@ import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { LateTables } from '../store/late-tables.js'
 import { type KnownPolls, noBallot, pollOver } from './known-polls.js'
 
-/** Two show that a key has voted for several choices, so that none of them counts. */
+/**
+ * The most ballots kept for one ticket key. Two are enough to prove a vote for several choices, in which case none
+ * counts.
+ */
 const ballotsOfKeyMax = 2
 
 export interface BallotsParts {
@@ -38,8 +44,9 @@ export class Ballots {
   }
 
   /**
-   * Takes a ballot, whoever brings it, and has it on disk.
-   * @returns this member's receipt @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`
+   * Accepts a ballot from any sender, and stores it durably.
+   * @returns This member's signed receipt.
+   * @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`
    */
   cast({ fileHash, ballot }: CastBallotBody, nowMs: number): Uint8Array {
     const { tables, polls, nodeKey } = this.#parts
@@ -65,7 +72,10 @@ export class Ballots {
     return nodeKey.sign(receiptSigningBytes(file, id))
   }
 
-  /** @throws RefusedError `no-ballot`, `bad-signature` */
+  /**
+   * Checks that a new ballot is valid for the poll.
+   * @throws RefusedError `no-ballot`, `bad-signature`
+   */
   #expectGood(file: PollFile, ballot: Ballot): void {
     const { tables, signatures, checkSigners, quorumOf } = this.#parts
     if (file.head.kind === 'pass') {
@@ -84,7 +94,10 @@ export class Ballots {
     throw new RefusedError('bad-signature', 'This ballot is not signed by the members.')
   }
 
-  /** @throws RefusedError `no-ballot` before the end */
+  /**
+   * Returns a page of a finished poll's ballots, with this member's signature over the ids of all of them.
+   * @throws RefusedError `no-ballot` before the poll has ended
+   */
   page({ fileHash, after, count, isIdsOnly }: ReadBallotsBody, nowMs: number): BallotPage {
     const { tables, polls } = this.#parts
     const { file, held } = polls.expectFile(fileHash)
@@ -113,7 +126,10 @@ export class Ballots {
     }
   }
 
-  /** From here on no ballot is taken, also if the clock is set back. */
+  /**
+   * Signs the list of all ballots, and stores the signature. No ballot is accepted afterwards, even if the clock is set
+   * back.
+   */
   #signHeld(file: PollFile): Uint8Array {
     const { tables, nodeKey } = this.#parts
     const { id } = file.head

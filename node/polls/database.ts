@@ -1,16 +1,19 @@
-/** What a member keeps of polls and passes, apart from names and messages. */
+/** The database of polls and passes. It is separate from those of names and messages. */
 import { type LateSchema, openLateDatabase } from '../store/late-tables.js'
 
 /**
- * Steps are never edited once released, only added to.
- * - polls: those in which this member takes part. month: in which it was created (years * 12 + months); keys: its own, one after the
- *   other, or none if it missed the creation; days_over: of so many days no more tickets are given; held: its word for all ballots that it
- *   holds, after which it takes no other.
- * - tickets: by name and day, as a hash. blinded: the only one that this member has noted for the name.
- * - ballots: by ticket_key, too, since one key counts for one choice.
- * - settings: first_day is the first on which a poll may begin, after the database was restored from a backup.
+ * Released migrations are never edited; new ones are appended. The tables:
  *
- * Nothing has a number that rises, and nothing says when it came or links a ticket to a ballot.
+ * - `polls`: the polls in which this member takes part. `month` is the month of creation (years * 12 + months). `keys`
+ *   holds this member's keys, concatenated, and is empty if it missed the creation. `days_over` is the number of days
+ *   for which no more tickets are issued. `held` is its signature over all ballots that it holds, after which it
+ *   accepts no more.
+ * - `tickets`: one row for each day and hashed name. `blinded` is the only ticket that this member has acknowledged for
+ *   the name.
+ * - `ballots`: also indexed by `ticket_key`, because a key may vote for one choice only.
+ * - `settings`: `first_day` is the first day on which a poll may begin, after the database was restored from a backup.
+ *
+ * No table has a sequence number or an arrival time, and nothing links a ticket to a ballot.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE polls (
@@ -46,20 +49,20 @@ const migrations: readonly string[] = [
    ) STRICT, WITHOUT ROWID;`,
 ]
 
-/** "Rpol". */
+/** The schema of the database. Its application id is "Rpol" in ASCII. */
 export const pollSchema: LateSchema = {
   what: 'Polls',
   applicationId: 0x52706f6c,
   migrations,
 }
 
-/** How many days the first one of a poll may be from today: clocks differ. */
+/** The most days by which a new poll's first day may differ from today, because clocks differ. */
 export const pollAheadDaysMax = 1
 
 /**
- * After a restore nobody knows for which names the member has noted tickets since the backup, not even in which polls: it takes part
- * in those only that cannot have been opened before.
- * @param today of the restore
+ * Stops this member from issuing tickets in polls that may have been opened before a restore. It no longer knows for
+ * which names, or even in which polls, it has acknowledged tickets since the backup.
+ * @param today The day of the restore.
  */
 export function forgoOpenPolls(path: string, today: number): void {
   const database = openLateDatabase(path, pollSchema)

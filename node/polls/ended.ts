@@ -1,14 +1,20 @@
-/** What a member forgets of polls: in which order names and ballots came, who took a ballot, and in the end everything. */
+/**
+ * Erases what a member must not retain about polls: the order in which names and ballots arrived, which names obtained
+ * a ticket, and finally the whole poll.
+ */
 import { dayOf } from '../../proto/basics/days.js'
 import { decodePollHead } from '../../proto/polls/poll-file.js'
 import type { LateTables } from '../store/late-tables.js'
 import { daysOver } from './known-polls.js'
 
-/** So long anybody can count a poll. */
+/** The number of days after its end during which a poll can still be counted. */
 export const keptDays = 60
-/** Rows of one step. */
+/** The most rows deleted in one step. */
 const rowsAtOnce = 1_000
-/** To write everything again takes longer with more ballots: no more of the time than one part in so many. */
+/**
+ * The pause after a rewrite of the database, as a multiple of its duration. Rewrites get slower with more ballots, and
+ * this keeps them to about 1% of the time.
+ */
 const restParts = 100
 
 interface OpenRow {
@@ -19,7 +25,10 @@ interface OpenRow {
 
 export class Ended {
   readonly #tables: LateTables
-  /** Changes until everything was last written again; undefined at first, since the last run may have ended by a crash. */
+  /**
+   * SQLite's change count at the last rewrite. Undefined at first, which forces a rewrite: the last run may have
+   * crashed.
+   */
   #changesThen: number | undefined
   #isLogEmpty = false
   #restsUntilMs = Number.NEGATIVE_INFINITY
@@ -28,7 +37,11 @@ export class Ended {
     this.#tables = tables
   }
 
-  /** A little of it. @param dateMs since 1970 @returns whether there is more to do */
+  /**
+   * Does one small step of erasing.
+   * @param dateMs The time in milliseconds since 1970.
+   * @returns Whether there is more to do.
+   */
   sweep(dateMs: number): boolean {
     if (!this.#tables.areThere) return false
     if (this.#forgetNames(dateMs) || this.#forgetPolls(dateMs)) return true
@@ -49,17 +62,17 @@ export class Ended {
       this.#changesThen = changes
       this.#isLogEmpty = false
     }
-    // Later, if somebody reads it now.
+    // If another connection is reading the log, this fails, and the next call tries again.
     if (!this.#isLogEmpty) this.#isLogEmpty = tables.emptyLog()
   }
 
-  /** Who has taken tickets of days that are over. */
+  /** Deletes the records of which names obtained tickets for past days. Returns whether there may be more. */
   #forgetNames(dateMs: number): boolean {
     const tables = this.#tables
     const rows = tables.all<OpenRow>('SELECT id, head, days_over FROM polls')
     for (const { id, head, days_over: before } of rows) {
       const over = daysOver(decodePollHead(head), dateMs)
-      // First: a ticket that is forgotten must not be given again, if the clock is set back.
+      // Mark the days as over first. Otherwise a deleted ticket could be issued again if the clock is set back.
       if (over > before) tables.run('UPDATE polls SET days_over = ? WHERE id = ?', over, id)
     }
     const removed = tables.run(
@@ -83,7 +96,7 @@ export class Ended {
       ended.id,
       rowsAtOnce,
     )
-    // Last: without its poll nobody finds a ballot.
+    // Delete the poll last, because its ballots could not be found without it.
     if (removed < rowsAtOnce) tables.run('DELETE FROM polls WHERE id = ?', ended.id)
     return true
   }

@@ -1,4 +1,4 @@
-/** Polls in which this member takes part, and their files. */
+/** Reads and stores the polls in which this member takes part, and their poll files. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf, dayText } from '../../proto/basics/days.js'
@@ -16,22 +16,22 @@ import { RecentEntries } from '../limits/recent-entries.js'
 import type { LateTables } from '../store/late-tables.js'
 import { splitKeys } from './own-keys.js'
 
-/** Files that are kept as they were read: of passes they have up to 64 KB. */
+/** The number of decoded poll files that are cached. The file of a pass has up to 64 KB. */
 const filesRead = 16
 
 export interface KnownPoll {
   readonly head: PollHead
-  /** This member's; empty if it missed the poll's creation. */
+  /** This member's keys for the poll. Empty if it missed the poll's creation. */
   readonly keys: readonly PollKey[]
-  /** Of so many days no more tickets are given, whatever the clock says. */
+  /** The number of days for which no more tickets are issued, whatever the clock says. */
   readonly daysOver: number
-  /** Undefined until its organiser has left the file. */
+  /** The hash of the poll file. Undefined until the organiser has uploaded the file. */
   readonly fileHash: Uint8Array | undefined
 }
 
 export interface KeptPoll {
   readonly file: PollFile
-  /** This member's word for all ballots that it holds. Once it is given, no other ballot is taken. */
+  /** This member's signature over all ballots that it holds. Once it exists, no further ballot is accepted. */
   readonly held: Uint8Array | undefined
 }
 
@@ -64,7 +64,10 @@ export class KnownPolls {
     )
   }
 
-  /** @throws RefusedError `no-ballot` */
+  /**
+   * Returns the poll file with this hash.
+   * @throws RefusedError `no-ballot` if this node does not have it
+   */
   expectFile(fileHash: Uint8Array): KeptPoll {
     const [row] = this.#tables.areThere
       ? this.#tables.all<{ held: Uint8Array | null }>(
@@ -90,7 +93,7 @@ export class KnownPolls {
     return file
   }
 
-  /** Keeps the first file of a poll. @returns whether it is this one */
+  /** Stores a poll's file unless it has one already. Returns whether the stored file is this one. */
   keepFile({ head, hash, bytes }: PollFile): boolean {
     this.#tables.run(
       'UPDATE polls SET file_hash = ?, file = ? WHERE id = ? AND file_hash IS NULL',
@@ -113,10 +116,10 @@ export function pollOver({ lastDay }: Pick<PollHead, 'lastDay'>): RefusedError {
 
 // ---------------------------------------------------------------- days
 
-/** How many keys of a poll are of days that are over. */
+/** Returns how many of a poll's keys belong to days that are over. */
 export function daysOver(head: PollHead, nowMs: number): number {
   const keys = keysOf(head)
-  // The key of a vote is good until its last day.
+  // A vote has a single key, which is valid until its last day.
   const firstOver = head.lastDay - keys + 1
   return Math.min(keys, Math.max(0, dayOf(nowMs) - firstOver))
 }

@@ -1,4 +1,7 @@
-/** This member's keys for polls. They follow from the node key, so that a restart loses none, and no disk has them. */
+/**
+ * This member's keys for polls. They are derived from the node key, so they survive a restart, and no secret of them is
+ * stored.
+ */
 import { hkdfSync } from 'node:crypto'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import { asciiBytes, concatBytes, equalBytes, uint32Bytes } from '../../proto/basics/bytes.js'
@@ -21,12 +24,12 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
-/** Whoever votes asks for the same few. */
+/** The number of cached signers. All voters of a poll ask for the same few. */
 const signersKept = 64
 const keyBytes = blsKeyBytes + keyProofBytes + signatureBytes
 
 export interface OwnKeysParts {
-  /** Of the node key. */
+  /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
   readonly nodeKey: Signer
   readonly federationId: Uint8Array
@@ -48,7 +51,7 @@ export class OwnKeys {
 
   /**
    * Returns the signer of a key that this member has published.
-   * @param day of a pass: since its first one
+   * @param day For a pass, the number of days since its first day. For a vote, 0.
    */
   signer(poll: OfPoll, day: number, { key }: PollKey): BlindSigner {
     const known = this.#signers.get(byteKey(key))
@@ -65,7 +68,7 @@ export class OwnKeys {
     return blindSigner(this.#shareSeed(poll, day, { owner, peer: owner }))
   }
 
-  /** The same each time. */
+  /** Returns this member's public key for a poll and day, with its proof and signature. The result is deterministic. */
   publicKey(poll: OfPoll, day: number): PollKey {
     const { nodeSeed, nodeKey } = this.#parts
     const signer = this.#newSigner(poll, day)
@@ -76,7 +79,10 @@ export class OwnKeys {
     return { key, proof, signature }
   }
 
-  /** The secret is the sum of one share for each other member, so that all of them together can sign while this one is away. */
+  /**
+   * Derives a key whose secret is the sum of one share for each other member, so that together they can sign while this
+   * member is offline.
+   */
   #newSigner(poll: OfPoll, day: number): BlindSigner {
     const { members, quorum } = this.#parts.membersOf(poll.epoch)
     const owner = this.#parts.nodeKey.publicKey
@@ -93,7 +99,10 @@ export class OwnKeys {
     return blindSigner(this.#derive(nodeSeed, 'secret', scalarSeedBytes, id, uint32Bytes(day)))
   }
 
-  /** Only this member and `peer` can compute it. `owner` is the one of the two whose key it is a share of. */
+  /**
+   * Derives the seed of a share, which only this member and `peer` can compute. `owner` is the one of the two whose key
+   * the share belongs to.
+   */
   #shareSeed(
     { id }: OfPoll,
     day: number,
@@ -104,7 +113,10 @@ export class OwnKeys {
     return this.#derive(secret, 'share', scalarSeedBytes, id, uint32Bytes(day), owner)
   }
 
-  /** What stands for a name on disk: names can be tried, so a secret goes with them. 32 bytes. */
+  /**
+   * Returns the 32-byte hash that replaces a name on disk. It includes a secret, because names could otherwise be
+   * guessed.
+   */
   nameKey({ id }: OfPoll, name: string): Uint8Array {
     return sha256OfParts(this.#nameSecret, id, asciiBytes(name))
   }

@@ -1,6 +1,6 @@
 /**
- * Polls and passes at one member: its keys for them, tickets for names, and the ballots that it holds until they are counted.
- * docs/protocol/polls.md.
+ * A member's service for polls and passes: its keys, the tickets that it issues to names, and the ballots that it holds
+ * until they are counted. See docs/protocol/polls.md.
  */
 
 import { setImmediate as othersFirst } from 'node:timers/promises'
@@ -41,22 +41,28 @@ import { KnownPolls, noBallot, pollOver } from './known-polls.js'
 import { areSameKeys, joinKeys, OwnKeys } from './own-keys.js'
 import { firstDayHere, Tickets } from './tickets.js'
 
-/** Each costs every member keys, and a signature and a row for every voter. */
+/**
+ * The most polls that a name may create in a month. Each poll costs every member keys, plus a signature and a row per
+ * voter.
+ */
 const pollsOfMonthMax = 2
-/** Of all names, also those that are over: their files take up to 64 KB each. */
+/** The most polls stored for all names, including finished ones. Each poll file takes up to 64 KB. */
 const pollsMax = 2_000
 
 export interface PollsParts {
-  /** Made with the first poll. */
+  /** The path of the database, which is created with the first poll. */
   readonly path: string
   readonly federation: Federation
-  /** Of the node key. */
+  /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
   readonly names: CertifiedNames
   readonly ages: NameAges
   readonly signatures: Signatures
   readonly timers: Pick<Timers, 'after'>
-  /** Milliseconds since 1970. What is over by this is removed, so it must not be a clock that was set wrong for a moment. */
+  /**
+   * Returns the time in milliseconds since 1970. Data is deleted by this time, so it must not follow a briefly wrong
+   * clock.
+   */
   readonly date: () => number
   readonly sweepMs: number
   readonly log: Loggers['node']
@@ -64,9 +70,9 @@ export interface PollsParts {
 }
 
 export interface PollCounts {
-  /** Polls and passes that are not over. */
+  /** The number of polls and passes that have not ended. */
   readonly open: number
-  /** Ballots that this member holds, also of polls that are over. */
+  /** The number of ballots that this member holds, including those of finished polls. */
   readonly ballots: number
 }
 
@@ -122,9 +128,10 @@ export class Polls {
   // ---------------------------------------------------------------- polls
 
   /**
-   * Makes this member's keys for a poll: the same ones each time.
-   * @returns those from the asked day on
-   * @throws RefusedError `no-ballot`, `too-many-polls`, `bad-signature`, `wrong-federation`, `old-epoch`, `unknown-epoch`, `malformed`
+   * Creates this member's keys for a poll. A repeated request gets the same keys.
+   * @returns The keys from the requested day on.
+   * @throws RefusedError `no-ballot`, `too-many-polls`, `bad-signature`, `wrong-federation`, `old-epoch`,
+   *   `unknown-epoch`, `malformed`
    */
   async open({ head, signature, day }: OpenPollBody, nowMs: number): Promise<readonly PollKey[]> {
     if (day >= keysOf(head)) throw new RefusedError('malformed', 'This date does not exist.')
@@ -146,7 +153,7 @@ export class Polls {
       keys.push(this.#keys.publicKey(head, one))
       await othersFirst()
     }
-    // Meanwhile the same request may have come again, or another one.
+    // Check again: while the loop yielded, this request may have been repeated, or another poll opened.
     if (this.#known.byId(head.id) !== undefined) return keys.slice(day)
     this.#expectFewPolls(head, nowMs)
     this.#insert(head, keys, nowMs)
@@ -171,7 +178,10 @@ export class Polls {
     throw noBallot('This node is not a member and does not support polls.')
   }
 
-  /** @throws RefusedError `no-ballot` */
+  /**
+   * Checks that the organiser's name is in use, and lists the device that signed the poll.
+   * @throws RefusedError `no-ballot`
+   */
   #expectOrganiser({ organiser, device }: PollHead): void {
     const newest = this.#parts.names.newest(organiser)?.certificate.registration
     const isInUse = newest !== undefined && newest.action !== 'retire'
@@ -181,7 +191,10 @@ export class Polls {
     )
   }
 
-  /** @throws RefusedError `no-ballot`, `too-many-polls` */
+  /**
+   * Checks that a new poll starts about today, and is within the limits.
+   * @throws RefusedError `no-ballot`, `too-many-polls`
+   */
   #expectNew(head: PollHead, nowMs: number): void {
     const { firstDay, lastDay } = head
     const today = dayOf(nowMs)
@@ -195,7 +208,10 @@ export class Polls {
     this.#expectNotRestored(head)
   }
 
-  /** @throws RefusedError `no-ballot` */
+  /**
+   * Checks that a poll cannot have been opened before this node was restored from a backup.
+   * @throws RefusedError `no-ballot`
+   */
   #expectNotRestored({ firstDay }: PollHead): void {
     const first = firstDayHere(this.#tables)
     if (firstDay >= first) return
@@ -204,7 +220,10 @@ export class Polls {
     )
   }
 
-  /** @throws RefusedError `no-ballot`, `too-many-polls` */
+  /**
+   * Checks the organiser's monthly limit and the node's limit on polls.
+   * @throws RefusedError `no-ballot`, `too-many-polls`
+   */
   #expectFewPolls({ organiser }: PollHead, nowMs: number): void {
     const made = this.#tables.count(
       'SELECT count(*) AS count FROM polls WHERE organiser = ? AND month = ?',
@@ -220,7 +239,10 @@ export class Polls {
     this.#expectSpace()
   }
 
-  /** @throws RefusedError `no-ballot` */
+  /**
+   * Checks that the node has space for another poll.
+   * @throws RefusedError `no-ballot`
+   */
   #expectSpace(): void {
     if (this.#tables.count('SELECT count(*) AS count FROM polls') < pollsMax) return
     throw noBallot('This node has no space for more polls. Try again when some of them are over.')
@@ -266,36 +288,51 @@ export class Polls {
     if (!this.#known.keepFile(file)) throw anotherFile()
   }
 
-  /** @throws RefusedError `no-ballot` */
+  /**
+   * Returns the poll file with this hash.
+   * @throws RefusedError `no-ballot`
+   */
   read(fileHash: Uint8Array): PollFile {
     return this.#known.expectFile(fileHash).file
   }
 
   // ---------------------------------------------------------------- tickets and ballots
 
-  /** @throws as Tickets.draw */
+  /**
+   * Acknowledges a name's blinded ticket.
+   * @throws RefusedError as `Tickets.draw` does
+   */
   draw(body: DrawBallotBody, nowMs: number): Uint8Array {
     return this.#tickets.draw(body, nowMs)
   }
 
-  /** @throws as Tickets.sign */
+  /**
+   * Blindly signs a ticket that a quorum has acknowledged.
+   * @throws RefusedError as `Tickets.sign` does
+   */
   sign(body: SignTicketBody, nowMs: number): Uint8Array {
     return this.#tickets.sign(body, nowMs)
   }
 
-  /** @throws as Ballots.cast */
+  /**
+   * Stores a ballot, and returns a signed receipt.
+   * @throws RefusedError as `Ballots.cast` does
+   */
   cast(body: CastBallotBody, nowMs: number): Uint8Array {
     return this.#ballots.cast(body, nowMs)
   }
 
-  /** @throws as Ballots.page */
+  /**
+   * Returns a page of a finished poll's ballots.
+   * @throws RefusedError as `Ballots.page` does
+   */
   page(body: ReadBallotsBody, nowMs: number): BallotPage {
     return this.#ballots.page(body, nowMs)
   }
 
-  // ---------------------------------------------------------------- the rest
+  // ---------------------------------------------------------------- status and helpers
 
-  /** Undefined while there was none. */
+  /** Returns the counts for the node's status, or undefined if this node has never had a poll. */
   counts(nowMs: number): PollCounts | undefined {
     const tables = this.#tables
     if (!tables.areThere) return undefined
@@ -317,14 +354,14 @@ export class Polls {
     return manifest
   }
 
-  /** Of this node; undefined: it is no member. */
+  /** Returns this node's index in a manifest, or undefined if it is not a member. */
   #placeIn({ members }: Manifest): number | undefined {
     const { publicKey } = this.#parts.federation.nodeKey
     const place = members.findIndex(({ nodeKey }) => equalBytes(nodeKey, publicKey))
     return place === -1 ? undefined : place
   }
 
-  /** Loaded with the first ballot. */
+  /** Returns the function that verifies the signers of a ticket. It is loaded with the first ballot. */
   #signerCheck(): CheckSigners {
     if (this.#checkSigners !== undefined) return this.#checkSigners
     const { check, fault } = loadSignerCheck()

@@ -1,6 +1,7 @@
 /**
- * Tickets: each member notes one for each name and poll, whoever asks how often, and signs what a quorum has noted. docs/protocol/polls.md,
- * "Tickets".
+ * Issues tickets. Each member acknowledges one blinded ticket for each name, poll and day, however often it is asked,
+ * and signs only tickets that a quorum has acknowledged. The protocol calls the acknowledgement a "note", and
+ * requesting it "drawing". See docs/protocol/polls.md, "Tickets".
  */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -49,9 +50,10 @@ export class Tickets {
   }
 
   /**
-   * Notes a name's ticket, and has that on disk. The same again gets the same.
-   * @returns this member's word that it knows no other
-   * @throws RefusedError `no-ballot`, `poll-over`, `unknown-name`, `other-device`, `too-young`, `not-ready`, `has-ballot`, `bad-signature`, `malformed`
+   * Acknowledges a name's blinded ticket, and stores it durably. A repeated request gets the same answer.
+   * @returns This member's signed note that it knows no other ticket of the name.
+   * @throws RefusedError `no-ballot`, `poll-over`, `unknown-name`, `other-device`, `too-young`, `not-ready`,
+   *   `has-ballot`, `bad-signature`, `malformed`
    */
   draw(body: DrawBallotBody, nowMs: number): Uint8Array {
     const { tables, keys, nodeKey, signatures } = this.#parts
@@ -83,7 +85,8 @@ export class Tickets {
   }
 
   /**
-   * Signs a ticket that a quorum has noted, whatever this member has: there is no other one of this name.
+   * Signs a ticket that a quorum has acknowledged. This member's own record does not matter, because no other ticket of
+   * the name can have a quorum.
    * @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`, `malformed`
    */
   sign(body: SignTicketBody, nowMs: number): Uint8Array {
@@ -110,7 +113,10 @@ export class Tickets {
     return keys.share(head, day, owner)
   }
 
-  /** @throws RefusedError `no-ballot`, `poll-over`, `malformed` */
+  /**
+   * Returns the poll, if it still issues tickets for the requested day.
+   * @throws RefusedError `no-ballot`, `poll-over`, `malformed`
+   */
   #expectOpen({ pollId, day }: Draw, nowMs: number): KnownPoll {
     const poll = this.#parts.polls.byId(pollId)
     if (poll === undefined) {
@@ -126,7 +132,10 @@ export class Tickets {
     return poll
   }
 
-  /** @throws RefusedError `unknown-name`, `other-device` */
+  /**
+   * Checks that the request comes from the first device that the name lists.
+   * @throws RefusedError `unknown-name`, `other-device`
+   */
   #expectFirstDevice({ name, device }: DrawBallotBody): void {
     const newest = this.#parts.names.newest(name)?.certificate.registration
     if (newest === undefined || newest.action === 'retire') {
@@ -143,7 +152,11 @@ export class Tickets {
     )
   }
 
-  /** By the day on which the poll begins: nobody gets names for a question that he has read. @throws RefusedError `too-young`, `not-ready` */
+  /**
+   * Checks the name's age as of the day on which the poll begins, so that names registered after reading the question
+   * cannot vote.
+   * @throws RefusedError `too-young`, `not-ready`
+   */
   #expectOldEnough(head: PollHead, { day, name }: Draw, nowMs: number): void {
     if (head.ageDays === 0) return
     const lastDay = lastEligibleDay(head, day)
@@ -155,14 +168,19 @@ export class Tickets {
     )
   }
 
-  /** @throws RefusedError `no-ballot` when this member may have noted another one of the name before it was restored */
+  /**
+   * Checks that this member cannot have acknowledged another ticket of the name before it was restored from a backup.
+   * @throws RefusedError `no-ballot`
+   */
   #expectNoOther({ firstDay }: PollHead): void {
     if (firstDay >= firstDayHere(this.#parts.tables)) return
     throw noBallot('This node was restored from a backup and cannot give ballots for this poll.')
   }
 }
 
-/** The first day on which a poll may begin here; 0 unless the database was restored. */
+/**
+ * Returns the first day on which a poll may begin at this node. It is 0 unless the database was restored from a backup.
+ */
 export function firstDayHere(tables: LateTables): number {
   return tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
 }

@@ -1,16 +1,23 @@
-/** The database of rings, apart from that of messages. It is in no backup: pages leave everything anew. */
+/**
+ * The database for push notifications, separate from that of messages. It is not backed up, because clients register
+ * again.
+ */
 import { type MailboxDatabase, openDatabase } from '../mailboxes/database.js'
 import { faulting } from '../store/fault.js'
 import { migrate } from '../store/migrations.js'
 
-/** "Rrng": no other database of a node is taken for it. */
+/** "Rrng" in ASCII. It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52726e67
 
 /**
- * Steps are never edited once released, only added to. Times are whole days, by the clock of mailboxes/steady-clock.ts.
- * - push_addresses: of pages whose names are at home elsewhere. What stands for number and address is in
- *   sealed-addresses.ts; is_proven: the browser's maker has taken a ring there.
- * - ring_numbers: of devices of names that are at home here. is_due: something came, and the device was not rung since.
+ * Released migrations are never edited; new ones are appended. Times are steady time (mailboxes/steady-clock.ts),
+ * rounded to whole days. The tables:
+ *
+ * - `push_addresses`: the push addresses of browsers whose names have other home nodes. sealed-addresses.ts describes
+ *   how token and address are hidden. `is_proven` is 1 once the push service has accepted a notification for the
+ *   address.
+ * - `ring_numbers`: the push tokens ("ring numbers") of devices whose names have this home node. `is_due` is 1 if a
+ *   message arrived and the device has not been notified since.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE push_addresses (
@@ -32,7 +39,10 @@ const migrations: readonly string[] = [
    CREATE INDEX ring_numbers_by_expiry ON ring_numbers (expires_at_ms);`,
 ]
 
-/** @throws StoreFault for a foreign, newer or broken database */
+/**
+ * Opens the database for push notifications, and migrates it if necessary.
+ * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
+ */
 export function openRingDatabase(path: string): MailboxDatabase {
   return faulting('The addresses for notifications cannot be opened', () =>
     openDatabase(path, (sql) => migrate(sql, migrations, applicationId)),

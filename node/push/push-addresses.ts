@@ -1,4 +1,7 @@
-/** Push addresses that pages have left here, each under a number. Nothing says whose they are. */
+/**
+ * Stores the push addresses that browsers have registered here, each under its push token. Nothing links them to a
+ * name.
+ */
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
@@ -7,10 +10,10 @@ import { faulting } from '../store/fault.js'
 import { numberKey, openAddress, sealAddress } from './sealed-addresses.js'
 import type { RingSettings } from './settings.js'
 
-/** Room comes when addresses expire, or others turn out to be none. */
+/** The retry delay when the store is full. Space is freed only when addresses expire or turn out to be invalid. */
 const fullRetryMs = 3_600_000
 
-/** Every method may throw or reject with a StoreFault. */
+/** The stored push addresses. Every method may throw or reject with a StoreFault. */
 export class PushAddresses {
   readonly #database: MailboxDatabase
   readonly #settings: Pick<RingSettings, 'addressesMax' | 'keepMs'>
@@ -29,8 +32,8 @@ export class PushAddresses {
   }
 
   /**
-   * In the place of what was there under this number.
-   * @returns until when it is kept, once it is on disk
+   * Stores a push address under a token, replacing any earlier one.
+   * @returns The time until which it is kept. The address is on disk by then.
    * @throws RefusedError `busy`
    */
   async keep(number: Uint8Array, address: string, nowMs: number): Promise<number> {
@@ -51,7 +54,7 @@ export class PushAddresses {
     return untilMs
   }
 
-  /** Undefined: nobody is rung by this number, or no longer. */
+  /** Returns the push address of a token, or undefined if the token is unknown or has expired. */
   find(number: Uint8Array, nowMs: number): string | undefined {
     return faulting('Push addresses cannot be read', () => {
       const row = this.#statements.find.get(numberKey(number))
@@ -59,7 +62,7 @@ export class PushAddresses {
     })
   }
 
-  /** The browser's maker has taken a ring there. */
+  /** Records that the push service has accepted a notification for this token's address. */
   async prove(number: Uint8Array): Promise<void> {
     const key = numberKey(number)
     if (faulting('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !== 0)
@@ -79,14 +82,14 @@ export class PushAddresses {
     })
   }
 
-  /** Part of a transaction. */
+  /** Deletes up to `rowsMax` expired addresses. Must run inside a transaction. */
   removeExpired(nowMs: number, rowsMax: number): void {
     this.#count -= this.#statements.removeExpired.run(nowMs, rowsMax).changes
   }
 
   /**
-   * Part of a transaction. Anybody can leave what is no address: those that nobody was ever rung at make room, the
-   * oldest first. Pages leave theirs again whenever they are opened.
+   * If the store is full, evicts the oldest address that never accepted a notification, because anyone can register a
+   * fake one. Real clients register again whenever they are opened. Must run inside a transaction.
    */
   #makeRoom(): void {
     if (this.#count < this.#settings.addressesMax) return

@@ -1,19 +1,19 @@
-/** The key by which the makers of browsers know this node, in its data directory. */
+/** The VAPID key by which push services identify this node. It is stored in the data directory. */
 import { createECDH } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import type { DataPaths } from '../keys/data-directory.js'
 import { createKeyFile, openKeyFileWithSeed } from '../keys/key-file.js'
 
 export interface PushKey {
-  /** P-256, SEC1 uncompressed: 65 bytes. */
+  /** The P-256 public key in uncompressed SEC1 form, 65 bytes. */
   readonly publicKey: Uint8Array
   readonly privateKey: Uint8Array
 }
 
 /**
- * Opens the key, or makes it at the first start. Without it no page can be rung that has left its address here, so it is in
- * no backup, as these addresses are in none.
- * @throws KeyFileError, in words for the operator
+ * Opens the key, or creates it at the first start. The key is useful only with the push addresses registered for it, so
+ * it is left out of backups, as they are.
+ * @throws KeyFileError with a message for the operator
  */
 export function openPushKey(
   { pushKey: path }: Pick<DataPaths, 'pushKey'>,

@@ -1,30 +1,39 @@
-/** One ring, as Web Push (RFC 8030) has it: an empty message, which says nothing but that there is something. */
+/**
+ * Sends one push notification by Web Push (RFC 8030). The message is empty, so it reveals only that something is
+ * waiting.
+ */
 import { request as requestByHttp } from 'node:http'
 import { request as requestByHttps } from 'node:https'
 import type { PushKey } from './push-key.js'
 import { publicLookup, pushServiceOf } from './push-services.js'
 
-/** How this node rings, as its operator has chosen. */
+/** The operator's configuration for sending push notifications. */
 export interface PushChoice {
-  /** Whom the makers of browsers can turn to: `mailto:` or https. */
+  /** The contact address that push services are given for this node: a `mailto:` or https URL. */
   readonly contact: string
-  /** Origins of further push services, wherever they are. */
+  /** The origins of additional push services. They may be at any address, including a private one. */
   readonly services: readonly string[]
 }
 
 /**
- * taken: the maker rings the page, as soon as its device is online. gone: nobody is there any more. failed: it may work later.
+ * The result of a push request:
+ * - `taken`: the push service accepted it, and notifies the browser as soon as the device is online.
+ * - `gone`: the address is no longer valid.
+ * - `failed`: a later attempt may succeed.
  */
 export type PushOutcome = 'taken' | 'gone' | 'failed'
 
-/** For the whole of a ring, from the name's lookup to the answer. */
+/** The timeout of a whole push request, from the DNS lookup to the response. */
 const answerMsMax = 15_000
-/** A phone that is off for longer is opened before it matters. */
+/** How long the push service keeps a notification. A phone that is off for longer is opened before it would matter. */
 const keptSeconds = 24 * 3_600
-/** A ring takes the place of one that was not delivered yet. */
+/** All notifications share one topic, so that a new one replaces an undelivered one. */
 const topic = 'news'
 
-/** @param closing ends it as failed */
+/**
+ * Sends an empty push notification to an address.
+ * @param closing Aborts the request, which then counts as `failed`.
+ */
 export async function pushTo(
   address: string,
   key: PushKey,
@@ -32,9 +41,9 @@ export async function pushTo(
   closing: AbortSignal,
 ): Promise<PushOutcome> {
   const service = pushServiceOf(address, choice.services)
-  // It was taken when the operator had named another one.
+  // The address was accepted while the operator had configured a push service that is no longer allowed.
   if (service === undefined) return 'gone'
-  // Most nodes never need it.
+  // Imported on demand, because most nodes never need it.
   const { generateRequestDetails } = await import('web-push')
   const { headers } = generateRequestDetails({ endpoint: address }, null, {
     vapidDetails: {
@@ -52,21 +61,21 @@ export async function pushTo(
     const asked = send(address, {
       method: 'POST',
       headers,
-      // Nothing is kept open, and a redirect is an answer like others.
+      // Keep no connection open. Redirects are not followed, and count like any other status.
       agent: false,
       ...(service === 'public' && { lookup: publicLookup() }),
     })
     asked.on('response', ({ statusCode = 0 }) => {
       resolve(outcomeOf(statusCode))
-      // What else it says is not read.
+      // The body of the response is not read.
       asked.destroy()
     })
     asked.on('error', () => resolve('failed'))
     const giveUp = () => asked.destroy()
     const late = setTimeout(giveUp, answerMsMax)
-    // Not by AbortSignal.any: a signal that lives as long as the node would keep something of each ring.
+    // Not `AbortSignal.any`: a signal that lives as long as the node would retain memory for every request.
     closing.addEventListener('abort', giveUp)
-    // There is neither answer nor error when a service switches protocols.
+    // If a service switches protocols, neither `response` nor `error` is emitted.
     asked.on('close', () => {
       clearTimeout(late)
       closing.removeEventListener('abort', giveUp)

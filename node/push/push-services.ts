@@ -1,11 +1,12 @@
 /**
- * Which addresses this node sends rings to. Clients name them, so only those of browsers' makers count, and of services that
- * the operator has named: nobody can make a node ask any other computer for something.
+ * Decides which addresses this node sends push requests to. Clients supply the addresses, so only the push services of
+ * browsers and those that the operator has configured are allowed. Otherwise a client could make the node send requests
+ * to any host (SSRF).
  */
 import { type LookupAddress, lookup } from 'node:dns'
 import { BlockList, isIPv4, type LookupFunction } from 'node:net'
 
-/** Of Chrome and those built on it, Firefox, Safari, and Edge. */
+/** The hosts of the push services of Chrome and other Chromium browsers, Firefox, Safari, and Edge. */
 const makers: readonly RegExp[] = [
   /^fcm\.googleapis\.com$/,
   /^jmt\d{1,3}\.google\.com$/,
@@ -15,27 +16,28 @@ const makers: readonly RegExp[] = [
 ]
 
 export type PushService =
-  /** Of a browser's maker: by https, and never in this or another private network. */
+  /** A browser's push service. It is reached over https only, and never at a local or private address. */
   | 'public'
-  /** The operator says where it is. */
+  /** A push service that the operator has configured. It may be at any address. */
   | 'named'
 
 /**
- * @param named origins that the operator has named
- * @returns undefined: nothing is sent there
+ * Classifies a push address.
+ * @param configured The origins that the operator has configured.
+ * @returns Undefined if no request may be sent to the address.
  */
 export function pushServiceOf(address: string, named: readonly string[]): PushService | undefined {
   if (!URL.canParse(address)) return undefined
   const { protocol, hostname, port, username, password, origin } = new URL(address)
   if (username !== '' || password !== '') return undefined
-  // A `blob:` address has the origin of the page that it is of, and nothing can be sent there.
+  // A `blob:` URL has the origin of the page that created it, but no request can be sent to it.
   if (protocol !== 'https:' && protocol !== 'http:') return undefined
   if (named.includes(origin)) return 'named'
   const isOfMaker = makers.some((one) => one.test(hostname))
   return isOfMaker && protocol === 'https:' && port === '' ? 'public' : undefined
 }
 
-/** What no computer on the internet has: this machine, private networks, and what is reserved. */
+/** The IPv4 ranges that are not public: this machine, private networks, and reserved addresses. */
 const elsewhere = new BlockList()
 for (const [net, prefix] of [
   ...([
@@ -63,7 +65,10 @@ for (const [net, prefix] of [
 ] as const) {
   elsewhere.addSubnet(net, prefix, 'ipv4')
 }
-/** All that is given out of IPv6, but for examples and for what leads to an IPv4 address. */
+/**
+ * The global unicast range of IPv6. The next list excludes its documentation range and the ranges that lead to IPv4
+ * addresses.
+ */
 const given = new BlockList()
 given.addSubnet('2000::', 3, 'ipv6')
 const leadingElsewhere = new BlockList()
@@ -82,7 +87,10 @@ type Resolve = (
   done: (error: Error | null, addresses: LookupAddress[]) => void,
 ) => void
 
-/** Finds public addresses only. The connection goes to what was checked, not to what the name says a moment later. */
+/**
+ * Returns a DNS lookup that yields only public addresses. The connection uses the checked address, so DNS rebinding has
+ * no effect.
+ */
 export function publicLookup(resolve: Resolve = lookup): LookupFunction {
   return (host, { all = false, family }, done) => {
     resolve(host, { all: true }, (error, found) => {

@@ -1,4 +1,4 @@
-/** By which numbers devices of our names are rung, and at which nodes. */
+/** Stores the push token of each device whose name has this home node, and the node that acts as its push relay. */
 import type Database from 'better-sqlite3'
 import type { RingPlace } from '../../proto/requests/rings.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
@@ -6,13 +6,13 @@ import { lists } from '../mailboxes/key-packages.js'
 import { toWholeDays } from '../mailboxes/message-traces.js'
 import { faulting } from '../store/fault.js'
 
-/** A device of a name. */
+/** A device of a name that can be sent push notifications. */
 export interface RungDevice {
   readonly name: string
   readonly device: Uint8Array
 }
 
-/** Every method may throw or reject with a StoreFault. */
+/** The stored push tokens. Every method may throw or reject with a StoreFault. */
 export class RingNumbers {
   readonly #database: MailboxDatabase
   readonly #keepMs: number
@@ -28,7 +28,11 @@ export class RingNumbers {
     return this.#read(({ count }) => count.get() ?? 0)
   }
 
-  /** @param place undefined: it is not rung any more @throws RefusedError `busy` */
+  /**
+   * Sets a device's push relay and token.
+   * @param target Undefined to stop push notifications for the device.
+   * @throws RefusedError `busy`
+   */
   async leave(
     { name, device }: RungDevice,
     place: RingPlace | undefined,
@@ -46,7 +50,7 @@ export class RingNumbers {
     return this.#read(({ find }) => find.get(name, device))
   }
 
-  /** Whether some device of a name is rung. */
+  /** Returns whether any device of a name has a push token. */
   has(name: string): boolean {
     return this.#read(({ devicesOf }) => devicesOf.get(name) !== undefined)
   }
@@ -58,12 +62,12 @@ export class RingNumbers {
     await this.#database.write(() => this.#statements.setDue.run(Number(isDue), name, device))
   }
 
-  /** Those that were to be rung when the node stopped. */
+  /** Returns the devices for which a notification is due, such as those left over when the node stopped. */
   due(): readonly RungDevice[] {
     return this.#read(({ due }) => due.all())
   }
 
-  /** Drops those of other devices than these. */
+  /** Deletes the push tokens of all of a name's devices except `devices`. */
   async keepOnly(name: string, devices: readonly Uint8Array[]): Promise<void> {
     const known = this.#read(({ devicesOf }) => devicesOf.all(name))
     const gone = known.filter((device) => !lists(devices, device))
@@ -77,7 +81,7 @@ export class RingNumbers {
     return this.#read(({ expired }) => expired.get(nowMs) !== undefined)
   }
 
-  /** Part of a transaction. */
+  /** Deletes up to `rowsMax` expired tokens. Must run inside a transaction. */
   removeExpired(nowMs: number, rowsMax: number): void {
     this.#statements.removeExpired.run(nowMs, rowsMax)
   }

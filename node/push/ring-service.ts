@@ -1,4 +1,7 @@
-/** Rings of a running node: for its own names, and for pages of names that are at home elsewhere. */
+/**
+ * Wires up push notifications ("rings" on the wire). As a home node, this node requests them for its own names'
+ * devices. As a push relay, it sends them for names that have other home nodes.
+ */
 import type { NodeId, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
@@ -19,43 +22,58 @@ import { createWaker } from './waker.js'
 export interface RingServiceParts {
   readonly database: MailboxDatabase
   readonly settings: RingSettings
-  /** Undefined: it rings nobody itself. */
+  /**
+   * The key and configuration for acting as a push relay. Undefined if this node sends no push notifications itself.
+   */
   readonly push: { readonly key: PushKey; readonly choice: PushChoice } | undefined
   readonly messages: Pick<MessageService, 'now' | 'lead' | 'mailboxes' | 'home'>
   readonly names: { newest(name: string): StoredCertificate | undefined }
-  /** Asks another node to ring a number. @returns false: it cannot be reached now */
+  /**
+   * Asks another node to send a notification for a push token. Returns false if that node cannot be reached at the
+   * moment.
+   */
   readonly ringAt: (node: NodeId, number: Uint8Array) => Promise<boolean>
   readonly timers: Pick<Timers, 'after'>
   readonly onFault: (fault: unknown) => void
 }
 
 export interface RingCounts {
-  /** Push addresses that pages have left here. */
+  /** The number of push addresses that browsers have registered here. */
   readonly addresses: number
-  /** Devices of names at home here that are rung. */
+  /** The number of devices that have registered a push token with this home node. */
   readonly devices: number
-  /** Since the start: rings that a browser's maker took, and those that it did not. */
+  /**
+   * The number of notifications that push services have accepted since the node started, and the number that failed.
+   */
   readonly rung: number
   readonly failed: number
 }
 
 export interface RingService {
-  /** By which makers of browsers know this node; undefined: it rings nobody. */
+  /** The VAPID key by which push services identify this node. Undefined if it is not a push relay. */
   readonly publicKey: Uint8Array | undefined
-  /** @throws RefusedError `not-home` (it rings nobody), and as Ringer.keep */
+  /**
+   * Stores the push address for a secret, or removes it if `address` is undefined.
+   * @returns The calendar time until which it is kept, or undefined if it was removed.
+   * @throws RefusedError `not-home` if this node is not a push relay, `malformed` if the push service is not allowed,
+   *   `busy`
+   */
   keepAddress(secret: Uint8Array, address: string | undefined): Promise<number | undefined>
-  /** @throws RefusedError `busy` */
+  /**
+   * Sets a device's push relay and token, or removes them if `target` is undefined.
+   * @throws RefusedError `busy`
+   */
   keepNumber(device: RungDevice, place: RingPlace | undefined): Promise<void>
-  /** Another node asks for it. */
+  /** Handles another node's request to send a notification for a push token. */
   ring(from: NodeId, number: Uint8Array): void
   arrived(name: string, arrivals: readonly Arrival[]): void
-  /** Drops numbers of devices that a name no longer lists. */
+  /** Deletes the push tokens of devices that a name no longer lists, or all of them if the name has moved away. */
   onCertified(certificate: Certificate): void
   counts(): RingCounts
   close(): Promise<void>
 }
 
-/** Removed in one transaction. */
+/** The most rows of each table that are deleted in one transaction. */
 const removedMax = 256
 
 export function createRingService(parts: RingServiceParts): RingService {
@@ -102,7 +120,7 @@ export function createRingService(parts: RingServiceParts): RingService {
     arrived: (name, arrivals) => waker.arrived(name, arrivals),
     onCertified({ registration: { name } }) {
       if (!numbers.has(name)) return
-      // A node that catches up gets the certificates of a name in any order.
+      // A node that is catching up gets a name's certificates in any order, so use the newest known one.
       const newest = names.newest(name)?.certificate.registration
       if (newest === undefined) return
       const isHere = newest.action !== 'retire' && home.isHomeOf(newest)

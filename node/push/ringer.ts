@@ -1,4 +1,4 @@
-/** Rings pages for other nodes, which know only their numbers. */
+/** The push relay: sends push notifications on behalf of home nodes, which know only a device's push token. */
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -21,28 +21,35 @@ export interface RingerParts {
 }
 
 export interface Ringer {
-  /** By which makers of browsers know this node. */
+  /** The VAPID key by which push services identify this node. */
   readonly publicKey: Uint8Array
   /**
-   * @param address undefined: it is taken back
-   * @returns until when it is kept; undefined when it was taken back
-   * @throws RefusedError `malformed` (nobody takes rings there), `busy`
+   * Stores the push address for a secret.
+   * @param address Undefined to remove the stored address.
+   * @returns The time until which it is kept, or undefined if it was removed.
+   * @throws RefusedError `malformed` if the push service is not allowed, `busy`
    */
   keep(secret: Uint8Array, address: string | undefined): Promise<number | undefined>
-  /** Does nothing for a number that nobody has, or that is rung too often. */
+  /**
+   * Sends a notification for a push token. Does nothing if the token is unknown, or the token or the node is over its
+   * rate limit.
+   */
   ring(from: NodeId, number: Uint8Array): void
-  /** Rings since the start, by what became of them. */
+  /** The number of push requests since the node started, by outcome. */
   readonly counts: Readonly<Record<PushOutcome, number>>
-  /** Resolves when nobody is being rung any more. */
+  /** Aborts all push requests, and resolves when none is in flight. */
   close(): Promise<void>
 }
 
-/** Numbers and nodes whose rates are known at once. */
+/** The maximum number of tokens and of nodes that the rate limits track. */
 const numbersMax = 100_000
 const nodesMax = 1_000
-/** Rings at once: beyond them a maker is slow, and another ring comes with the next message. */
+/**
+ * The most push requests in flight. Further ones are dropped: the push service is slow, and the next message triggers
+ * another.
+ */
 const underWayMax = 256
-/** A maker that could not take a ring is asked again after these times. */
+/** The delays after which a failed push request is retried. */
 const retryMs: readonly number[] = [30_000, 300_000]
 
 export function createRinger(parts: RingerParts): Ringer {

@@ -1,4 +1,7 @@
-/** What stands for push addresses on disk: whoever knows the number finds the address, and whoever only has the disk does not. */
+/**
+ * Encrypts push addresses on disk. An address can be found and decrypted with its push token, but not with the disk
+ * alone.
+ */
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
@@ -10,12 +13,12 @@ const cipherName = 'aes-256-gcm'
 const numberLabel = asciiBytes('rookery number of a push address\n')
 const addressLabel = asciiBytes('rookery push address\n')
 
-/** The number under which a page is rung that has left its address with this secret. */
+/** Derives the push token from the secret with which a browser has registered its address. */
 export function numberOf(secret: Uint8Array): Uint8Array {
   return sha256OfParts(secret)
 }
 
-/** Numbers are random, so nobody can find one by trying. */
+/** Returns the database key of a push token. Tokens are random, so they cannot be guessed from their keys. */
 export function numberKey(number: Uint8Array): Uint8Array {
   return sha256OfParts(numberLabel, number).slice(0, keyBytes)
 }
@@ -26,7 +29,10 @@ export function sealAddress(number: Uint8Array, address: string): Uint8Array {
   return Buffer.concat([nonce, cipher.update(address), cipher.final(), cipher.getAuthTag()])
 }
 
-/** @returns undefined when it is damaged: the page leaves it anew, and the node must not stop for it */
+/**
+ * Decrypts a push address. Returns undefined if it is damaged: the browser registers again, and the node must not stop
+ * for that.
+ */
 export function openAddress(number: Uint8Array, sealed: Uint8Array): string | undefined {
   if (sealed.length < nonceBytes + tagBytes) return undefined
   const key = sha256OfParts(addressLabel, number)

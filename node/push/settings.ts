@@ -1,40 +1,40 @@
-/** Limits and times of rings, with the reason for each. */
+/** Limits and timings of push notifications, with the reason for each default. */
 import type { Rate } from '../limits/token-buckets.js'
 
 const minuteMs = 60_000
 
 export interface RingSettings {
-  /** Push addresses that a node keeps for others, each up to 2 KB. */
+  /** The maximum number of push addresses that a node stores as a push relay. Each takes up to 2 KB. */
   readonly addressesMax: number
-  /** How long push addresses and numbers are kept after a page has left them last. */
+  /** How long push addresses and tokens are kept after a browser last registered them. */
   readonly keepMs: number
-  /** A device is rung so long after something came, at a random moment between the two. */
+  /** The bounds of the random delay between a message's arrival and its push notification. */
   readonly delayMsMin: number
   readonly delayMsMax: number
-  /** From one ring to the next, when the device has taken everything since the last one. */
+  /** The minimum interval between notifications to a device that has fetched everything since the last one. */
   readonly pauseMs: number
-  /** The same while it has not. */
+  /** The minimum interval between notifications to a device that has not fetched since the last one. */
   readonly unheardPauseMs: number
-  /** What the node that rings takes of one number, and of one node. */
+  /** The rate limits of a push relay: for one push token ("ring number"), and for one requesting node. */
   readonly ofNumber: Rate
   readonly ofNode: Rate
-  /** How often it is looked whether something has expired, which does so by whole days. */
+  /** The interval between checks for expired addresses and tokens. They expire at whole days only. */
   readonly sweepMs: number
 }
 
 export const defaultRingSettings: RingSettings = {
   addressesMax: 100_000,
-  // As key packages: whoever is away for longer comes back by himself.
+  // The same as for key packages. A user who is away for longer comes back without a notification.
   keepMs: 90 * 24 * 60 * minuteMs,
-  // A page that is awake takes what comes within seconds, and is not rung.
+  // A client that is awake fetches within seconds, so it gets no notification.
   delayMsMin: 15_000,
   delayMsMax: minuteMs,
   pauseMs: minuteMs,
-  // The notification of the last ring still stands there.
+  // The previous notification is still on the device's screen.
   unheardPauseMs: 15 * minuteMs,
-  // Somewhat more than home nodes ask for: up to three of them may do so at once.
+  // Somewhat more than home nodes request, since up to three of them may do so at once.
   ofNumber: { perSecond: 1 / 30, burst: 3 },
-  // A thousand people who are each written to every minute or two.
+  // Enough for a thousand users who each get a message every minute or two.
   ofNode: { perSecond: 10, burst: 600 },
   sweepMs: 10 * minuteMs,
 }

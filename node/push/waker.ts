@@ -1,7 +1,7 @@
 /**
- * Has sleeping devices of our names rung when something came. Whether one sleeps shows in its mailbox: what is still there
- * after a random moment was not taken. That moment also keeps the node that rings, and the browser's maker, from seeing
- * exactly when a message came.
+ * Requests push notifications for sleeping devices of this node's names when messages arrive. A device counts as asleep
+ * if a message is still in its queue after a random delay. That delay also keeps the push relay and the push service
+ * from seeing exactly when a message arrived.
  */
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -13,32 +13,35 @@ import type { RingSettings } from './settings.js'
 export interface WakerParts {
   readonly numbers: RingNumbers
   readonly settings: Pick<RingSettings, 'delayMsMin' | 'delayMsMax' | 'pauseMs' | 'unheardPauseMs'>
-  /** How much waits for a device. */
+  /** Returns the number of messages that wait for a device. */
   readonly waiting: (device: RungDevice) => number
-  /** Has a node ring somebody. @returns false: it cannot be reached now */
+  /**
+   * Asks a push relay to send a notification for a push token. Returns false if that node cannot be reached at the
+   * moment.
+   */
   readonly ring: (node: NodeId, number: Uint8Array) => Promise<boolean>
   readonly timers: Pick<Timers, 'after'>
   readonly now: () => number
-  /** In [0, 1). */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number
   readonly onFault: (fault: unknown) => void
 }
 
 export interface Waker {
-  /** Something came for these devices of a name. */
+  /** Schedules notifications for the devices of a name for which a message has arrived. */
   arrived(name: string, arrivals: readonly Arrival[]): void
-  /** Nothing is rung any more; what was due is so after the next start. */
+  /** Cancels all scheduled notifications. Those that were due are scheduled again after the next start. */
   close(): Promise<void>
 }
 
 interface Rung {
   lastMs: number
-  /** A ring that is to come. */
+  /** Cancels the scheduled notification. Undefined if none is scheduled. */
   cancel: (() => void) | undefined
 }
 
 const retryDelays = { firstMs: 30_000, longestMs: 3_600_000 }
-/** Of which the last ring is remembered. */
+/** The maximum number of devices whose last notification is remembered. */
 const devicesMax = 100_000
 
 export function createWaker(parts: WakerParts): Waker {
@@ -51,7 +54,7 @@ export function createWaker(parts: WakerParts): Waker {
   function rungOf({ name, device }: RungDevice): Rung {
     const key = `${name} ${bytesToHex(device)}`
     const rung = known.get(key) ?? { lastMs: Number.NEGATIVE_INFINITY, cancel: undefined }
-    // The one that nothing came for for longest goes first.
+    // Reinsert the entry, so that the device that has gone longest without a message is evicted first.
     known.delete(key)
     known.set(key, rung)
     if (known.size > devicesMax) {
@@ -88,7 +91,7 @@ export function createWaker(parts: WakerParts): Waker {
     if (waiting(device) > 0) {
       const isRung = await ring(bytesToHex(place.node), place.number)
       if (isRung) rung.lastMs = now()
-      // Something came meanwhile: the ring for that is to come, and stays due.
+      // Another message arrived meanwhile. Its notification is scheduled, so the device stays due.
       if (rung.cancel !== undefined) return
       if (!isRung) {
         ringAfter(device, rung, retryDelayMs(attempt, retryDelays), attempt + 1)
@@ -107,7 +110,7 @@ export function createWaker(parts: WakerParts): Waker {
         if (isClosed || numbers.of(device) === undefined) continue
         const rung = rungOf(device)
         if (rung.cancel !== undefined) continue
-        // It was here since the last ring when nothing of before is left.
+        // If only the new message is waiting, the device has fetched since the last notification.
         const hasCome = count === 1
         ringSoon(device, rung, rung.lastMs + (hasCome ? pauseMs : unheardPauseMs))
         inBackground(numbers.setDue(device, { isDue: true }))

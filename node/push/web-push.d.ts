@@ -1,20 +1,20 @@
-/** What we use of the package, which brings no types. */
+/** Types for the parts of `web-push` that this node uses. The package ships none. */
 declare module 'web-push' {
   interface RequestOptions {
     readonly vapidDetails: {
-      /** `mailto:` or https. */
+      /** The sender's contact address: a `mailto:` or https URL. */
       readonly subject: string
-      /** Both in base64url. */
+      /** The VAPID key pair. Both keys are in base64url. */
       readonly publicKey: string
       readonly privateKey: string
     }
-    /** How long the service keeps what it cannot deliver, in seconds. */
+    /** How long the push service keeps a message that it cannot deliver, in seconds. */
     readonly TTL: number
     readonly urgency: 'very-low' | 'low' | 'normal' | 'high'
-    /** What it keeps under the same topic is replaced. */
+    /** The message replaces any undelivered one with the same topic. */
     readonly topic: string
   }
-  /** Makes a request, and sends nothing. */
+  /** Builds a push request without sending it. */
   export function generateRequestDetails(
     subscription: { readonly endpoint: string },
     payload: null,

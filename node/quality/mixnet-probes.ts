@@ -1,6 +1,6 @@
 /**
- * Asks every member, this one included, a small question through the mixnet once a minute: how many answers come, and how
- * soon. The question is one that clients ask, too.
+ * Sends a small request through the mixnet to every member, including this one, once a minute, and measures the loss
+ * and round-trip time. The request is one that clients send too.
  */
 import { randomBytes } from 'node:crypto'
 import type { Asker } from '../../client/mixnet/carrier.js'
@@ -10,13 +10,15 @@ import type { MeasuredNode } from '../../proto/members/quality.js'
 import { encodeRequest, requestIdOfResponse } from '../../proto/requests/requests.js'
 import { byteKey } from '../limits/byte-key.js'
 
-/** From one question to a member to the next. */
+/** The interval between two probes to the same member. */
 const everyMs = 60_000
-/** So that many members are not asked at once. */
+/** At most one probe is sent per tick, so that many members are not probed at once. */
 const tickMs = 1_000
-/** A node that has just started has other things to do, and its mixnet client is still busy. */
+/**
+ * The delay before the first probe. A node that has just started has other work, and its mixnet client is still busy.
+ */
 const restMs = 20_000
-/** After that an answer counts as lost. */
+/** The time after which a probe counts as lost. */
 const patienceMs = 30_000
 const hourMs = 3_600_000
 
@@ -27,25 +29,25 @@ export interface ProbedMember {
 
 export interface MixnetProbesParts {
   readonly timers: Pick<Timers, 'after'>
-  /** Milliseconds since some moment, which no clock that is set changes. */
+  /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
-  /** Members that can be asked; their order does not matter. */
+  /** Returns the members that can be probed, in any order. */
   readonly members: () => readonly ProbedMember[]
-  /** Undefined while there is no way into the mixnet: then nothing is measured. */
+  /** Returns the transport, or undefined while the node is not connected to the mixnet. Nothing is measured then. */
   readonly carrier: () => Pick<Asker, 'send'> | undefined
 }
 
 export interface MixnetProbes {
-  /** Of the last hour; those without a question are missing. */
+  /** Returns the measurements of the last hour. Members without a completed probe are left out. */
   readonly measured: () => readonly MeasuredNode[]
-  /** @returns whether this is an answer to one of them, so that nobody else has to see it */
+  /** Consumes a response to a probe. Returns whether it was one, in which case it needs no further handling. */
   take(response: Uint8Array): boolean
   stop(): void
 }
 
 interface Question {
   readonly askedMs: number
-  /** Undefined until it is answered, or lost. */
+  /** The round-trip time, or `lost`. Undefined while the probe is pending. */
   roundTripMs: number | 'lost' | undefined
 }
 
@@ -86,10 +88,11 @@ export function createMixnetProbes(parts: MixnetProbesParts): MixnetProbes {
       underway.delete(byteKey(id))
       question.roundTripMs ??= 'lost'
     })
-    // One for the answer; the first time another one, by which what gets lost is repeated.
+    // One reply block is for the response. The first probe brings a spare one, with which a lost packet is
+    // retransmitted.
     const replyBlocks = member.questions.length === 1 ? 2 : 1
     const request = encodeRequest({ id, body: { kind: 'challenge', purpose: 'login' } })
-    // What the carrier does not take is lost like anything in the mixnet.
+    // A probe that the transport does not accept is lost like any packet in the mixnet.
     carrier.send(mixnetAddress, request, replyBlocks).catch(() => undefined)
   }
 

@@ -1,4 +1,7 @@
-/** Measures how the mixnet brings requests to members, tells the others, and keeps what they tell. */
+/**
+ * Measures how well the mixnet delivers requests to members, broadcasts the results, and collects those of other
+ * members.
+ */
 import type { Overlay, Timers } from '../../cluster/ports.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
 import { type MeasuredNode, signQualityReport } from '../../proto/members/quality.js'
@@ -8,9 +11,9 @@ import { createMixnetProbes, type MixnetProbesParts } from './mixnet-probes.js'
 import { QualityTable, type QualityTableParts } from './quality-table.js'
 
 const reportMs = 60_000
-/** Others take no two within ten seconds. */
+/** The minimum interval between reports. Other nodes ignore a second report within ten seconds. */
 const reportMsMin = 11_000
-/** The first one, so that a new node is soon seen. */
+/** The delay before the first report. It is short, so that a new node shows up soon. */
 const firstReportMs = 30_000
 
 export interface QualityServiceParts
@@ -19,15 +22,17 @@ export interface QualityServiceParts
   readonly federation: Federation
   readonly overlay: Pick<Overlay, 'broadcast'>
   readonly timers: Timers
-  /** What this node has measured of the federation's own mixnet. */
+  /** Returns this node's measurements of the nym-nodes in the federation's own mixnet. */
   readonly nymNodes: () => readonly MeasuredNode[]
 }
 
 export interface QualityService {
   readonly table: QualityTable
-  /** Something has changed that others should hear before the minute is over. */
+  /**
+   * Sends the next report as early as allowed. Call this when other members should learn of a change within the minute.
+   */
   reportSoon(): void
-  /** @returns whether it is an answer to a question of ours */
+  /** Consumes a response to one of this node's probes. Returns whether it was one. */
   takeAnswer(response: Uint8Array): boolean
   stop(): void
 }

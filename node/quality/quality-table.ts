@@ -1,6 +1,6 @@
 /**
- * Who reaches whom through the mixnet, as members report it. What counts of a node is the median of all reports, so a
- * minority that lies changes little.
+ * Collects the members' reports on how well they reach each other through the mixnet. A node is rated by the median of
+ * all reports, so a dishonest minority has little effect.
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { refusedBy } from '../../proto/errors.js'
@@ -8,38 +8,38 @@ import type { Manifest } from '../../proto/members/manifest.js'
 import { type QualityReport, verifyQualityReport } from '../../proto/members/quality.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 
-/** A report of a node that is no longer heard says nothing about now. */
+/** The maximum age of a report. One from a node that has fallen silent says nothing about the present. */
 const ageMsMax = 10 * 60_000
-/** A clock that is further ahead than this is broken. */
+/** How far a report may be ahead of this node's clock. A clock that is further ahead is broken. */
 const aheadMsMax = 10 * 60_000
-/** Reports of one member are checked this often at most: one comes each minute. */
+/** The minimum interval between two verified reports of one member. An honest member sends one a minute. */
 const everyMsMin = 10_000
 
 export interface QualityTableParts {
   readonly federationId: Uint8Array
   readonly manifest: () => Manifest
   readonly signatures: Signatures
-  /** Milliseconds since 1970. */
+  /** Returns the time in milliseconds since 1970. */
   readonly clock: () => number
 }
 
-/** One cell of the matrix. */
+/** The measured quality of the path from one member to another. */
 export interface MeasuredWay {
-  /** Node keys as hex digits. */
+  /** The node keys of the measuring and the measured member, in hex. */
   readonly from: string
   readonly to: string
-  /** 0 to 1. */
+  /** The fraction of probes that were lost, from 0 to 1. */
   readonly lost: number
-  /** Undefined: nothing came back. */
+  /** The median round-trip time, or undefined if no probe was answered. */
   readonly roundTripMs: number | undefined
 }
 
-/** What the members say of one node together. */
+/** The combined measurements of one node by the members. */
 export interface NodeQuality {
   readonly nodeKey: string
-  /** How many have asked it. */
+  /** The number of members that have probed the node. */
   readonly reports: number
-  /** The medians of what they say. */
+  /** The medians of the reported losses and round-trip times. */
   readonly lost: number
   readonly roundTripMs: number | undefined
 }
@@ -54,7 +54,7 @@ export class QualityTable {
     this.#parts = parts
   }
 
-  /** @returns what gossip does with it; only what nobody honest says is rejected */
+  /** Handles an incoming report, and returns the gossip verdict. It rejects only what an honest node never sends. */
   take(report: QualityReport): Verdict {
     const { federationId, manifest, signatures, clock } = this.#parts
     if (!equalBytes(report.federationId, federationId)) return 'reject'
@@ -65,7 +65,7 @@ export class QualityTable {
     if (!isMember) return 'ignore'
     const key = bytesToHex(report.nodeKey)
     const last = this.#reports.get(key)
-    // The clock may have been set since.
+    // Use the absolute difference, because the clock may have been set since.
     const before = last && Math.abs(nowMs - last.cameMs) < ageMsMax ? last : undefined
     const isTooSoon = before !== undefined && Math.abs(nowMs - before.cameMs) < everyMsMin
     if (isTooSoon || (before && before.report.issuedAtMs >= issuedAtMs)) return 'ignore'
@@ -74,7 +74,7 @@ export class QualityTable {
     return 'accept'
   }
 
-  /** Every way between members that was measured lately. */
+  /** All paths between members that were measured recently. */
   get ways(): readonly MeasuredWay[] {
     const members = this.#members
     return this.#fresh.flatMap(({ from, report }) => {
@@ -87,7 +87,10 @@ export class QualityTable {
     })
   }
 
-  /** Of mix nodes and gateways, by identity as hex digits: how often they answered, 0 to 1, as most members say. */
+  /**
+   * The median fraction of checks, from 0 to 1, that each mix node and gateway has answered. The key is its identity in
+   * hex.
+   */
   get nymNodes(): ReadonlyMap<string, number> {
     const losses = new Map<string, number[]>()
     for (const { report } of this.#fresh) {
@@ -103,7 +106,7 @@ export class QualityTable {
     return new Set(this.#parts.manifest().members.map(({ nodeKey }) => bytesToHex(nodeKey)))
   }
 
-  /** Reports of members that are not old. */
+  /** The recent reports of current members. */
   get #fresh(): readonly { readonly from: string; readonly report: QualityReport }[] {
     const members = this.#members
     const nowMs = this.#parts.clock()
@@ -114,7 +117,10 @@ export class QualityTable {
   }
 }
 
-/** @param ways what a node says of itself does not count, unless it is alone */
+/**
+ * Combines the measured paths into one result for each node. A node's measurement of itself counts only if there is no
+ * other.
+ */
 export function qualityOfNodes(ways: readonly MeasuredWay[]): readonly NodeQuality[] {
   const keys = [...new Set(ways.map(({ to }) => to))].sort()
   return keys.map((nodeKey) => {
@@ -130,7 +136,7 @@ export function qualityOfNodes(ways: readonly MeasuredWay[]): readonly NodeQuali
   })
 }
 
-/** The lower one of two in the middle: a single bad report of two says nothing yet. */
+/** Returns the median, or the lower of the two middle values, so that one bad report out of two has no effect. */
 function median(values: readonly number[]): number | undefined {
   return [...values].sort((a, b) => a - b)[(values.length - 1) >> 1]
 }

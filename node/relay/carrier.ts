@@ -1,13 +1,16 @@
 /**
- * Carries a message to a home node that its bringer cannot reach: mirrors are connected to members, not to each
- * other. Nothing is kept here, and what was carried once is not carried on.
+ * Proxies a message to a home node that the relaying node cannot reach, since mirrors connect to members but not to
+ * each other. Nothing is stored here. A message is proxied at most once, and is marked as `carried` on the wire.
  */
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import { connected, homesOf, type NextHopParts } from './next-hops.js'
 
-/** Sooner than a bringer gives up a node that is silent. */
+/**
+ * The timeout for proxying a message. It is shorter than the time after which the relaying node gives up on a silent
+ * peer.
+ */
 const carryMs = 20_000
 
 export interface CarrierParts extends Pick<NextHopParts, 'names' | 'peers'> {
@@ -16,8 +19,9 @@ export interface CarrierParts extends Pick<NextHopParts, 'names' | 'peers'> {
 }
 
 /**
- * @param from who has brought it, and cannot be its way
- * @returns what the first home node says that takes it, else what the last has said
+ * Forwards a message to its recipient's connected home nodes, one after the other.
+ * @param from The node that relayed the message. It is never sent back there.
+ * @returns The outcome of the first home node that accepts the message, or else the last refusal.
  * @throws StoreFault
  */
 export async function carry(

@@ -1,10 +1,15 @@
-/** Where a message can be sent now: to a home node of its recipient, or to a member that carries it to one. */
+/**
+ * Determines where a message can be sent next: to a home node of its recipient, or to a member that proxies it to one.
+ */
 import type { MemberStore, NodeId } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 
 /**
- * here: this node is a home. carried: a member that is no home itself hands it on at once to this home, or to
- * another of the recipient's, and keeps nothing.
+ * A way to deliver a message:
+ * - `here`: this node is a home node of the recipient.
+ * - `home`: directly to the connected home node `home`.
+ * - `carried`: through a proxy, a member that is not a home node itself. It forwards the message at once to `home` or
+ *   another of the recipient's home nodes, and stores nothing.
  */
 export type NextHop =
   | { readonly kind: 'here' }
@@ -12,21 +17,27 @@ export type NextHop =
 
 export interface NextHopParts {
   readonly names: Pick<MemberStore, 'newest'>
-  /** Our own. */
+  /** This node's id. */
   readonly self: NodeId
-  /** Connected now. */
+  /** Returns the nodes that are currently connected. */
   readonly peers: () => readonly NodeId[]
-  /** Of the newest manifest. */
+  /** Returns the members of the newest manifest. */
   readonly members: () => readonly NodeId[]
-  /** Whether a node was heard lately, by way of others too: else nobody needs to carry anything there. */
+  /**
+   * Returns whether a node's presence arrived recently, directly or through others. Proxying to an absent node is
+   * pointless.
+   */
   readonly isPresent: (node: NodeId) => boolean
-  /** Those that were. */
+  /** Returns all nodes whose presence arrived recently. */
   readonly present: () => readonly NodeId[]
-  /** In [0, 1). */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number
 }
 
-/** By the newest certified registration; undefined: nobody holds the name. In the owner's order. */
+/**
+ * Returns the home nodes of a name's newest registration, in the owner's order. Undefined if the name is unknown or
+ * retired.
+ */
 export function homesOf(
   { names }: Pick<NextHopParts, 'names'>,
   name: string,
@@ -36,13 +47,16 @@ export function homesOf(
   return registration.homeNodes.map(bytesToHex)
 }
 
-/** Whether a name is retired, so that nobody will get what waits for it. A name that is not known here may come yet. */
+/**
+ * Returns whether a name is retired, so that its messages can never be delivered. An unknown name may still appear
+ * later.
+ */
 export function isRetired({ names }: Pick<NextHopParts, 'names'>, name: string): boolean {
   return names.newest(name)?.certificate.registration.action === 'retire'
 }
 
 /**
- * What can be tried now, the best first.
+ * Returns the hops that can be tried at the moment, best first.
  * @throws StoreFault
  */
 export function nextHopsTo(parts: NextHopParts, homes: readonly NodeId[]): NextHop[] {
@@ -54,12 +68,12 @@ export function nextHopsTo(parts: NextHopParts, homes: readonly NodeId[]): NextH
   return [...direct, { kind: 'carried', home }]
 }
 
-/** A text for each hop, to find things by it. */
+/** Returns a string that identifies a hop, for use as a map key. */
 export function keyOf(hop: NextHop): string {
   return hop.kind === 'here' ? hop.kind : `${hop.kind} ${hop.home}`
 }
 
-/** Members that can be asked to carry something to a home. */
+/** Returns the connected members that can proxy a message to one of `homes`. */
 export function carriersTo(
   parts: Pick<NextHopParts, 'peers' | 'members'>,
   homes: readonly NodeId[],
@@ -67,7 +81,7 @@ export function carriersTo(
   return connected(parts, parts.members()).filter((node) => !homes.includes(node))
 }
 
-/** Those of the given nodes that are connected now. */
+/** Returns those of `nodes` that are currently connected. */
 export function connected(
   { peers }: Pick<NextHopParts, 'peers'>,
   nodes: readonly NodeId[],

@@ -1,6 +1,6 @@
 /**
- * Messages that wait on disk for a home node elsewhere, and a limited number of traces of those that no longer wait.
- * Whoever has the disk learns from a trace neither the recipient nor the time.
+ * Stores the messages that wait to be relayed to another home node, and a limited number of traces of finished ones. A
+ * trace reveals neither the recipient nor the time to an attacker with the disk.
  */
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -16,12 +16,12 @@ import type { RelayCounts } from './relay-port.js'
 export interface OutboxLimits {
   readonly messagesMax: number
   readonly bytesMax: number
-  /** Of one recipient: one whose home is gone must leave room for the others. */
+  /** The limits for one recipient, so that a name whose home nodes are gone leaves space for the others. */
   readonly recipientMessagesMax: number
   readonly recipientBytesMax: number
-  /** Messages without an envelope, remembered for repeats and questions. */
+  /** The maximum number of traces. They have no envelope, and serve to recognise repeats and answer status requests. */
   readonly recordsMax: number
-  /** How long it is remembered that one has expired. */
+  /** How long the trace of an expired message is kept. */
   readonly expiredKeptMs: number
 }
 
@@ -34,14 +34,17 @@ export const defaultOutboxLimits: OutboxLimits = {
   expiredKeptMs: 90 * 86_400_000,
 }
 
-/** A row and its places in the indexes. */
+/** The overhead of a row and its index entries. */
 const rowBytes = 256
-/** Of one transaction, so that others have their turn: each may be an envelope of 64 KiB that is written over. */
+/**
+ * The most rows swept in one step, so that other writes get their turn. Each may have an envelope of 64 KiB to
+ * overwrite.
+ */
 const sweptMax = 64
 const fullRetryMs = 60_000
 
 export interface QueuedMessage {
-  /** Rising as messages were taken. */
+  /** The message's position in the outbox. Positions rise in the order in which messages were accepted. */
   readonly place: number
   readonly message: RelayedMessage
 }
@@ -56,7 +59,7 @@ interface Row {
   readonly sent_at_ms: number
   readonly expires_at_ms: number
   readonly state: 'queued' | 'stored' | 'expired'
-  /** Its state in a mailbox here, which its name has left. */
+  /** The state that the message had in a local mailbox before its name moved away. Null for other messages. */
   readonly was: 'stored' | 'fetched' | null
 }
 
@@ -70,7 +73,10 @@ interface Share {
   bytes: number
 }
 
-/** @throws StoreFault, as everything of it may */
+/**
+ * Opens the outbox.
+ * @throws StoreFault, as every method of the outbox may
+ */
 export function openOutbox(database: MailboxDatabase, limits: OutboxLimits): Outbox {
   return faulting('The outbox cannot be read', () => new Outbox(database, limits))
 }
@@ -79,7 +85,7 @@ export class Outbox {
   readonly #database: MailboxDatabase
   readonly #limits: OutboxLimits
   readonly #statements: ReturnType<typeof prepare>
-  /** What waits, by recipient. */
+  /** The number and size of the queued messages, by recipient. */
   readonly #shares = new Map<string, Share>()
   readonly #total = { messages: 0, bytes: 0, records: 0, delivered: 0, expired: 0 }
 
@@ -95,7 +101,10 @@ export class Outbox {
     this.#total.records = this.#statements.records.get()?.count ?? 0
   }
 
-  /** @throws RefusedError `malformed` (another message has its id), `stale`, `mailbox-full`, `busy` */
+  /**
+   * Queues a message durably, and returns until when it is kept. A repeat changes nothing.
+   * @throws RefusedError `malformed` (another message has its id), `stale`, `mailbox-full`, `busy`
+   */
   async take(message: RelayedMessage, expiresAtMs: number): Promise<{ readonly untilMs: number }> {
     this.#database.expectRoom()
     const untilMs = await this.#database.write(
@@ -106,8 +115,9 @@ export class Outbox {
   }
 
   /**
-   * Part of a transaction: takes a message out of a mailbox here, which its name has left. It may have come this way before.
-   * @throws RefusedError as `take`, but never `stale`, having changed nothing
+   * Queues a message from a local mailbox whose name has moved away. The outbox may have relayed it once before. Must
+   * run inside a transaction.
+   * @throws RefusedError `malformed`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
   takeOver(message: RelayedMessage, expiresAtMs: number, state: 'stored' | 'fetched'): void {
     const { recipient, messageId, receiptHash, envelope } = message
@@ -124,7 +134,7 @@ export class Outbox {
     this.#insert(message, expiresAtMs, was)
   }
 
-  /** The first that waits for a recipient behind a place, and has not expired. */
+  /** Returns a recipient's first unexpired message behind position `after`. */
   next(recipient: string, after: number, nowMs: number): QueuedMessage | undefined {
     return faulting('The outbox cannot be read', () => {
       const row = this.#statements.next.get(recipient, after, nowMs)
@@ -132,12 +142,12 @@ export class Outbox {
     })
   }
 
-  /** A home node has it. */
+  /** Records that a home node has stored the message at this position. */
   async stored(place: number): Promise<void> {
     await this.#database.write(() => {
       const row = this.#statements.at.get(place)
       if (row === undefined || row.state === 'stored') return
-      // Where it is now, nobody may know that a device had it before.
+      // The new home node does not know that a device has fetched the message before, so keep that trace longer.
       const keptMs = row.was === 'fetched' ? this.#limits.expiredKeptMs : 0
       this.#end(row, 'stored', row.expires_at_ms + keptMs)
       this.#database.countWrittenOver(row.bytes)
@@ -146,7 +156,7 @@ export class Outbox {
     })
   }
 
-  /** Nobody will have it. */
+  /** Gives up on the message at this position, and marks it as expired. */
   async giveUpOne(place: number, nowMs: number): Promise<void> {
     await this.#database.write(() => {
       const row = this.#statements.at.get(place)
@@ -154,7 +164,7 @@ export class Outbox {
     })
   }
 
-  /** Nobody will have what waits for a recipient. */
+  /** Gives up on all messages for a recipient, and marks them as expired. */
   giveUp(recipient: string, nowMs: number): Promise<void> {
     return this.#inTurns(() => {
       const rows = this.#statements.ofRecipient.all(recipient, sweptMax)
@@ -163,7 +173,7 @@ export class Outbox {
     })
   }
 
-  /** What has expired waits no longer, and what is over is forgotten. */
+  /** Marks overdue messages as expired, and deletes traces that are too old or too many. */
   async sweep(nowMs: number): Promise<void> {
     const { due, forget, forgetFirst } = this.#statements
     await this.#inTurns(() => {
@@ -205,7 +215,7 @@ export class Outbox {
     return { queued, bytes, percentFull, oldestMs: oldest?.sent_at_ms, delivered, expired }
   }
 
-  /** Within a transaction. @returns until when it is kept */
+  /** Queues a message unless it is a repeat, and returns its expiry time. Must run inside a transaction. */
   #add(message: RelayedMessage, expiresAtMs: number): number {
     const { recipient, messageId, envelope, receiptHash } = message
     const before = this.#find(recipient, messageId)
@@ -268,7 +278,7 @@ export class Outbox {
     }
   }
 
-  /** It waits no longer; within a transaction. */
+  /** Updates the counters for a message that is no longer queued. Must run inside a transaction. */
   #leave(row: Leaving): void {
     const share = this.#shares.get(row.recipient)
     for (const one of share === undefined ? [this.#total] : [share, this.#total]) {
@@ -279,7 +289,7 @@ export class Outbox {
     this.#total.records += 1
   }
 
-  /** What stays of it, for repeats and questions; within a transaction. */
+  /** Replaces a message by its trace, for repeats and status requests. Must run inside a transaction. */
   #end(row: Leaving, state: 'stored' | 'expired', forgetAtMs: number): void {
     const { place, recipient, message_id: messageId, expires_at_ms: expiresAtMs } = row
     this.#statements.end.run({
@@ -297,13 +307,16 @@ export class Outbox {
     this.#total.expired += 1
   }
 
-  /** Writes until a turn finds less than it could have. */
+  /** Runs `batch` as a write again and again, until it handles fewer than `sweptMax` rows. */
   async #inTurns(turn: () => number): Promise<void> {
     while ((await this.#database.write(turn)) >= sweptMax);
   }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Checks that a message is a repeat of the stored one with the same id.
+ * @throws RefusedError `malformed`
+ */
 function expectSame(before: Row, receiptHash: Uint8Array): void {
   if (equalBytes(plainBytes(before.receipt_hash), receiptHash)) return
   throw new RefusedError('malformed', 'There is already another message with this id.')

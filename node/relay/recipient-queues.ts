@@ -1,23 +1,25 @@
-/** A queue of messages for each recipient, found by recipient and by home node. */
+/** The relay's sending state for each recipient, indexed by recipient and by home node. */
 import type { NodeId } from '../../cluster/ports.js'
 import type { NextHop } from './next-hops.js'
 import type { SendWindow } from './send-window.js'
 
 export interface RecipientQueue {
   readonly recipient: string
-  /** Home nodes of its recipient, when it was last looked at. */
+  /** The recipient's home nodes when the queue was last scheduled. */
   homes: readonly NodeId[]
-  /** Place of the message that was sent last: the next one behind it follows, and after the last the first. */
+  /**
+   * The outbox position of the message sent last. Sending continues behind it, and wraps around to the first message.
+   */
   cursor: number
-  /** Places of messages that are sent and not answered yet. */
+  /** The outbox positions of the messages that were sent and not yet answered. */
   readonly underWay: Set<number>
-  /** Next hops that refused a message, by `keyOf`. */
+  /** The next hops that have refused a message, by `hopKey`. */
   readonly refusals: Map<string, { readonly count: number; readonly untilMs: number }>
-  /** How often in a row no next hop was found. */
+  /** The number of consecutive attempts that found no next hop. */
   stranded: number
-  /** The next hop at which it waits until it may send. */
+  /** The next hop in whose send window this queue is waiting for its turn. */
   waitingAt: { readonly window: SendWindow<RecipientQueue>; readonly hop: NextHop } | undefined
-  /** Calls off its next look. */
+  /** Cancels the timer for the queue's next attempt. Undefined if the queue is not sleeping. */
   sleeping: (() => void) | undefined
 }
 

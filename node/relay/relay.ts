@@ -1,4 +1,6 @@
-/** The relay: takes messages of clients for home nodes elsewhere, and sees to it that they come there. */
+/**
+ * The relay: accepts clients' messages for names with other home nodes, and retries until a home node has stored them.
+ */
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
@@ -10,17 +12,20 @@ import type { RelayPort } from './relay-port.js'
 import { Sender } from './sender.js'
 import type { SentTimes } from './sent-times.js'
 
-/** What has expired is not brought, however late it is swept. */
+/** The interval between sweeps of the outbox. An expired message is never sent, however late it is swept. */
 export const sweepMs = 600_000
 
 export interface RelayParts extends NextHopParts {
   readonly database: MailboxDatabase
-  /** Brings a message to a connected node. Rejects when it is not known what became of it. */
+  /** Sends a message to a connected node. Rejects if the outcome is unknown. */
   readonly relay: (to: NodeId, message: RelayedMessage) => Promise<RelayOutcome>
-  /** To a mailbox of this node: `not-home` when it is no home of the recipient. Rejects for a fault only. */
+  /**
+   * Stores a message in a local mailbox. The outcome is `not-home` if this is not a home node of the recipient. Rejects
+   * only on a fault.
+   */
   readonly deliverHere: (message: RelayedMessage) => Promise<RelayOutcome>
   readonly sentTimes: SentTimes
-  /** Of the newest manifest's policy. */
+  /** Returns the message retention in the newest manifest's policy. */
   readonly retentionMs: () => number
   readonly timers: Timers
   readonly onFault: (fault: unknown) => void
@@ -28,20 +33,23 @@ export interface RelayParts extends NextHopParts {
 }
 
 export interface Relay extends RelayPort {
-  /** What another node has brought: for a mailbox here, or to be carried to a home node that is connected. */
+  /** Handles a message from another node: stores it in a local mailbox, or proxies it to a connected home node. */
   takeFromNode(from: NodeId, message: RelayedMessage): Promise<RelayOutcome>
   /**
-   * Part of a transaction: takes a message out of a mailbox here, which its name has left.
-   * @throws RefusedError `malformed`, `mailbox-full`, `busy`, having changed nothing
+   * Queues a message from a local mailbox whose name has moved away. Must run inside a transaction.
+   * @throws RefusedError `malformed`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
   takeOver(message: RelayedMessage, expiresAtMs: number, state: 'stored' | 'fetched'): void
-  /** A node is connected: what waits for it is tried at once. */
+  /** Handles a newly connected node by trying at once the messages that wait for it. */
   connected(node: NodeId): void
-  /** A newer registration of the name is certified. */
+  /** Handles a newly certified registration of a name, whose home nodes may have changed. */
   registered(name: string): void
 }
 
-/** @throws StoreFault */
+/**
+ * Creates the relay, and starts sending what is queued in its outbox.
+ * @throws StoreFault
+ */
 export function createRelay(parts: RelayParts): Relay {
   const { database, deliverHere, sentTimes, retentionMs, timers, onFault } = parts
   const outbox = openOutbox(database, parts.limits ?? defaultOutboxLimits)
@@ -74,7 +82,7 @@ export function createRelay(parts: RelayParts): Relay {
     async take(message) {
       expectHomes(message.recipient)
       const nowMs = timers.now()
-      // A clock that is ahead makes nothing last longer.
+      // A send time in the future must not extend the retention of the message.
       const expiresAtMs = Math.min(message.sentAtMs, nowMs) + retentionMs()
       if (expiresAtMs <= nowMs) throw new RefusedError('stale', 'The message has expired.')
       const taken = await outbox.take(message, expiresAtMs)
@@ -83,7 +91,7 @@ export function createRelay(parts: RelayParts): Relay {
     },
     takeOver(message, expiresAtMs, state) {
       outbox.takeOver(message, expiresAtMs, state)
-      // It is looked at when the transaction is over.
+      // The sender defers its work, so it reads the outbox only after this transaction.
       sender.changed(message.recipient)
     },
     stateOf: (...asked) => outbox.stateOf(...asked),

@@ -1,6 +1,6 @@
 /**
- * Limits what may be on the way to one node, pauses after failures, and keeps a list of those who wait to send. So a
- * slow or dead node does not delay messages that can go another way.
+ * Flow control towards one node: limits what is in flight, pauses after failures, and lists the queues that wait to
+ * send. This keeps a slow or dead node from delaying messages that can take another hop.
  */
 import type { Timers } from '../../cluster/ports.js'
 import { backoffMs } from './backoff.js'
@@ -10,36 +10,47 @@ export interface Window {
   readonly bytes: number
 }
 
-/** To a home node. Less than the overlay allows to a peer, so that messages carried for others have room. */
+/**
+ * The window to a home node. It is smaller than the overlay's limit for a peer, to leave space for proxied messages.
+ */
 export const homeWindow: Window = { messages: 32, bytes: 524_288 }
-/** To a home node through members. Their answers take longer, and messages to other nodes need room meanwhile. */
+/**
+ * The window to a home node through proxies. It is small, because their answers take longer, and messages to other
+ * nodes need space meanwhile.
+ */
 export const carriedWindow: Window = { messages: 8, bytes: 262_144 }
-/** Through one member, beside the messages to that member itself. */
+/** The window through one proxy, in addition to that for messages to the proxy itself. */
 export const carrierWindow: Window = { messages: 24, bytes: 393_216 }
 
 export interface SendWindow<Waiting> {
-  /** It pauses after a failure, or one message tests it: those who have another way should take that. */
+  /**
+   * Whether the window is paused after a failure, or is being tested with one message. Queues should prefer another hop
+   * then.
+   */
   readonly isDown: boolean
-  /** Whether one more message may be sent now. After a failure one is sent, and the others wait for its answer. */
+  /** Whether another message may be sent. After a failure, only one is sent, and the others wait for its answer. */
   readonly hasRoom: boolean
-  /** Nothing is under way. */
+  /** Whether no message is in flight. */
   readonly isEmpty: boolean
-  /** Nothing is under way, nobody waits, and the last message was answered. */
+  /** Whether no message is in flight, no queue is waiting, and the last message was answered. */
   readonly isIdle: boolean
-  /** In the order in which they came. */
+  /** The queues that wait to send, in the order of arrival. */
   readonly waiting: Set<Waiting>
   left(bytes: number): void
   cameBack(bytes: number): void
-  /** It has answered, whatever it said. */
+  /** Records that the node has answered, even if with a refusal. */
   answered(): void
-  /** It did not answer: nothing leaves for a while. */
+  /** Records that the node did not answer, and pauses sending for a while. */
   failed(): void
-  /** Ends a pause, for there is news of the node. */
+  /** Ends a pause early, because the node has connected again. */
   wake(): void
   close(): void
 }
 
-/** @param hasRested is called when a pause is over */
+/**
+ * Creates a send window.
+ * @param onPauseEnded Called when the pause after a failure is over.
+ */
 export function createSendWindow<Waiting>(
   window: Window,
   { timers, random }: { readonly timers: Timers; readonly random: () => number },
@@ -86,7 +97,7 @@ export function createSendWindow<Waiting>(
       failures = 0
     },
     failed() {
-      // Messages that were sent together fail together: that counts once.
+      // Messages that were sent together fail together, which counts as one failure.
       if (endRest !== undefined) return
       failures += 1
       endRest = timers.after(backoffMs(failures, random()), () => {

@@ -1,7 +1,7 @@
 /**
- * Sends what waits in the outbox to home nodes. Each recipient has a queue, which waits at the best next hop that it
- * has now. A hop that refuses a message is skipped for a while by that queue; a hop that does not answer is skipped by
- * all.
+ * Sends the messages in the outbox to home nodes. Each recipient has a queue, which waits at its best available next
+ * hop. A hop that refuses a message is skipped for a while by that queue. A hop that does not answer is skipped by all
+ * queues.
  */
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
@@ -28,25 +28,25 @@ import {
 } from './send-window.js'
 import type { SentTimes } from './sent-times.js'
 
-/** Messages of one recipient that are sent and not answered yet. */
+/** The maximum number of one recipient's messages in flight. */
 const underWayMax = 8
-/** Queues that are looked at without a pause. */
+/** The most queues that are scheduled in one turn of the event loop. */
 const lookedAtMax = 128
 
 export interface SenderParts extends NextHopParts {
   readonly outbox: Outbox
   readonly timers: Timers
   readonly sentTimes: Pick<SentTimes, 'toDate'>
-  /** Rejects when it is not known what became of the message. */
+  /** Sends a message to a connected node. Rejects if the outcome is unknown. */
   readonly relay: (to: NodeId, message: RelayedMessage) => Promise<RelayOutcome>
-  /** To a mailbox of this node. Rejects for a fault only. */
+  /** Stores a message in a local mailbox. Rejects only on a fault. */
   readonly deliverHere: (message: RelayedMessage) => Promise<RelayOutcome>
   readonly onFault: (fault: unknown) => void
 }
 
-/** The node that gets a message next, and how much may be on the way to it. */
+/** The node that gets a message next, and the send window towards it. */
 interface Target {
-  /** Undefined: this node itself. */
+  /** The node's id, or undefined for this node itself. */
   readonly node: NodeId | undefined
   readonly window: SendWindow<RecipientQueue>
 }
@@ -54,15 +54,15 @@ interface Target {
 export class Sender {
   readonly #parts: SenderParts
   readonly #queues = new RecipientQueues()
-  /** Of each hop, by `keyOf`. */
+  /** The send window of each hop, by `hopKey`. */
   readonly #windows = new Map<string, SendWindow<RecipientQueue>>()
-  /** Of each member that carries messages to others. */
+  /** The send window of each member that acts as a proxy. */
   readonly #carriers = new Map<NodeId, SendWindow<RecipientQueue>>()
-  /** Hops that wait for a free carrier, the first in line first. */
+  /** The hops that wait for a free proxy, in the order of arrival. */
   readonly #crowded = new Set<SendWindow<RecipientQueue>>()
-  /** Those that `#drain` is working on. */
+  /** The windows that `#drain` is working on, to prevent re-entry. */
   readonly #drained = new Set<SendWindow<RecipientQueue>>()
-  /** To be looked at soon. */
+  /** The queues that need to be scheduled soon. */
   readonly #due = new Set<RecipientQueue>()
   #isClosed = false
 
@@ -71,13 +71,13 @@ export class Sender {
     for (const recipient of parts.outbox.recipients()) this.#lookSoon(this.#queues.of(recipient))
   }
 
-  /** Call this when something waits for a recipient, or its home nodes have changed. */
+  /** Reschedules a recipient's queue. Call this when a message was queued for it, or its home nodes have changed. */
   changed(recipient: string): void {
     const isWaiting = this.#parts.outbox.waiting(recipient) > 0
     if (isWaiting) this.#lookSoon(this.#queues.of(recipient))
   }
 
-  /** A node is connected: it is tried again at once, whatever it refused before. */
+  /** Handles a newly connected node by trying it again at once, whatever it refused before. */
   connected(node: NodeId): void {
     const key = keyOf({ kind: 'home', home: node })
     this.#windows.get(key)?.wake()
@@ -89,7 +89,9 @@ export class Sender {
     if (this.#parts.members().includes(node)) this.#guarded(() => this.#tryCarriers())
   }
 
-  /** A member has connected. It may carry messages to home nodes that this node cannot reach. */
+  /**
+   * Retries sleeping queues after a member has connected, since it may proxy to home nodes that this node cannot reach.
+   */
   #tryCarriers(): void {
     const peers = new Set(this.#parts.peers())
     for (const home of this.#parts.present()) {
@@ -132,7 +134,10 @@ export class Sender {
     return window
   }
 
-  /** The pause after a failure is over: one message is tried, if the node is still connected. */
+  /**
+   * Ends the pause after a failure: tries one message if the node is still connected, and otherwise reroutes the
+   * queues.
+   */
   #tryAgain(key: string, hop: NextHop): void {
     const window = this.#windows.get(key)
     if (window === undefined) return
@@ -145,7 +150,7 @@ export class Sender {
     if (window.isEmpty) this.#windows.delete(key)
   }
 
-  /** Looks for another hop for every queue that waits at this one. */
+  /** Looks for another hop for every queue that waits at this window. */
   #scatter(window: SendWindow<RecipientQueue>): void {
     for (const queue of window.waiting) this.#lookSoon(queue)
   }
@@ -158,7 +163,7 @@ export class Sender {
     if (this.#due.size === 1) this.#parts.timers.defer(() => this.#lookAtDue())
   }
 
-  /** Some at a time: there may be a hundred thousand. */
+  /** Schedules the due queues in batches, because there may be a hundred thousand. */
   #lookAtDue(): void {
     let looked = 0
     this.#guarded(() => {
@@ -172,7 +177,7 @@ export class Sender {
     if (this.#due.size > 0 && !this.#isClosed) this.#parts.timers.defer(() => this.#lookAtDue())
   }
 
-  /** Has a queue wait at the best hop that is open to it, or sleep until there may be one. */
+  /** Makes a queue wait at the best hop that is open to it, or sleep until one may be available. */
   #look(queue: RecipientQueue): void {
     if (this.#isClosed) return
     stopWaiting(queue)
@@ -182,7 +187,7 @@ export class Sender {
       this.#due.delete(queue)
       return
     }
-    // `#send` looks at it again after each answer.
+    // `#send` schedules the queue again after each answer.
     if (queue.underWay.size >= Math.min(waiting, underWayMax)) return
     if (isRetired(this.#parts, queue.recipient)) {
       this.#giveUp(queue)
@@ -224,7 +229,7 @@ export class Sender {
 
   // ---------------------------------------------------------------- sending
 
-  /** Sends one message of each queue that waits at a hop, again and again, while there is room. */
+  /** Sends one message of each queue that waits at a hop, round-robin, while the window has space. */
   #drain(window: SendWindow<RecipientQueue>): void {
     if (this.#drained.has(window)) return
     this.#drained.add(window)
@@ -245,10 +250,10 @@ export class Sender {
         const queued = this.#next(queue)
         if (queued !== undefined) {
           void this.#send(queue, hop, window, target, queued)
-          // It waits behind the others now, and this loop comes to it again.
+          // This moves the queue behind the others, and the loop reaches it again.
           this.#look(queue)
         } else if (queue.underWay.size === 0) {
-          // All that waits has expired and is about to be swept.
+          // All its messages have expired and are about to be swept.
           this.#sleep(queue, [], this.#parts.timers.now())
         }
       }
@@ -257,7 +262,10 @@ export class Sender {
     }
   }
 
-  /** @returns undefined when nobody can carry it any more */
+  /**
+   * Chooses the node to send to for a hop. Returns `crowded` if all proxies are busy, and undefined if no proxy is
+   * left.
+   */
   #targetOf(
     queue: RecipientQueue,
     hop: NextHop,
@@ -272,7 +280,7 @@ export class Sender {
     return node === undefined ? 'crowded' : { node, window: this.#carrierOf(node) }
   }
 
-  /** Gives free carriers to the hops that wait for one, in order. */
+  /** Gives free proxies to the hops that wait for one, in order. */
   #drainCrowded(): void {
     for (const window of [...this.#crowded]) {
       this.#crowded.delete(window)
@@ -281,7 +289,7 @@ export class Sender {
     }
   }
 
-  /** The next message that is not under way: the first behind the one sent last, else the first of all. */
+  /** Returns the next message that is not in flight: the first behind the one sent last, or else the first of all. */
   #next(queue: RecipientQueue): QueuedMessage | undefined {
     const { outbox, timers } = this.#parts
     const nowMs = timers.now()
@@ -313,7 +321,7 @@ export class Sender {
       const outcome = await this.#outcomeOf(target, message)
       if (this.#isClosed) return
       if (outcome === undefined) {
-        // For a carried message this is the carrier, not the home node: other carriers may be free.
+        // For a proxied message, this blames the proxy and not the home node, because other proxies may work.
         target.window.failed()
         this.#scatter(target.window)
       } else {
@@ -344,7 +352,7 @@ export class Sender {
     if (window.isIdle && windows.get(key) === window) windows.delete(key)
   }
 
-  /** @returns undefined when it is not known */
+  /** Sends a message to its target, and returns the outcome, or undefined if that is unknown. */
   async #outcomeOf({ node }: Target, message: RelayedMessage): Promise<RelayOutcome | undefined> {
     if (node === undefined) return this.#parts.deliverHere(message)
     try {
@@ -357,8 +365,8 @@ export class Sender {
   }
 
   /**
-   * After a refusal the message waits and is tried again, also at other hops. Only `malformed` ends it: another message
-   * has its id, so no home node will ever take it.
+   * Applies the outcome of a message. After a refusal, the message is tried again later, also at other hops. Only
+   * `malformed` is final: another message has its id, so no home node will ever accept it.
    */
   async #settle(
     queue: RecipientQueue,
@@ -376,7 +384,7 @@ export class Sender {
 
   #refused(queue: RecipientQueue, hop: NextHop, { retryAfterMs }: Refusal): void {
     const nowMs = this.#parts.timers.now()
-    // Messages that were sent together are refused together: that counts once.
+    // Messages that were sent together are refused together, which counts as one refusal.
     if (isSkipped(queue, hop, nowMs)) return
     const count = (queue.refusals.get(keyOf(hop))?.count ?? 0) + 1
     const ms = backoffMs(count, this.#parts.random())
@@ -392,7 +400,7 @@ export class Sender {
     }
   }
 
-  /** Mostly of the database: sending stops, so that nothing more is read from it. */
+  /** Handles a fault, usually of the database. Sending stops, so that nothing more is read from it. */
   #fault(fault: unknown): void {
     if (this.#isClosed) return
     this.close()
@@ -401,7 +409,8 @@ export class Sender {
 }
 
 /**
- * Whether a hop has refused a queue lately. A time too far off means that the clock was set back: it counts no more.
+ * Returns whether a hop has recently refused a queue. A wait that is too long means that the clock was set back, and is
+ * ignored.
  */
 function isSkipped(queue: RecipientQueue, hop: NextHop, nowMs: number): boolean {
   const leftMs = (queue.refusals.get(keyOf(hop))?.untilMs ?? 0) - nowMs

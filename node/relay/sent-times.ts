@@ -1,28 +1,31 @@
 /**
- * When a message was sent. Nodes tell each other the date, by clocks of which one may be wrong; a node keeps it by a
- * time of its own that never jumps (mailboxes/steady-clock.ts).
+ * Converts the send times of relayed messages. Nodes exchange calendar time, from clocks that may be wrong. Each node
+ * stores its own steady time, which never jumps (mailboxes/steady-clock.ts).
  */
 import { type SteadyClock, toleratedMs } from '../mailboxes/steady-clock.js'
 
 export interface SentTimes {
-  /** What another node is told. */
+  /** Converts a stored steady time to the calendar time that is sent to another node. */
   toDate(timeMs: number): number
-  /** What another node has told. */
+  /** Converts a calendar time from another node to steady time. */
   ofDate(dateMs: number): number
 }
 
-/** @param retentionMs nobody hands on what is older */
+/**
+ * Creates the converter.
+ * @param retentionMs Returns the message retention. No node relays a message that is older.
+ */
 export function createSentTimes(
   clock: Pick<SteadyClock, 'now' | 'lead' | 'doubt'>,
   retentionMs: () => number,
 ): SentTimes {
   return {
-    // Rather too late than too early, since others refuse what seems to be old.
+    // Err on the late side, because other nodes refuse messages that look too old.
     toDate: (timeMs) => timeMs + clock.lead().atMostMs,
     ofDate(dateMs) {
       const nowMs = clock.now()
       const ageMs = nowMs + clock.lead().byClockMs - dateMs
-      // Else one of the two clocks is wrong, and the message must not lose its time by that.
+      // Otherwise one of the two clocks is wrong. Treat the message as new, so that it does not expire early.
       const isKnown = clock.doubt() === undefined && ageMs < retentionMs() + toleratedMs
       return isKnown ? nowMs - ageMs : nowMs
     },

@@ -1,6 +1,7 @@
 /**
- * Answers that were given, by sender and request id: the mixnet repeats messages and clients repeat
- * requests, and the same request gets the same answer. Bounded by bytes and age. docs/protocol/requests.md, "Repeats".
+ * Caches responses by sender tag and request id, so that a repeated request gets the same response. The mixnet
+ * duplicates messages, and clients repeat requests. The cache is limited by size and age. See
+ * docs/protocol/requests.md, "Repeats".
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { byteKey } from '../limits/byte-key.js'
@@ -10,7 +11,7 @@ export interface AnsweredLimits {
   readonly ageMsMax: number
 }
 
-/** Memory of an entry, its key and its promise, beside the answer. */
+/** The memory overhead of an entry, its key and its promise, beyond the response itself. */
 const entryBytes = 300
 
 type Answer = Promise<Uint8Array> | Uint8Array
@@ -28,8 +29,8 @@ interface Generation {
 }
 
 /**
- * Two generations, each of half the bytes; the older one is forgotten whole, which costs the same
- * however full it is.
+ * The cache has two generations, each with half of the bytes. The older one is dropped whole, which takes constant
+ * time.
  */
 export class Answered {
   readonly #limits: AnsweredLimits
@@ -44,7 +45,7 @@ export class Answered {
     return this.#young.bytes + this.#old.bytes
   }
 
-  /** The answer, or the promise of the one that is being made. */
+  /** Returns the cached response, or the promise of one that is still being computed. */
   get(senderTag: SenderTag, requestId: Uint8Array, nowMs: number): Answer | undefined {
     const key = keyOf(senderTag, requestId)
     const entry = this.#young.entries.get(key) ?? this.#old.entries.get(key)
@@ -52,7 +53,7 @@ export class Answered {
     return entry.answer
   }
 
-  /** Remembers that an answer is being made, or the answer. One too large for a generation is not kept. */
+  /** Caches a response, or the promise of one. A response that is too large for a generation is not cached. */
   set(senderTag: SenderTag, requestId: Uint8Array, answer: Answer, nowMs: number): void {
     const key = keyOf(senderTag, requestId)
     this.#forget(key)
@@ -63,17 +64,17 @@ export class Answered {
     this.#young.bytes += bytes
   }
 
-  /** Drops an answer that a repeat may change, such as `busy`. */
+  /** Drops a response that may differ when the request is repeated, such as `busy`. */
   forget(senderTag: SenderTag, requestId: Uint8Array): void {
     this.#forget(keyOf(senderTag, requestId))
   }
 
-  /** Begins a new generation when the young one is old, or has no room for so many bytes more. */
+  /** Starts a new generation if the young one is too old, or has no space for `bytes` more. */
   #turn(bytes: number, nowMs: number): void {
     const ageMs = nowMs - this.#young.sinceMs
     const { bytesMax, ageMsMax } = this.#limits
     if (ageMs <= ageMsMax && this.#young.bytes + bytes <= bytesMax / 2) return
-    // After twice the age the youngest answer of either generation is too old.
+    // After twice the maximum age, even the newest entry of either generation has expired.
     this.#old = ageMs <= 2 * ageMsMax ? this.#young : generation(nowMs)
     this.#young = generation(nowMs)
   }
@@ -92,7 +93,7 @@ function generation(sinceMs: number): Generation {
   return { sinceMs, entries: new Map(), bytes: 0 }
 }
 
-/** A request id has a fixed length, so id and tag together are unambiguous. */
+/** Returns the cache key. It is unambiguous, because request ids have a fixed length. */
 function keyOf(senderTag: SenderTag, requestId: Uint8Array): string {
   return byteKey(requestId) + senderTag
 }

@@ -1,6 +1,7 @@
 /**
- * Stateless challenges: time, random and an HMAC under a key of this process over sender tag, purpose,
- * time and random, re-derived when they come back. docs/protocol/requests.md, "Challenges".
+ * Stateless challenges. A challenge consists of a timestamp, random bytes, and an HMAC over these, the sender tag and
+ * the purpose. The HMAC's key lives only in this process, and the HMAC is recomputed when a challenge comes back. See
+ * docs/protocol/requests.md, "Challenges".
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -10,21 +11,23 @@ import type { Purpose } from '../../proto/requests/requests.js'
 const stampBytes = 8
 const randomPartBytes = 8
 const macBytes = 16
-/** Stamp, random, MAC. */
+/** The length of a challenge: timestamp, random bytes and MAC. */
 export const challengeBytes = stampBytes + randomPartBytes + macBytes
 
 export interface Challenges {
   readonly validMs: number
-  /** 32 bytes, for one sender and one purpose. */
+  /** Issues a challenge of 32 bytes that is valid for one sender tag and one purpose. */
   issue(senderTag: SenderTag, purpose: Purpose, nowMs: number): Uint8Array
   /**
-   * @returns a number that rises from each issued challenge to the next
-   * @throws RefusedError `bad-challenge`: forged, of an earlier run, for another sender or purpose, expired
+   * Verifies a challenge that has come back.
+   * @returns Its stamp, a number that rises with each issued challenge.
+   * @throws RefusedError `bad-challenge` if it is forged, from before a restart, for another sender or purpose, or
+   *   expired
    */
   open(challenge: Uint8Array, senderTag: SenderTag, purpose: Purpose, nowMs: number): number
 }
 
-/** Stamps are this many to a millisecond, so that each challenge has its own and all are in order. */
+/** The resolution of stamps. It is finer than a millisecond, so that each challenge gets its own, in order. */
 const stampsPerMs = 1_000
 
 export function createChallenges(validMs: number): Challenges {
@@ -32,7 +35,7 @@ export function createChallenges(validMs: number): Challenges {
   let last = 0
 
   function macOf(head: Uint8Array, senderTag: SenderTag, purpose: Purpose): Buffer {
-    // Unambiguous: the head has a fixed length, and no purpose contains the zero byte after it.
+    // The input is unambiguous: the head has a fixed length, and no purpose contains the zero byte that follows it.
     const mac = createHmac('sha256', key).update(head).update(`${purpose}\0${senderTag}`)
     return mac.digest().subarray(0, macBytes)
   }

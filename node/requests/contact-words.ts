@@ -1,6 +1,6 @@
 /**
- * ContactWords: a device leaves what its name gives contacts, so that their letters find room. docs/protocol/messages.md,
- * "Room for contacts"
+ * Handles ContactWords, with which a device uploads its name's contact tokens, so that contacts' messages get their
+ * reserved space. See docs/protocol/messages.md, "Room for contacts".
  *
  * Refusals: `no-session`, `not-ready`, `not-home`, `busy`.
  */

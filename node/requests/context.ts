@@ -1,4 +1,4 @@
-/** What the handlers of requests have in common. */
+/** The types and helpers that all request handlers share. */
 
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Known, StoredCertificate } from '../../cluster/ports.js'
@@ -23,15 +23,15 @@ import type { Challenges } from './challenge.js'
 import type { PendingRegistrations } from './pending-registrations.js'
 import type { TakenChallenges } from './taken-challenges.js'
 
-/** One mixnet address of this node, by which requests come. */
+/** One of this node's mixnet addresses, at which requests arrive. */
 export interface Entrance {
-  /** Answers that wait for its carrier. */
+  /** The backlog of responses that wait for this address's transport. */
   readonly backlog: Pick<AnswerQueue, 'admits' | 'admitsPiece'>
-  /** This node's presence, which names that address: clients that ask there check it. */
+  /** Returns this node's presence with this address in it. Clients check that it names the address that they asked. */
   readonly presence: () => Presence
 }
 
-/** The parts that answers are made of. */
+/** The services that request handlers use. */
 export interface HandlerParts {
   readonly federation: Federation
   readonly signatures: Signatures
@@ -41,7 +41,7 @@ export interface HandlerParts {
     certificateAt(name: string, sequence: number): StoredCertificate | undefined
   }
   readonly ages: Pick<NameAges, 'isOwnedSince'>
-  /** What the driver knows of a name. */
+  /** Returns what the consensus driver knows about a name. */
   readonly look: (name: string) => Known
   readonly undecided: PendingRegistrations
   readonly routes: ReplyRoutes
@@ -55,17 +55,17 @@ export interface HandlerParts {
   readonly rings: Pick<RingService, 'publicKey' | 'keepAddress' | 'keepNumber'>
   readonly invitations: Pick<Invitations, 'vouch' | 'leave'>
   readonly polls: Pick<Polls, 'open' | 'keep' | 'read' | 'draw' | 'sign' | 'cast' | 'page'>
-  /** Takes frames of other protocols. Resolves when they are answered; never rejects. */
+  /** Handles a frame of another protocol (nymCHAT). Resolves when the frame is answered, and never rejects. */
   readonly foreign: (frame: Uint8Array, senderTag: SenderTag) => Promise<void>
-  /** The address that others are told of; the default for requests. */
+  /** The address that this node advertises. It is the default for requests. */
   readonly entrance: Entrance
-  /** Of the other nodes that are present. */
+  /** Returns the presences of the other nodes that are present. */
   readonly presences: () => readonly Presence[]
-  /** Told what a handler threw that is no refusal. */
+  /** Called with any error from a handler that is not a refusal. */
   readonly onFault: (fault: unknown) => void
 }
 
-/** Who asks, by which address, and when. */
+/** The context of one request: its sender, the address at which it arrived, its id, and the time. */
 export interface Asked {
   readonly senderTag: SenderTag
   readonly entrance: Entrance
@@ -75,7 +75,10 @@ export interface Asked {
 
 export type BodyOf<Kind extends RequestBody['kind']> = Extract<RequestBody, { readonly kind: Kind }>
 
-/** @throws RefusedError with any code; anything else that it throws is a fault of this node */
+/**
+ * Handles one kind of request.
+ * @throws RefusedError with any code. Any other error is a fault of this node.
+ */
 export type Handler<Kind extends RequestBody['kind']> = (
   parts: HandlerParts,
   asked: Asked,
@@ -83,8 +86,8 @@ export type Handler<Kind extends RequestBody['kind']> = (
 ) => ResponseBody | Promise<ResponseBody>
 
 /**
- * The newest certificate of a name in use.
- * @throws RefusedError `unknown-name` when nobody has it, or it is retired
+ * Returns the newest certificate of a name that is in use.
+ * @throws RefusedError `unknown-name` if the name is not registered, or is retired
  */
 export function expectNameInUse(parts: HandlerParts, name: string): Certificate {
   const newest = parts.names.newest(name)?.certificate
@@ -94,8 +97,8 @@ export function expectNameInUse(parts: HandlerParts, name: string): Certificate 
 }
 
 /**
- * The session of who asks.
- * @throws RefusedError `no-session`, also when its device is no longer listed
+ * Returns the session of the request's sender.
+ * @throws RefusedError `no-session` if it has none, or its device is no longer listed
  */
 export function expectSession(parts: HandlerParts, { senderTag, nowMs }: Asked): Session {
   const session = parts.routes.session(senderTag, nowMs)

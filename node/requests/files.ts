@@ -1,10 +1,15 @@
 /**
- * Shelve, TakePiece and ShelfState: files that wait at a home node. docs/protocol/messages.md, "Files"
+ * Handles Shelve, TakePiece and ShelfState, which upload, download and query the chunks of files in a home node's blob
+ * store. See docs/protocol/messages.md, "Files".
  *
- * Limits: `shelf.nameBytesPerSecond` for one name, and the room of the shelf, of which strangers get a part
- * (blobs/settings.ts); pieces are given only while few answers wait for the mixnet.
- * Refusals: Shelve `unknown-name`, `not-ready`, `not-home`, `rate-limited`, `malformed` (another file or piece has its
- * place), `oversized`, `mailbox-full`, `busy`; TakePiece `stale`, `malformed`, `oversized`, `busy`; ShelfState none.
+ * Limits: `shelf.nameBytesPerSecond` for one name, and the blob store's quota, of which strangers get a part
+ * (blobs/settings.ts). Chunks are sent only while the backlog of responses is short.
+ *
+ * Refusals:
+ * - Shelve: `unknown-name`, `not-ready`, `not-home`, `rate-limited`, `malformed` (another file or chunk has its id and
+ *   number), `oversized`, `mailbox-full`, `busy`.
+ * - TakePiece: `stale`, `malformed`, `oversized`, `busy`.
+ * - ShelfState: none.
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
@@ -12,7 +17,10 @@ import { isFileOfStranger } from '../../proto/requests/contact-file-id.js'
 import { notHome } from '../mailboxes/home-node.js'
 import type { Handler } from './context.js'
 
-/** Some answers have left by then; and those who are refused together do not all come back together. */
+/**
+ * Returns the retry delay when the backlog is too long. It lets some responses leave, and is random to spread the
+ * retries.
+ */
 const crowdedRetryMs = () => randomInt(1_000, 3_000)
 
 export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _asked, body) => {
@@ -32,7 +40,7 @@ export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _aske
   }
 }
 
-/** Whoever knows the id may ask: this node does not learn who that is. */
+/** Returns one chunk of a file. Knowing the file's id is enough, so this node does not learn who downloads it. */
 export const answerTakePiece: Handler<'take-piece'> = ({ shelf }, { entrance }, body) => {
   if (!entrance.backlog.admitsPiece()) {
     throw new RefusedError(

@@ -1,8 +1,10 @@
 /**
- * Every request comes in here as a frame, and its answer goes out. This file checks size and rate and recognises
- * repeats; the files beside it answer each kind of request, and list its limits and refusals. Nothing here is logged.
+ * The entry point for all requests: takes a frame and returns its response. This file checks size and rate, and
+ * recognises repeats. The other files in this folder handle each kind of request, and list its limits and refusals.
+ * Nothing here is logged.
  *
  * Limits: `requestBytesMax`, and the rates of rate-limits.ts.
+ *
  * Refusals of every request: `malformed`, `oversized`, `invalid-name`, `rate-limited`, `stopping-down`.
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -76,7 +78,7 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
 }
 
 /**
- * With these, a client makes up for the reply blocks that its session has used. docs/protocol/requests.md, "Reply
+ * The requests with which a client replenishes its session's reply blocks. See docs/protocol/requests.md, "Reply
  * blocks".
  */
 const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
@@ -86,7 +88,7 @@ const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
   'publish-key-packages': true,
 }
 
-/** What some cost beyond an ordinary request, as so many of those: the mathematics of polls take 2 to 200 ms. */
+/** The extra cost of expensive requests, in ordinary requests. The cryptography of polls takes 2 to 200 ms. */
 const furtherCosts: Partial<Record<RequestBody['kind'], number>> = {
   'open-poll': 100,
   'keep-poll': 100,
@@ -96,24 +98,24 @@ const furtherCosts: Partial<Record<RequestBody['kind'], number>> = {
 }
 
 export interface FrameCounts {
-  /** Frames of our version that had a sender. */
+  /** The number of frames in Rookery's protocol that had a sender tag. */
   readonly requests: number
   readonly answers: number
   readonly refusals: number
   readonly repeats: number
-  /** Frames of another protocol, which were handed to whoever speaks it. */
+  /** The number of frames of another protocol that were passed to its server. */
   readonly foreign: number
-  /** Frames that nobody could be answered for. */
+  /** The number of frames that got no response, by reason. */
   readonly dropped: {
     readonly anonymous: number
     readonly unreadable: number
     readonly flooding: number
-    /** Those whose answers would have waited too long for the carrier. */
+    /** Frames dropped because their responses would have waited too long for the transport. */
     readonly overloaded: number
   }
 }
 
-/** A frame that somebody can be answered for. */
+/** An incoming frame that has a sender tag, so it can be answered. */
 interface Came {
   readonly bytes: Uint8Array
   readonly senderTag: SenderTag
@@ -121,7 +123,7 @@ interface Came {
   readonly nowMs: number
 }
 
-/** Answers the frames of one node, by whichever of its addresses they come. */
+/** Answers the frames that arrive at any of a node's mixnet addresses. */
 export class FrameHandler {
   readonly #parts: HandlerParts
   readonly #clock: () => number
@@ -157,9 +159,9 @@ export class FrameHandler {
 
   /**
    * Answers one frame.
-   * @param entrance by which it came; otherwise the address that others are told of
-   * @returns the answer's bytes, or undefined when there is nothing or nobody to answer
-   * @throws what is no refusal: a fault of this node
+   * @param entrance The address at which the frame arrived. The default is the advertised one.
+   * @returns The encoded response, or undefined if there is nothing to send or no sender tag to send it to.
+   * @throws Any error that is not a refusal, which is a fault of this node.
    */
   async handle(
     bytes: Uint8Array,
@@ -185,7 +187,7 @@ export class FrameHandler {
     }
   }
 
-  /** From here on every request is refused with `stopping-down`. */
+  /** Refuses all further requests with `stopping-down`. */
   stopTaking(): void {
     this.#isStopping = true
   }
@@ -198,7 +200,10 @@ export class FrameHandler {
     })
   }
 
-  /** Asked before any work is done: an answer that says how busy the node is would have to wait, too. */
+  /**
+   * Returns whether a response would leave in time. This is checked before any work, and an overloaded node sends no
+   * refusal, because that would have to wait too.
+   */
   #isAnswerable(
     { backlog }: Entrance,
     { isPreferred }: { readonly isPreferred: boolean },
@@ -208,9 +213,13 @@ export class FrameHandler {
     return false
   }
 
-  /** Frames of nymCHAT beyond a limit are dropped: its clients know no refusal for them. */
+  /**
+   * Passes a frame to the nymCHAT server. Frames beyond a limit are dropped, because its clients know no refusal for
+   * that.
+   */
   async #passForeign({ bytes, senderTag, entrance, nowMs }: Came): Promise<void> {
-    // These clients never repeat a request, so each dropped one leaves somebody waiting: they are preferred.
+    // nymCHAT's clients never repeat a request, so each dropped one leaves a user waiting. They are therefore
+    // preferred.
     if (this.#isStopping || !this.#isAnswerable(entrance, { isPreferred: true })) return
     if (this.#rateLimits.admit(senderTag, bytes.length, nowMs).kind === 'admitted') {
       this.#counts.foreign += 1
@@ -265,14 +274,14 @@ export class FrameHandler {
     return this.#answerNew(this.#withinRate(body, asked), asked)
   }
 
-  /** Each further name of a lookup counts as a request; names beyond the rate are left out. */
+  /** Charges each further name of a lookup as one request, and removes the names that exceed the rate limit. */
   #withinRate(body: RequestBody, { senderTag, nowMs }: Asked): RequestBody {
     if (body.kind !== 'lookup' || body.more === undefined) return body
     const further = this.#rateLimits.admitFurther(senderTag, body.more.length, nowMs)
     return { ...body, more: body.more.slice(0, further) }
   }
 
-  /** Remembers the answer, unless the same request may get a better one later. */
+  /** Handles a request that is not in the cache. The response is cached, unless a repeat may get a better one. */
   #answerNew(request: RequestBody, asked: Asked): Promise<Uint8Array> | Uint8Array {
     const { senderTag, requestId, nowMs } = asked
     const body = answerBody(this.#parts, asked, request)
@@ -297,7 +306,7 @@ export class FrameHandler {
     return answer
   }
 
-  /** Answers a frame of which nothing but the id is read. Without an id it gets no answer. */
+  /** Refuses a frame, of which only the request id is decoded. Without a readable id, the frame gets no response. */
   #refuse(bytes: Uint8Array, error: unknown): Uint8Array | undefined {
     const body = refusalBody(error)
     const requestId = frameId(bytes)
@@ -312,7 +321,7 @@ export class FrameHandler {
   }
 }
 
-/** Calls the handler of a request; what it refuses is an answer, too. */
+/** Calls the handler of a request, and turns a refusal into a response. */
 function answerBody(
   parts: HandlerParts,
   asked: Asked,
@@ -328,10 +337,10 @@ function answerBody(
   }
 }
 
-/** Version, and the id's field with tag, length and 16 bytes: how every exact request begins. */
+/** The length of the start of every canonically encoded request: the version, and the id's tag, length and 16 bytes. */
 const idPrefixBytes = 1 + 2 + 16
 
-/** The id of a frame that is broken, or too long to be decoded. */
+/** Returns the request id of a frame that is malformed or too long to decode. */
 function frameId(bytes: Uint8Array): Uint8Array | undefined {
   const whole = bytes.length <= requestBytesMax ? requestIdOf(bytes) : undefined
   return whole ?? requestIdOf(bytes.subarray(0, idPrefixBytes))
@@ -340,7 +349,7 @@ function frameId(bytes: Uint8Array): Uint8Array | undefined {
 /** The longest wait that a refusal can name: 32 bits of milliseconds, about 49 days. */
 const retryAfterMsMax = 2 ** 32 - 1
 
-/** @throws what is no refusal */
+/** Converts a RefusedError into a response. Any other error is rethrown. */
 function refusalBody(error: unknown): ResponseBody {
   if (!(error instanceof RefusedError)) throw error
   const refusal = refusalOf(error)
@@ -348,14 +357,17 @@ function refusalBody(error: unknown): ResponseBody {
   return { kind: 'refusal', ...refusal, retryAfterMs }
 }
 
-/** A repeated request for a mailbox, a file or a poll reads it again, which is cheap; kept answers would push out expensive ones. */
+/**
+ * The responses that are never cached. Reading a mailbox, file or poll again is cheap, and caching these would push out
+ * expensive ones.
+ */
 const unremembered: ReadonlySet<ResponseBody['kind']> = new Set([
   ...(['send', 'fetch', 'acknowledge', 'status'] as const),
   ...(['shelve', 'take-piece', 'shelf-state'] as const),
   ...(['read-poll', 'read-ballots'] as const),
 ])
 
-/** Whether a repeat of the request gets this answer again. */
+/** Returns whether a response is cached, so that a repeat of its request gets it again. */
 function isFinal(body: ResponseBody): boolean {
   if (unremembered.has(body.kind)) return false
   if (body.kind === 'refusal') return !body.retry

@@ -1,10 +1,10 @@
 /**
- * Hello, Presence and Challenge: what a client needs before its other requests. docs/protocol/requests.md, "Getting to
- * know the federation" and "Challenges"
+ * Handles Hello, Presence and Challenge, which a client needs before its other requests. See docs/protocol/requests.md,
+ * "Getting to know the federation" and "Challenges".
  *
- * Limits: `manifestPageBytesMax` and `presencePageBytesMax`, each of one answer; a challenge is valid for
- * `challengeMs`.
- * Refusals: Hello `unsupported-version`; the others none.
+ * Limits: `manifestPageBytesMax` and `presencePageBytesMax` for one response. A challenge is valid for `challengeMs`.
+ *
+ * Refusals: `unsupported-version` for Hello, and none for the others.
  */
 import { compareBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -18,9 +18,9 @@ import { encodePresence, type Presence } from '../../proto/members/presence.js'
 import { helloVersions } from '../../proto/requests/requests.js'
 import type { Handler } from './context.js'
 
-/** Manifests of one answer: at most ten reply packets, unless a single one is larger. */
+/** The size limit of the manifests in one response: ten reply packets. A single larger manifest is still sent. */
 export const manifestPageBytesMax = 16_040
-/** Presences of one answer, likewise: the largest presences of 64 nodes would not fit one answer. */
+/** The same limit for the presences in one response. The largest presences of 64 nodes would not fit into one. */
 export const presencePageBytesMax = 16_040
 
 export const answerHello: Handler<'hello'> = (parts, asked, { versions, knownEpoch }) => {
@@ -46,7 +46,9 @@ export const answerHello: Handler<'hello'> = (parts, asked, { versions, knownEpo
   }
 }
 
-/** The manifests after `knownEpoch` (all, if none is known), as many as fit, but at least one. */
+/**
+ * Returns the manifests after `knownEpoch`, or from the genesis if that is undefined: as many as fit, and at least one.
+ */
 export function manifestPage(
   chain: ManifestChain,
   knownEpoch: number | undefined,
@@ -68,7 +70,10 @@ export const answerPresence: Handler<'presence'> = (parts, _asked, { after }) =>
   ...presencePage([parts.entrance.presence(), ...parts.presences()], after, presencePageBytesMax),
 })
 
-/** The nodes whose keys come after `after` (all, without one), as many as fit, but at least one. */
+/**
+ * Returns the presences whose node keys sort behind `after`, or from the first if that is undefined: as many as fit,
+ * and at least one.
+ */
 export function presencePage(
   known: readonly Presence[],
   after: Uint8Array | undefined,

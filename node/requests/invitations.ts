@@ -1,9 +1,11 @@
 /**
- * Vouch: a newcomer shows an invitation. LeaveInvitations: a name leaves codes for friends.
- * docs/protocol/names.md, "Codes".
+ * Handles Vouch, with which a newcomer redeems an invitation, and LeaveInvitations, with which a name uploads codes for
+ * its friends. See docs/protocol/names.md, "Codes".
  *
- * Limits: those of node/invitations/invitations.ts; only names that are a month old leave codes, at one node a month.
- * Refusals: `not-invited`, `busy`; LeaveInvitations also `no-session`, `not-home`, `not-ready`.
+ * Limits: those of node/invitations/invitations.ts. Only names that are a month old may upload codes, and at one node
+ * in each month.
+ *
+ * Refusals: `not-invited`, `busy`. LeaveInvitations also has `no-session`, `not-home`, `not-ready`.
  */
 import { notInvited } from '../../cluster/rules/vouching.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -12,7 +14,10 @@ import { expectCountingNode } from '../invitations/counting-node.js'
 import type { Handler, HandlerParts } from './context.js'
 import { expectSession } from './context.js'
 
-/** A name that was made to invite others is no use for a month. */
+/**
+ * The minimum age of a name that invites others. It makes a name that was registered only to invite useless for a
+ * month.
+ */
 const inviterAgeMs = 30 * 86_400_000
 
 export const answerVouch: Handler<'vouch'> = (parts, { nowMs }, body) => {
@@ -36,7 +41,10 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (parts, aske
   return { kind: 'leave-invitations', left: invitations.leave(name, hashes, asked.nowMs) }
 }
 
-/** @throws RefusedError `not-invited` */
+/**
+ * Checks that this node is a member of a federation whose names are by invitation.
+ * @throws RefusedError `not-invited`
+ */
 function expectVouching({ federation }: HandlerParts): void {
   const { members, policy } = federation.current
   const isMember = members.some(({ nodeKey }) => equalBytes(nodeKey, federation.nodeKey.publicKey))

@@ -1,11 +1,14 @@
 /**
- * PublishKeyPackages and TakeKeyPackage: what others need to write to a device. docs/protocol/messages.md, "Key
- * packages"
+ * Handles PublishKeyPackages and TakeKeyPackage. Others need a device's key package to add it to a conversation. See
+ * docs/protocol/messages.md, "Key packages".
  *
- * Limits: `mailboxes.keyPackagesPerDevice` are kept; `mailboxes.packagesPerMinute` may be taken by a sender, and
- * `mailboxes.namePackagesPerHour` of a name.
- * Refusals: both `not-ready`, `not-home`, `busy`; PublishKeyPackages also `no-session`, `mailbox-full`; TakeKeyPackage
- * also `rate-limited`, `unknown-name`, `unknown-device`.
+ * Limits: `mailboxes.keyPackagesPerDevice` are stored. One sender may take `mailboxes.packagesPerMinute`, and
+ * `mailboxes.namePackagesPerHour` are handed out for one name.
+ *
+ * Refusals:
+ * - Both: `not-ready`, `not-home`, `busy`.
+ * - PublishKeyPackages: also `no-session`, `mailbox-full`.
+ * - TakeKeyPackage: also `rate-limited`, `unknown-name`, `unknown-device`.
  */
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys } from '../../proto/names/registration.js'
@@ -24,7 +27,10 @@ export const answerPublish: Handler<'publish-key-packages'> = async (parts, aske
   return { kind: 'publish-key-packages', available }
 }
 
-/** After too many requests for a name, only last resorts are given out, so that nobody uses up the others. */
+/**
+ * Hands out key packages. After too many requests for a name, it hands out only last-resort ones, so that an attacker
+ * cannot use up the others.
+ */
 export const answerTake: Handler<'take-key-package'> = async (parts, asked, { name, device }) => {
   const { home, mailboxes, rates, date } = parts.messages
   const { senderTag, nowMs } = asked
@@ -37,7 +43,8 @@ export const answerTake: Handler<'take-key-package'> = async (parts, asked, { na
   }
   const waitMs = rates.packagesOfName.take(name, nowMs)
   const devices = device === undefined ? listed : [device]
-  // After a long pause this node may not believe its clock yet; the last resort is always good.
+  // After a long downtime, this node may distrust its clock. Use the later time: the last-resort package is always
+  // valid.
   const latestMs = Math.max(date(), nowMs)
   const packages = await mailboxes.take(name, devices, latestMs, waitMs > 0)
   if (packages.length === 0 && waitMs > 0) {

@@ -1,8 +1,10 @@
 /**
- * Lookup: who has a name, and up to three more names. docs/protocol/requests.md, "Names"
+ * Handles Lookup, which returns the certificate of a name, and of up to three further names. See
+ * docs/protocol/requests.md, "Names".
  *
- * Limits: each further name counts as a request, and the answer has as many as fit one reply packet.
- * Refusals: `not-ready`, `unknown-name` (of a mirror).
+ * Limits: each further name counts as a request, and the response includes as many as fit into one reply packet.
+ *
+ * Refusals: `not-ready`, and `unknown-name` from a mirror.
  */
 
 import { RefusedError } from '../../proto/errors.js'
@@ -16,13 +18,13 @@ import {
 import { selfIn } from '../membership/federation.js'
 import type { Handler, HandlerParts } from './context.js'
 
-/** Settling takes seconds. */
+/** The retry delay given with `not-ready`. Settling in a new epoch takes a few seconds. */
 const unsettledRetryMs = 2_000
 
 /**
- * Answers the first name, and of the others as many, in order, as fit the same reply packet: the second reply block of
- * the request is there for an answer that gets lost. The first name that would be refused ends the list. The client
- * asks for the rest again, and then learns which name was refused.
+ * Answers the first name, and as many of the further ones, in order, as fit into the same reply packet. The request's
+ * second reply block is reserved for retransmitting a lost response. The list ends before the first name that would be
+ * refused. The client asks for the rest again, and then learns of the refusal.
  */
 export const answerLookup: Handler<'lookup'> = (parts, { requestId }, { name, more = [] }) => {
   const first = outcomeOfLookup(parts, requestId, name)
@@ -49,9 +51,9 @@ function unlessRefused<T>(work: () => T): T | undefined {
 }
 
 /**
- * A member signs that it knows no certificate of a name; that proves nothing about the other members. It signs no
- * absence before it knows all names of the epoch before, and a mirror never does: anybody can run one.
- * @throws RefusedError `not-ready`, `unknown-name` (of a mirror)
+ * Looks up one name. If it has no certificate, a member signs an absence, which proves nothing about the other members.
+ * A member signs none before it knows all names of the previous epoch. A mirror never does, because anyone can run one.
+ * @throws RefusedError `not-ready`, and `unknown-name` from a mirror
  */
 function outcomeOfLookup(
   { federation, look }: HandlerParts,

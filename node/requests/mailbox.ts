@@ -1,8 +1,10 @@
 /**
- * Fetch and Acknowledge: the queue of the device that asks. docs/protocol/messages.md, "Mailboxes"
+ * Handles Fetch and Acknowledge, which work on the queue of the logged-in device. See docs/protocol/messages.md,
+ * "Mailboxes".
  *
- * Limits: `fetchedMax` messages and `fetchedBytesMax` of one Fetch (mailboxes/queues.ts).
- * Refusals: both `no-session`; Acknowledge also `busy`.
+ * Limits: one Fetch returns at most `fetchedMax` messages and `fetchedBytesMax` bytes (mailboxes/device-queues.ts).
+ *
+ * Refusals: `no-session` for both, and `busy` for Acknowledge.
  */
 import { expectSession, type Handler } from './context.js'
 
@@ -10,12 +12,15 @@ export const answerFetch: Handler<'fetch'> = async (parts, asked, { after, bytes
   const { name, device } = expectSession(parts, asked)
   const { mailboxes, now, lead } = parts.messages
   await mailboxes.see(name, device, now())
-  // Before the queue is read: what comes later is worth another hint.
+  // Clear the hint before reading the queue, so that any message that arrives later triggers a new one.
   parts.routes.followHint(asked.senderTag)
   return { kind: 'fetch', ...mailboxes.fetch(name, device, after, bytesMax, lead()) }
 }
 
-/** May be repeated: what is not in the queue was acknowledged, or has expired. */
+/**
+ * Removes messages from the device's queue. It is idempotent: an id that is not in the queue was acknowledged or has
+ * expired.
+ */
 export const answerAcknowledge: Handler<'acknowledge'> = async (parts, asked, { messageIds }) => {
   const { name, device } = expectSession(parts, asked)
   const waiting = await parts.messages.mailboxes.acknowledge(name, device, messageIds)

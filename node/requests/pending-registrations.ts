@@ -1,7 +1,7 @@
 /**
- * Claims that were handed to the driver and are not decided yet, with those who wait to hear of it. After
- * a bound they are answered `pending`; the certificate then follows by SURB when it exists, and asking any
- * node again returns it (docs/protocol/requests.md, "Names").
+ * Tracks the registrations that were submitted to the consensus driver and are not decided yet, and the requests that
+ * wait for them. After a timeout, a request is answered with `pending`. The certificate is then pushed by reply block
+ * once it exists, and repeating the request at any node returns it too (docs/protocol/requests.md, "Names").
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Answer, Driver, Timers } from '../../cluster/ports.js'
@@ -13,7 +13,7 @@ import { type Verified, verified } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
 import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
 
-/** Sender tags that get the certificate of one registration later: its owner uses a few at most. */
+/** The most sender tags to which one registration's certificate is pushed later. Its owner uses only a few. */
 const notifiedLaterMax = 8
 
 export interface PendingRegistrationsParts {
@@ -22,26 +22,27 @@ export interface PendingRegistrationsParts {
   readonly replyBlocksEndMs: ReplyBlocksEnd
   /** How long a request waits before it is answered `pending`. */
   readonly pendingMs: number
-  /** Registrations that may be undecided at once; each rival for a name counts. */
+  /** The maximum number of undecided registrations. Each competing registration for a name counts. */
   readonly undecidedMax: number
-  /** Says something to a sender without being asked; it may be lost. */
+  /** Sends an unsolicited response to a sender tag. It may be lost. */
   readonly push: (senderTag: SenderTag, body: ResponseBody) => void
 }
 
 export interface PendingRegistrations {
   readonly size: number
   /**
-   * Has a registration decided, once however often it is requested.
-   * @param claim of which valid(v) holds
-   * @param voucher where the claim needs one
-   * @throws RefusedError as the driver refuses claims, and `busy`; or the store's fault
+   * Submits a registration for consensus, and waits for the result. Repeated requests share one submission.
+   * @param claim A registration that satisfies the consensus rule valid(v).
+   * @param voucher The registration's voucher, if it needs one.
+   * @throws RefusedError `busy`, and the driver's refusals of claims
+   * @throws StoreFault
    */
   decide(
     claim: Verified<Registration>,
     senderTag: SenderTag,
     voucher?: Voucher | undefined,
   ): Promise<RegisterOutcome>
-  /** Answers `pending` to all that wait now. */
+  /** Answers all waiting requests with `pending`. */
   stopWaiting(): void
 }
 
@@ -49,13 +50,13 @@ interface Asker {
   resolve(outcome: RegisterOutcome): void
   reject(reason: unknown): void
   cancelTimer(): void
-  /** Called when it has waited long enough. */
+  /** Answers the request with `pending`. It is called when the request's timeout has passed. */
   answerPending(): void
 }
 
 interface Claimed {
   readonly askers: Set<Asker>
-  /** Until when the reply blocks work that each has left here. */
+  /** The sender tags to push the certificate to, each with the time at which its reply blocks expire. */
   readonly notifiedLater: Map<SenderTag, number>
 }
 

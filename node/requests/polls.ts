@@ -1,12 +1,16 @@
 /**
- * OpenPoll, KeepPoll, ReadPoll, DrawBallot, SignTicket, CastBallot, ReadBallots: polls and passes. Nobody logs in for them, and whoever brings a
- * ballot is nobody in particular. docs/protocol/polls.md
+ * Handles the requests for polls and passes: OpenPoll, KeepPoll, ReadPoll, DrawBallot, SignTicket, CastBallot and
+ * ReadBallots. They need no session, and the sender of a ballot is anonymous. See docs/protocol/polls.md.
  *
- * Limits: those of node/polls/, and what the work costs (handle-frame.ts); ballots are given only while few answers wait for the
- * mixnet.
- * Refusals: `no-ballot`; OpenPoll also `too-many-polls`, `wrong-federation`, `old-epoch`, `unknown-epoch`, `bad-signature`; KeepPoll,
- * DrawBallot, SignTicket and CastBallot `poll-over`, `bad-signature`; DrawBallot `unknown-name`, `other-device`, `too-young`,
- * `not-ready`, `has-ballot`; ReadPoll and ReadBallots `busy`.
+ * Limits: those of node/polls/, and the extra costs in handle-frame.ts. Ballots are sent only while the backlog of
+ * responses is short.
+ *
+ * Refusals:
+ * - All: `no-ballot`.
+ * - OpenPoll: `too-many-polls`, `wrong-federation`, `old-epoch`, `unknown-epoch`, `bad-signature`.
+ * - KeepPoll, DrawBallot, SignTicket and CastBallot: `poll-over`, `bad-signature`.
+ * - DrawBallot: also `unknown-name`, `other-device`, `too-young`, `not-ready`, `has-ballot`.
+ * - ReadPoll and ReadBallots: `busy`.
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
@@ -47,7 +51,10 @@ export const answerReadBallots: Handler<'read-ballots'> = ({ polls }, asked, bod
   return { kind: 'read-ballots', ...polls.page(body, asked.nowMs) }
 }
 
-/** These answers have up to a hundred packets. @throws RefusedError `busy` */
+/**
+ * Checks that the backlog has space for a large response. These have up to a hundred packets.
+ * @throws RefusedError `busy`
+ */
 function expectRoom({ backlog }: Entrance): void {
   if (backlog.admitsPiece()) return
   throw new RefusedError(

@@ -1,9 +1,11 @@
-/** Tells the operator of what was dropped, in numbers and now and then; never who it came from. */
+/** Periodically logs how many requests were dropped. It never logs who sent them. */
 import type { Logger } from '../loggers.js'
 import type { FrameCounts } from './handle-frame.js'
 
 export interface RateLimitReport {
-  /** Warns of what was dropped since the last time because it came too fast, or could not be answered in time. */
+  /**
+   * Logs a warning if requests were dropped since the last call, because of the rate limit or the backlog of responses.
+   */
   tell(): void
 }
 

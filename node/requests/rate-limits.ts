@@ -1,30 +1,38 @@
-/** Rate limits of requests: for each sender and for all together. They also limit the refusals that say so. */
+/**
+ * Rate limits on requests, for each sender and for the whole node. The `rate-limited` refusals are rate-limited too.
+ */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createKeyedTokenBuckets, createTokenBucket } from '../limits/token-buckets.js'
 import type { NodeSettings } from '../settings.js'
 
-/** Senders whose rates are known at once. */
+/** The maximum number of senders that the rate limits track. */
 const sendersMax = 200_000
-/** A frame costs one token for each so many bytes, since larger ones cost more to decode and store. */
+/** The number of bytes of a frame that cost one token. Larger frames cost more to decode and store. */
 const tokenBytes = 8_192
-/** A sender that is too fast gets a refusal once a second; its other requests are dropped without an answer. */
+/** A sender over its limit gets one refusal a second. Its other requests are dropped without a response. */
 const refusalsOfSender = { perSecond: 1, burst: 1 }
-/** Such refusals to all senders together, since an attacker can have any number of sender tags. */
+/** The limit on such refusals for all senders together, because an attacker can have any number of sender tags. */
 const refusalsOfNode = { perSecond: 100, burst: 100 }
 
-/** Answer the request, refuse it with the time to wait, or drop it without an answer. */
+/** The decision on a request: handle it, refuse it with a time to wait, or drop it without a response. */
 export type Admission =
   | { readonly kind: 'admitted' | 'dropped' }
   | { readonly kind: 'refused'; readonly waitMs: number }
 
 export interface RateLimits {
-  /** @param bytes of the frame */
+  /**
+   * Decides whether to handle a frame, and charges for it.
+   * @param bytes The size of the frame.
+   */
   admit(senderTag: SenderTag, bytes: number, nowMs: number): Admission
-  /** Charges for a long answer, as for a long frame. Its request has paid the first token. */
+  /** Charges for a long response as for a long frame. The request has already paid the first token. */
   answered(senderTag: SenderTag, bytes: number, nowMs: number): void
-  /** Charges for work, as for so many requests more: what comes next waits for that. */
+  /** Charges for expensive work, as for `requests` more requests. The following requests have to wait for that. */
   costs(senderTag: SenderTag, requests: number, nowMs: number): void
-  /** How many of the further items that an admitted request wants are within the rate. */
+  /**
+   * Charges for the further items of an admitted request, and returns how many of the `wanted` ones are within the
+   * limit.
+   */
   admitFurther(senderTag: SenderTag, wanted: number, nowMs: number): number
 }
 

@@ -1,10 +1,12 @@
 /**
- * Register: an owner hands in a registration of its name. docs/protocol/requests.md, "Names"
+ * Handles Register, with which an owner submits a registration of its name. See docs/protocol/requests.md, "Names".
  *
- * Limits: `issuedAtAgeMs` and `issuedAtAheadMs` bound its time; at most `deciding.slotsMax` are decided at once.
+ * Limits: `issuedAtAgeMs` and `issuedAtAheadMs` bound the registration's time. At most `deciding.slotsMax` are decided
+ * at once.
+ *
  * Refusals: `wrong-federation`, `bad-challenge`, `superseded`, `old-epoch`, `unknown-epoch`, `stale`,
  * `insufficient-work`, `invalid-name`, `invalid-registration`, `not-owner`, `bad-signature`, `quarantined`,
- * `not-ready`, `busy`; where names are by invitation also `not-invited`, and `invalid-registration` without a voucher.
+ * `not-ready`, `busy`. If names are by invitation, also `not-invited`, and `invalid-registration` without a voucher.
  */
 import { expectLiveEpoch, expectValid, isFormerOwner } from '../../cluster/rules/validity.js'
 import {
@@ -25,8 +27,8 @@ import type { NodeSettings } from '../settings.js'
 import type { Asked, BodyOf, Handler, HandlerParts } from './context.js'
 
 /**
- * Cheap checks first, signatures last. A registration that is certified already is answered without them,
- * and whatever its age: its certificate is public, and its owner may have lost the first answer.
+ * Checks a registration, cheap checks first and signatures last, and submits it. One whose slot is already certified is
+ * answered without these checks, at any age: the certificate is public, and the owner may have lost the first response.
  */
 export const answerRegister: Handler<'register'> = async (parts, asked, body) => {
   const { registration } = body
@@ -45,13 +47,14 @@ export const answerRegister: Handler<'register'> = async (parts, asked, body) =>
   return { kind: 'register', ...(await parts.undecided.decide(claim, asked.senderTag, voucher)) }
 }
 
-/** Said to programs that know nothing of invitations, and show what a node says. */
+/** The reason given to older clients, which know nothing about invitations but display a node's error message. */
 const closedDoor =
   'You need an invitation to register a name in this federation. Ask a member of the community, and use Rookery 0.2 or later.'
 
 /**
- * Where names are by invitation: the voucher of a claim by somebody who has not had the name before.
- * @throws RefusedError `not-invited`, `bad-signature`, `invalid-registration` without a voucher
+ * Verifies and returns the voucher of a claim by a new owner, if names are by invitation. Returns undefined if none is
+ * needed.
+ * @throws RefusedError `not-invited`, `bad-signature`, or `invalid-registration` if the voucher is missing
  */
 function expectInvited(
   { federation, signatures }: HandlerParts,
@@ -72,7 +75,7 @@ function expectInvited(
 }
 
 /**
- * Refuses a slot that is decided, but by a certificate that this node does not hold.
+ * Refuses a registration whose slot is already decided, by a certificate that this node does not have.
  * @throws RefusedError `superseded`
  */
 function expectOpenSlot({ sequence }: Registration, newest: Registration | undefined): void {
@@ -83,7 +86,9 @@ function expectOpenSlot({ sequence }: Registration, newest: Registration | undef
   )
 }
 
-/** What the owner of a registration is told of the certificate in its slot. */
+/**
+ * Returns the outcome for a registration whose slot is decided: `certified` if it won, and `taken` if another one did.
+ */
 export function outcomeOf(
   registration: Registration,
   { certificate }: { readonly certificate: Certificate },
@@ -92,7 +97,7 @@ export function outcomeOf(
   return { outcome: same ? ('certified' as const) : ('taken' as const), certificate }
 }
 
-/** Checks all that this node asks of a registration whose slot is not decided. */
+/** Runs all of this node's checks on a registration whose slot is undecided. */
 function expectClaim(
   { federation, settings, signatures }: HandlerParts,
   { nowMs }: Asked,
@@ -109,7 +114,10 @@ function expectClaim(
   return claim
 }
 
-/** @throws RefusedError `bad-signature` */
+/**
+ * Checks that the owner key has signed the challenge.
+ * @throws RefusedError `bad-signature`
+ */
 function expectAnswered(
   ownerKey: Uint8Array,
   message: Uint8Array,
@@ -120,7 +128,10 @@ function expectAnswered(
   throw new RefusedError('bad-signature', "The challenge is not signed by the claim's owner key.")
 }
 
-/** @throws RefusedError `stale` */
+/**
+ * Checks that a registration's time is neither too old nor too far ahead.
+ * @throws RefusedError `stale`
+ */
 export function expectFresh(
   issuedAtMs: number,
   { issuedAtAgeMs, issuedAtAheadMs }: Pick<NodeSettings, 'issuedAtAgeMs' | 'issuedAtAheadMs'>,

@@ -1,9 +1,13 @@
 /**
- * RingKey, LeavePushAddress and LeaveRingNumber: how sleeping pages are woken. docs/protocol/messages.md, "Rings"
+ * Handles RingKey, LeavePushAddress and LeaveRingNumber, which set up push notifications ("rings" on the wire). See
+ * docs/protocol/messages.md, "Rings".
  *
- * Limits: push/settings.ts.
- * Refusals: RingKey none; LeavePushAddress `not-home` (this node rings nobody), `malformed`, `busy`; LeaveRingNumber
- * `no-session`, `not-home`, `malformed` (a home node does not ring itself), `busy`.
+ * Limits: see push/settings.ts.
+ *
+ * Refusals:
+ * - RingKey: none.
+ * - LeavePushAddress: `not-home` (this node is not a push relay), `malformed`, `busy`.
+ * - LeaveRingNumber: `no-session`, `not-home`, `malformed` (a home node cannot be the name's push relay), `busy`.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -15,7 +19,7 @@ export const answerRingKey: Handler<'ring-key'> = ({ rings }) => ({
   key: rings.publicKey,
 })
 
-/** Whoever knows the secret may change what is kept under it: this node does not learn who that is. */
+/** Stores or removes a push address. Knowing its secret is enough, so this node does not learn whose address it is. */
 export const answerLeavePushAddress: Handler<'leave-push-address'> = async (
   { rings },
   _asked,

@@ -1,10 +1,14 @@
 /**
- * Send and Status: a message to a name, and what became of it. docs/protocol/messages.md, "The way of a message"
+ * Handles Send, which sends a message to a name, and Status, which asks for its delivery state. See
+ * docs/protocol/messages.md, "The way of a message".
  *
- * Limits: `mailboxes.recipientMessagesPerSecond` to one name, whoever sends them; `mailboxes.statesPerMinute` of one
- * sender; the room of mailboxes (mailboxes/settings.ts) and of the outbox (relay/outbox.ts).
- * Refusals: both `rate-limited`; Send also `unknown-name`, `not-ready`, `not-home`, `malformed` (another message has
- * its id), `superseded`, `stale`, `mailbox-full`, `busy`.
+ * Limits: `mailboxes.recipientMessagesPerSecond` to one name from all senders together, `mailboxes.statesPerMinute` for
+ * one sender, and the quotas of the mailboxes (mailboxes/settings.ts) and the outbox (relay/outbox.ts).
+ *
+ * Refusals:
+ * - Both: `rate-limited`.
+ * - Send: also `unknown-name`, `not-ready`, `not-home`, `malformed` (another message has its id), `superseded`,
+ *   `stale`, `mailbox-full`, `busy`.
  */
 import { deliveryState } from '../messages/delivery-state.js'
 import { expectRate } from '../messages/message-rates.js'

@@ -1,9 +1,13 @@
 /**
- * Login, Logout and Ping: sessions of devices. docs/protocol/requests.md, "Sessions"
+ * Handles Login, Logout and Ping, which manage the sessions of devices. See docs/protocol/requests.md, "Sessions".
  *
- * Limits: `routesMax` sessions, each of `sessionSeconds`.
- * Refusals: Login and Logout `bad-challenge`, `unknown-name`, `unknown-device`, `bad-signature`; Login also `busy`;
- * Logout also `no-session`; Ping none.
+ * Limits: at most `routesMax` sessions, each lasting `sessionSeconds`.
+ *
+ * Refusals:
+ * - Login and Logout: `bad-challenge`, `unknown-name`, `unknown-device`, `bad-signature`.
+ * - Login: also `busy`.
+ * - Logout: also `no-session`.
+ * - Ping: none.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -30,7 +34,7 @@ export const answerLogin: Handler<'login'> = async (parts, asked, body) => {
   return { kind: 'login', waiting, sessionSeconds: settings.sessionSeconds }
 }
 
-/** The device's key proves the right to end its session, whichever sender tag has it. */
+/** Ends a device's session. The device's signature proves the right to do so, whichever sender tag has the session. */
 export const answerLogout: Handler<'logout'> = (parts, asked, body) => {
   const stamp = expectDevice(parts, asked, 'logout', body)
   const { name, device } = body
@@ -48,8 +52,8 @@ export const answerPing: Handler<'ping'> = ({ routes }, { senderTag, nowMs }) =>
 })
 
 /**
- * Checks that a device which the newest registration lists answers a new challenge.
- * @returns the challenge's stamp
+ * Checks that a device in the name's newest registration has signed a fresh challenge.
+ * @returns The challenge's stamp.
  * @throws RefusedError `bad-challenge`, `invalid-name`, `unknown-name`, `unknown-device`, `bad-signature`
  */
 function expectDevice(

@@ -1,26 +1,32 @@
 /**
- * The newest challenge that was taken for each name and device, so that no login or logout is taken twice
- * or out of order. docs/protocol/requests.md, "Sessions".
+ * Remembers the newest challenge used by each device of a name, so that no login or logout is replayed or accepted out
+ * of order. See docs/protocol/requests.md, "Sessions".
  */
 import { RefusedError } from '../../proto/errors.js'
 import { byteKey } from '../limits/byte-key.js'
 
-/** Entries of each of two generations. Every entry has cost its sender a valid signature. */
+/** The maximum number of entries in each of the two generations. Every entry has cost its sender a valid signature. */
 const generationMax = 100_000
 
 export interface TakenChallenges {
   readonly size: number
-  /** @throws RefusedError `bad-challenge` unless it is newer than the last one taken */
+  /**
+   * Checks that a challenge is newer than the last one that this device has used.
+   * @throws RefusedError `bad-challenge`
+   */
   expectNewer(name: string, device: Uint8Array, stamp: number): void
   take(name: string, device: Uint8Array, stamp: number, nowMs: number): void
 }
 
-/** @param validMs after which a challenge is refused anyway, so that its entry can be forgotten */
+/**
+ * Creates the record of used challenges.
+ * @param validMs The age at which a challenge is refused anyway, so that its entry can be forgotten.
+ */
 export function createTakenChallenges(validMs: number): TakenChallenges {
   let young = new Map<string, number>()
   let old = new Map<string, number>()
   let youngSinceMs = 0
-  /** Challenges up to this one may have been taken and forgotten. */
+  /** The highest stamp that was evicted early. Challenges up to it may have been used, so they are refused. */
   let forgottenUpTo = -1
 
   const keyOf = (name: string, device: Uint8Array) => byteKey(device) + name

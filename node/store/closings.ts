@@ -1,7 +1,7 @@
 /**
- * Every CLOSE that counts, with all that it covers (docs/protocol/epochs.md, "Settling"). A cover may be
- * as large as the whole directory, so it is kept in the pieces that streams carry, written some at a time and read
- * one after another.
+ * Stores every valid epoch close (CLOSE) with its content (docs/protocol/epochs.md, "Settling"). The database calls
+ * these "closings", and the content a "cover". The content may be as large as the whole directory, so it is stored in
+ * the same parts in which streams carry it, written a few at a time and read one after another.
  */
 import type Database from 'better-sqlite3'
 import type { CoveredClosing, CoverPage } from '../../cluster/ports.js'
@@ -20,39 +20,45 @@ import { partCertifiedMax } from '../../proto/limits.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import { faulting, StoreFault } from './fault.js'
 
-/** Up to 15 KiB each. */
+/** The number of locks in one stored part. A lock takes up to 15 KiB. */
 const locksOfPart = 48
-/** Parts of former epochs that one commit removes: a few MB. */
+/** The number of parts of past epochs that one transaction deletes, which is a few MB. */
 const droppedParts = 8
 
 export class Closings {
   readonly #statements: ReturnType<typeof prepare>
-  /** Parts of epochs before this one may be left; undefined: none are. */
+  /** The epoch before which parts may still have to be deleted. Undefined if none are left. */
   #droppedBefore: number | undefined
 
-  /** @param settled the newest epoch in which the node has settled */
+  /** @param settled The newest epoch in which the node has settled. */
   constructor(database: Database.Database, settled: number) {
     this.#statements = prepare(database)
     this.#droppedBefore = settled - 1
   }
 
-  /** Ahead of a CLOSE that will cover them; one that comes again takes the place of what is there. */
+  /**
+   * Stores a page of certified slots ahead of the CLOSE that it belongs to. A repeated page replaces the stored one.
+   */
   addPage({ epoch, member, from, certified }: CoverPage): void {
     if (from % partCertifiedMax !== 0) throw new StoreFault(`A page that begins at ${from}.`)
     const bytes = encodeClosingPart({ certified, locks: [] })
     this.#statements.addPart.run(epoch, member, from / partCertifiedMax, bytes)
   }
 
-  /** The first of a member in an epoch stays: a second that differs is evidence, not a closing. */
+  /**
+   * Stores a CLOSE with its content. Only a member's first CLOSE of an epoch is kept: a different second one is
+   * evidence against it.
+   */
   add({ closing, cover }: CoveredClosing): void {
     const { add, addPart, dropFrom } = this.#statements
     const { epoch, member } = closing
     if (add.run(epoch, member, encodeClosing(closing)).changes === 0) return
     const { certified, locks } = cover
     const pageCount = pagesOf(certified.length)
-    // A crash may have left some of another attempt.
+    // A crash may have left parts of an earlier attempt.
     dropFrom.run(epoch, member, isOn(certified, member) ? pageCount : 0)
-    // What is read from pages is on them, perhaps on those of a member that has closed with the same names.
+    // A list that is read from stored pages needs no copy. The pages may belong to another member that closed with the
+    // same names.
     for (let page = 0; page < pageCount && !(certified instanceof StoredPairs); page++) {
       const from = page * partCertifiedMax
       const pairs = certified.slice(from, from + partCertifiedMax)
@@ -65,7 +71,7 @@ export class Closings {
     }
   }
 
-  /** By rising member. */
+  /** Returns the CLOSEs of an epoch with their content, sorted by member. */
   of(epoch: number): CoveredClosing[] {
     const { of, hasParts } = this.#statements
     const all = of.all(epoch).map(({ bytes }) => decodeClosing(plainBytes(bytes)))
@@ -81,20 +87,23 @@ export class Closings {
     })
   }
 
-  /** Certified slots come first, in full parts but for the last. */
+  /**
+   * Returns a member's certified slots as a list that is read from disk on demand. They are the first parts, all full
+   * except the last.
+   */
   pages(epoch: number, member: number, length: number): CertifiedList {
     return new StoredPairs(member, length, (page) =>
       faulting('A closing cannot be read', () => this.#readPart(epoch, member, page)?.certified),
     )
   }
 
-  /** Those of earlier epochs: whoever has settled serves only those that it settled by. */
+  /** Deletes the CLOSEs of epochs before `epoch`. A node that has settled serves only those by which it settled. */
   dropBefore(epoch: number): void {
     this.#statements.drop.run(epoch)
     this.#droppedBefore = epoch
   }
 
-  /** Some of what they covered, which may be much. */
+  /** Deletes a few parts of the content of deleted CLOSEs, which may be too large for one transaction. */
   dropSomeParts(): void {
     if (this.#droppedBefore === undefined) return
     const { changes } = this.#statements.dropParts.run(this.#droppedBefore, droppedParts)
@@ -152,9 +161,9 @@ function pagesOf(length: number): number {
   return Math.ceil(length / partCertifiedMax)
 }
 
-/** Certified slots on disk, of which one page is in memory while they are read. */
+/** A list of certified slots on disk. Only one page at a time is in memory while it is read. */
 class StoredPairs implements CertifiedList {
-  /** On whose pages they are. */
+  /** The member under whose CLOSE the pages are stored. */
   readonly member: number
   readonly length: number
   readonly #read: (page: number) => readonly CertifiedSlot[] | undefined
@@ -170,7 +179,10 @@ class StoredPairs implements CertifiedList {
     this.#read = read
   }
 
-  /** Empty when they are gone: nobody needs those of a former epoch. */
+  /**
+   * Returns the slots from `from` up to `to`. Empty if the pages were deleted, since those of past epochs are not
+   * needed.
+   */
   slice(from: number, to: number): readonly CertifiedSlot[] {
     const pairs: CertifiedSlot[] = []
     const end = Math.min(to, this.length)

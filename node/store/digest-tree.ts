@@ -1,38 +1,49 @@
-/** Count and digest of every range of slots, in memory. Nothing is read or hashed before somebody asks. */
+/**
+ * An in-memory binary tree with the count and digest of every range of slots. Ranges are read and hashed only on
+ * demand.
+ */
 import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
 import { hashBytes } from '../../proto/limits.js'
 import { StoreFault } from './fault.js'
 import { joinInto } from './range-hashes.js'
 
-/** First bits of the slots in one range that has a digest on disk, and in one bucket at least. */
+/**
+ * The length, in bits, of the slot prefix of a range whose digest is stored on disk. A bucket's prefix is at least as
+ * long.
+ */
 export const storedBits = 16
 export const storedCount = 2 ** storedBits
-/** Ranges of one row on disk: those of one first byte. */
+/** The number of ranges in one row on disk. They share their first byte. */
 export const rangesOfRow = 256
-/** Low byte of the range, count, digest. */
+/** The size of a range's record on disk: the low byte of its prefix, its count and its digest. */
 const recordBytes = 1 + 4 + hashBytes
-/** Number of the node, count, digest. */
+/** The size of a tree node's record on disk: its index, its count and its digest. */
 const nodeBytes = 4 + 4 + hashBytes
-/** Beyond 50 million names buckets grow again, and 310 MB of memory do not. */
+/** The longest prefix of a bucket. Beyond 50 million names, buckets grow instead, and memory stays at 310 MB. */
 const bucketBitsMax = 22
 
 const known = 0
-/** Something below was certified since. Above a stale node all are stale. */
+/**
+ * The state of a node below which a slot was certified since it was hashed. All ancestors of a stale node are stale.
+ */
 const stale = 1
-/** Of a bucket that was split from a known range: the digest of its range is known, and its own is not. */
+/** The state of a bucket that was split from a known range. The digest of the range is known, but its own is not. */
 const unread = 2
 
-/** Node 1 is the root, those below node i are 2i and 2i+1, and the buckets are the last ones. */
+/**
+ * The tree is stored in arrays: node 1 is the root, the children of node i are 2i and 2i+1, and the leaves are the
+ * buckets.
+ */
 export class DigestTree {
   readonly #bucketNamesMax: number
   readonly #readBucket: (from: Uint8Array, to: Uint8Array) => RangeSummary
   #bucketBits = storedBits
   #digests = Buffer.alloc(2 * storedCount * hashBytes)
   #counts = new Uint32Array(2 * storedCount)
-  /** Every node but the buckets is stale in the beginning. */
+  /** The state of each node. At first, every node except the buckets is stale. */
   #states = new Uint8Array(2 * storedCount).fill(stale, 0, storedCount)
 
-  /** @param readBucket reads all from the first slot up to the last one, which may be there themselves */
+  /** @param readBucket Summarises the certified slots from `from` to `to`, both inclusive. */
   constructor(
     bucketNamesMax: number,
     readBucket: (from: Uint8Array, to: Uint8Array) => RangeSummary,
@@ -41,7 +52,10 @@ export class DigestTree {
     this.#readBucket = readBucket
   }
 
-  /** Makes room for so many names. Nodes keep their places, so what is known stays known. */
+  /**
+   * Splits the buckets until they are small enough for `names` names. Nodes keep their indexes, so known digests stay
+   * valid.
+   */
   splitFor(names: number): void {
     let bits = this.#bucketBits
     while (names > this.#bucketNamesMax * 2 ** bits && bits < bucketBitsMax) bits += 1
@@ -57,7 +71,7 @@ export class DigestTree {
     this.#bucketBits = bits
   }
 
-  /** Whether buckets are smaller than the ranges on disk. */
+  /** Whether buckets are smaller than the ranges stored on disk. */
   get isSplit(): boolean {
     return this.#bucketBits > storedBits
   }
@@ -108,7 +122,7 @@ export class DigestTree {
     this.#states[node] = known
   }
 
-  /** The first and the last slot that a bucket may have. */
+  /** Returns the first and the last slot that a bucket can contain. */
   #slotsOf(bucket: number): [Uint8Array, Uint8Array] {
     const width = 2 ** (24 - this.#bucketBits)
     const first = (bucket - 2 ** this.#bucketBits) * width
@@ -118,7 +132,7 @@ export class DigestTree {
     return [from, to]
   }
 
-  /** The ranges of a first byte, those that hold something. */
+  /** Encodes the non-empty ranges with this first byte as a row for the database. */
   save(firstByte: number): Buffer {
     const records: Buffer[] = []
     for (let low = 0; low < rangesOfRow; low++) {
@@ -135,7 +149,11 @@ export class DigestTree {
     return Buffer.concat(records)
   }
 
-  /** @returns how many names they hold @throws StoreFault */
+  /**
+   * Loads a row that `save` has encoded.
+   * @returns The number of certified slots in its ranges.
+   * @throws StoreFault if the row is damaged
+   */
   load(firstByte: number, row: Buffer): number {
     if (row.length % recordBytes !== 0) throw new StoreFault('A row of digests is damaged.')
     let count = 0
@@ -148,7 +166,7 @@ export class DigestTree {
     return count
   }
 
-  /** The ranges of a first byte, each followed by the nodes below it whose digests are known. */
+  /** Encodes the ranges with this first byte, each followed by those of its descendants whose digests are known. */
   saveBuckets(firstByte: number): Buffer {
     const nodesOfRange = this.#states.length / storedCount - 1
     const row = Buffer.alloc(rangesOfRow * nodesOfRange * nodeBytes)
@@ -166,9 +184,12 @@ export class DigestTree {
     return row.subarray(0, at)
   }
 
-  /** After `load`. Takes the nodes below a range only if it still has the digest that it had then. */
+  /**
+   * Loads a row that `saveBuckets` has encoded. Call this after `load`. A range's descendants are used only if its
+   * digest is unchanged.
+   */
   loadBuckets(row: Buffer): void {
-    // What a damaged row had can be read again.
+    // Ignore a damaged row. Its buckets can be read again from the index.
     if (row.length % nodeBytes !== 0) return
     let isUnchanged = false
     for (let at = 0; at < row.length; at += nodeBytes) {

@@ -1,6 +1,6 @@
 /**
- * Evidence against members: one of a kind for a member in an epoch is enough to show. docs/protocol/deciding.md,
- * "Evidence".
+ * Stores evidence against members. One piece of each kind for a member and epoch is enough as proof. See
+ * docs/protocol/deciding.md, "Evidence".
  */
 import type Database from 'better-sqlite3'
 import { plainBytes } from '../../proto/basics/bytes.js'
@@ -8,7 +8,7 @@ import { decodeEvidence, type Evidence, encodeEvidence } from '../../proto/decis
 
 export interface EvidenceKept {
   add(evidence: Evidence): void
-  /** By rising epoch and member. */
+  /** Returns all evidence, sorted by epoch and member. */
   all(): Evidence[]
 }
 
@@ -28,7 +28,7 @@ export function evidenceKept(database: Database.Database): EvidenceKept {
   }
 }
 
-/** Whom verified evidence exposes. */
+/** Returns the member that a verified piece of evidence exposes, and the epoch. */
 function accused(evidence: Evidence): { readonly epoch: number; readonly member: number } {
   switch (evidence.kind) {
     case 'votes':

@@ -1,12 +1,14 @@
 /**
- * Our own disk or database failed, or holds what it cannot hold. A fault stops the node, which might
- * contradict itself otherwise; it is never answered to a client.
+ * This node's own disk or database has failed, or holds impossible data. Such a fault stops the node, which might
+ * otherwise contradict itself. It is never sent to a client.
  */
 export class StoreFault extends Error {
   override readonly name = 'StoreFault'
 }
 
-/** Runs something that touches the database; whatever it throws comes out as a `StoreFault`. */
+/**
+ * Runs a database operation, and wraps any error that it throws in a `StoreFault` whose message begins with `context`.
+ */
 export function faulting<Result>(what: string, run: () => Result): Result {
   try {
     return run()

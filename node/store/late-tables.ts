@@ -1,4 +1,4 @@
-/** Databases that are made with the first thing to keep: a node that needs none has no file for it. */
+/** Databases that are created on first use, so that a node that does not need one has no file for it. */
 import { closeSync, existsSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
@@ -7,25 +7,28 @@ import { migrate } from './migrations.js'
 import { WriteAheadLog } from './write-ahead-log.js'
 
 export interface LateSchema {
-  /** What is in it, as a sentence begins. */
+  /** The name of the database's contents, capitalised, with which its error messages begin. */
   readonly what: string
-  /** No other database of a node is taken for it. */
+  /** The SQLite application id, which keeps the node's other databases from being mistaken for this one. */
   readonly applicationId: number
-  /** Never edited once released, only added to. */
+  /** The migrations. Released ones are never edited; new ones are appended. */
   readonly migrations: readonly string[]
 }
 
-/** Every write is on disk when it returns. @throws StoreFault for a foreign, newer or broken database */
+/**
+ * Opens or creates the database. Every write to it is durable when it returns.
+ * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
+ */
 export function openLateDatabase(path: string, schema: LateSchema): Database.Database {
   return faulting(`${schema.what} cannot be opened`, () => {
-    // SQLite would make a file that everybody can read.
+    // SQLite would create a world-readable file.
     closeSync(openSync(path, 'a', 0o600))
     const database = openSqlite(path)
     try {
       database.pragma('journal_mode = WAL')
       database.pragma('synchronous = FULL')
       database.pragma('secure_delete = ON')
-      // What is written again would otherwise lie in the system's folder for a moment.
+      // A rewrite of the database would otherwise briefly put its data into the system's temporary folder.
       database.pragma('temp_store = MEMORY')
       database.pragma('trusted_schema = OFF')
       migrate(database, schema.migrations, schema.applicationId)
@@ -56,39 +59,43 @@ export class LateTables {
     return this.#database
   }
 
-  /** @throws StoreFault, as all that follow */
+  /**
+   * Runs a query, and returns all its rows.
+   * @throws StoreFault, as all the following methods do
+   */
   all<Row>(sql: string, ...given: readonly unknown[]): Row[] {
     return faulting(`${this.#schema.what} cannot be read`, () => {
       return this.#sql.prepare(sql).all(...given) as Row[]
     })
   }
 
-  /** The column `count` of the only row; 0 without one. */
+  /** Runs a query, and returns the column `count` of its only row, or 0 if there is none. */
   count(sql: string, ...given: readonly unknown[]): number {
     return this.all<{ count: number | null }>(sql, ...given)[0]?.count ?? 0
   }
 
-  /** @returns how many rows have changed */
+  /** Runs a statement, and returns the number of rows that it changed. */
   run(sql: string, ...given: readonly unknown[]): number {
     return this.#writing((database) => database.prepare(sql).run(...given).changes)
   }
 
-  /** All of it or nothing. */
+  /** Runs `write` in one transaction. */
   together<Result>(write: () => Result): Result {
     return this.#writing((database) => database.transaction(write)())
   }
 
   /**
-   * The log tells what was written together, until something else is written there.
-   * @returns false while somebody reads: then it is left to the next time
+   * Empties the write-ahead log, which reveals what was written together until it is overwritten.
+   * @returns False if another connection is reading. Try again later in that case.
    */
   emptyLog(): boolean {
     return this.#writing((database) => new WriteAheadLog(database).empty())
   }
 
   /**
-   * Writes all of it again in the order of its keys. The log has the order in which rows came until it is emptied.
-   * @returns false: the disk has no room for it twice, which is no reason to stop
+   * Rewrites the database in key order (VACUUM). The write-ahead log still reveals the order of insertion until it is
+   * emptied.
+   * @returns False if the disk has no space for a second copy. That is no reason to stop the node.
    */
   writeInOrder(): boolean {
     return this.#writing((database) => {

@@ -1,4 +1,4 @@
-/** Keeps a second process off a data directory. */
+/** Locks a data directory against a second process. */
 import { existsSync } from 'node:fs'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 
@@ -10,18 +10,18 @@ export interface Lock {
   release(): void
 }
 
-/** Whoever only looks whether it is held has it for a moment. */
+/** How long to wait for the lock. A process that only checks whether it is held blocks it for a moment. */
 const lookMsMax = 250
 
 /**
- * Takes SQLite's exclusive lock on a file of its own. The kernel releases it however the process ends,
- * so nothing stale is left behind by a `kill -9`.
- * @throws LockedError when another process (or this one) holds it
+ * Takes SQLite's exclusive lock on a dedicated file. The kernel releases it however the process ends, so even a
+ * `kill -9` leaves no stale lock.
+ * @throws LockedError if another process, or this one, holds the lock
  */
 export function takeLock(path: string): Lock {
   const database = openSqlite(path, { timeout: lookMsMax })
   try {
-    // Nothing is ever written, so no journal need be kept beside the file.
+    // Nothing is ever written, so no journal file is needed.
     database.pragma('journal_mode = MEMORY')
     database.exec('BEGIN EXCLUSIVE')
   } catch (cause) {
@@ -32,7 +32,7 @@ export function takeLock(path: string): Lock {
   return { release: () => database.close() }
 }
 
-/** Whether a process holds it, this one included. */
+/** Returns whether any process, including this one, holds the lock. */
 export function isHeld(path: string): boolean {
   if (!existsSync(path)) return false
   const database = openSqlite(path, { readonly: true, timeout: 0 })

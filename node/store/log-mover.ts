@@ -1,23 +1,24 @@
 /**
- * A thread that moves a large write-ahead log to its database, as soon as those who read what was there before have left,
- * and then ends. Started by write-ahead-log.ts only. Meanwhile others write and read on.
+ * A worker thread that checkpoints a large write-ahead log into its database, as soon as the readers of older snapshots
+ * have finished, and then exits. Only write-ahead-log.ts starts it. Other connections can read and write meanwhile.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { workerData } from 'node:worker_threads'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 
 const lookMs = 500
-/** What the last step may have to move, while whoever writes waits: some milliseconds. */
+/** The most pages left for the final checkpoint, which blocks writers. Moving them takes a few milliseconds. */
 const leftPagesMax = 1_000
 /**
- * A pass puts the database on disk only when nothing was written meanwhile. The first one takes long; of some short ones
- * after it one succeeds, or else the last step would have to do it, while whoever writes waits.
+ * The number of passive checkpoints per attempt. One syncs the database only if nothing was written meanwhile. The
+ * first takes long, and one of the short ones after it should succeed. Otherwise the final checkpoint would have to
+ * sync while it blocks writers.
  */
 const passes = 5
 
 interface Moved {
   readonly busy: number
-  /** Pages in the log, and of these those that are in the database by now. */
+  /** The number of pages in the log, and how many of them have been moved to the database. */
   readonly log: number
   readonly checkpointed: number
 }

@@ -1,6 +1,6 @@
 /**
- * What a member keeps beside certificates and manifests, so that it never contradicts itself: batch
- * numbers, undecided slots, closings, the epoch in which it has settled, and evidence.
+ * The state that a member stores besides certificates and manifests, so that it never contradicts itself: batch
+ * numbers, undecided slots, epoch closes, the epoch in which it has settled, and evidence.
  */
 import type Database from 'better-sqlite3'
 import type { BatchNumber } from '../../cluster/ports.js'
@@ -16,13 +16,17 @@ export interface MemberState {
   readonly evidence: EvidenceKept
   readonly vouchers: KeptVouchers
   batchNumber(epoch: number, member: number): BatchNumber | undefined
-  /** Never lowers what is known. */
+  /** Stores a batch number if it is higher than the known one. */
   raiseBatchNumber(number: BatchNumber): void
   settled(): number
   settle(epoch: number): void
 }
 
-/** @param placeIn throws StoreFault for an epoch whose manifest is not stored */
+/**
+ * Prepares the stores of a member's state.
+ * @param membershipIn Returns this node's membership of an epoch. It throws a StoreFault if that epoch's manifest is
+ *   not stored.
+ */
 export function memberState(
   database: Database.Database,
   placeIn: (epoch: number) => OwnPlace,

@@ -1,28 +1,30 @@
-/** The store's schema, as numbered steps: a database carries in `user_version` how many it has taken. */
+/** The store's schema, as numbered migrations. A database records in `user_version` how many it has applied. */
 import type Database from 'better-sqlite3'
 import { StoreFault } from './fault.js'
 
-/** Marks a file as a Rookery store ("Rook"), so that no foreign database is migrated. */
+/** "Rook" in ASCII. It marks a file as a Rookery store, so that no other program's database is migrated. */
 const storeApplicationId = 0x526f6f6b
 
 /**
- * Steps are never edited once released, only added to.
- * - manifests: the chain from the genesis, as certified manifests.
- * - certificates: every one that is certified, its exact encoding; the newest of a name is the last of
- *   its key. A slot is the hash of name and sequence, so it is as unique as they are; its index holds all
- *   that the names root reads. stored_at_ms is this member's own clock (quarantine, docs/protocol/names.md).
+ * Released migrations are never edited; new ones are appended. The tables:
  *
- * Since the second step, for federations of several members (docs/protocol/deciding.md):
- * - batch_numbers: the highest number known of a member's vote batches in an epoch, and a vote that
- *   proves it; none for our own. The table before it was of federations of one, whose member has index 0.
- * - slots: what a member knows of undecided slots, a row for each (undecided-slots.ts).
- * - closings, closing_parts: every CLOSE that counts, and all that it covers in pieces (closings.ts).
- * - settled: the newest epoch in which this member has settled; no row: 0.
- * - evidence: one of a kind against a member in an epoch.
+ * - `manifests`: the chain of certified manifests from the genesis on.
+ * - `certificates`: every certificate in its exact encoding. A name's newest one is the last in key order. A slot is
+ *   the hash of name and sequence, so it is as unique as they are, and its index covers all that the names root reads.
+ *   `stored_at_ms` is by this member's own clock (for the quarantine, see docs/protocol/names.md).
  *
- * Since the third step, for comparing what is certified (docs/protocol/peer-wire.md, "Catching up", range-digests.ts):
- * - range_digests: of the certified slots with a first byte, count and digest of each of 256 buckets.
- * - fresh_slots: first two bytes of each slot that was certified since those were written.
+ * The second migration adds these, for federations of several members (docs/protocol/deciding.md):
+ * - `batch_numbers`: the highest known number of a member's vote batches in an epoch, and a vote that proves it, except
+ *   for this member's own. It replaces a table for federations of one, whose member has index 0.
+ * - `slots`: one row for each undecided slot (undecided-slots.ts).
+ * - `closings`, `closing_parts`: every valid epoch close, and its content in parts (epoch-closes.ts).
+ * - `settled`: the newest epoch in which this member has settled. No row means epoch 0.
+ * - `evidence`: one piece of each kind for a member and epoch.
+ *
+ * The third adds these, for comparing certified slots (docs/protocol/peer-wire.md, "Catching up", and
+ * range-digests.ts):
+ * - `range_digests`: for each first byte of a slot, the count and digest of each of its 256 ranges.
+ * - `fresh_slots`: the first two bytes of each slot that was certified since those digests were written.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE manifests (
@@ -101,11 +103,11 @@ const migrations: readonly string[] = [
 export const schemaVersion = migrations.length
 
 /**
- * Brings a database to a schema version, in one transaction.
- * @param steps the migrations to know; the store's own when absent
- * @param applicationId what marks a database of this kind
- * @param onUpgrade called before what an earlier version has written is changed
- * @throws StoreFault for a foreign database, or one that a newer program has written
+ * Migrates a database to the latest schema version, in one transaction.
+ * @param steps The migrations. The default is those of the store of names.
+ * @param applicationId The id that marks a database of this kind.
+ * @param onUpgrade Called before data that an older version has written is changed.
+ * @throws StoreFault if the database belongs to another program, or a newer version has written it
  */
 export function migrate(
   database: Database.Database,
@@ -124,9 +126,9 @@ export function migrate(
 }
 
 /**
- * Looks at a database without changing anything of it.
- * @returns its schema version; 0: empty
- * @throws StoreFault for a foreign database, or one that a newer program has written
+ * Checks that a database can be used, without changing it.
+ * @returns Its schema version, which is 0 for an empty database.
+ * @throws StoreFault if the database belongs to another program, or a newer version has written it
  */
 export function expectOurs(
   database: Database.Database,
@@ -151,7 +153,9 @@ export function expectOurs(
   return version
 }
 
-/** For tables that are made when they are first needed, and for a look at a store of an earlier schema. */
+/**
+ * Returns whether a table exists. Some are created on first use, and a store opened read-only may have an older schema.
+ */
 export function hasTable(database: Database.Database, name: string): boolean {
   const table = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?"
   return database.prepare(table).get(name) !== undefined

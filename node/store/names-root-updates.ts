@@ -1,7 +1,7 @@
-/** Brings the names root up to date between requests, one of 256 parts at a time. */
+/** Updates the names root in the background between requests, one of its 256 parts at a time. */
 import type { Store } from './store.js'
 
-/** All there are: what is up to date costs nothing. */
+/** The most parts hashed in one round, which is all of them. Parts that are up to date cost nothing. */
 const partsOfRound = 256
 
 export interface NamesRootUpdatesParts {
@@ -10,7 +10,7 @@ export interface NamesRootUpdatesParts {
   readonly onFault: (fault: unknown) => void
 }
 
-/** @returns how to stop it, which must be done before the store is closed */
+/** Starts the updates. Returns a function that stops them, which must be called before the store is closed. */
 export function startNamesRootUpdates({
   store,
   everyMs,
@@ -27,7 +27,7 @@ export function startNamesRootUpdates({
       onFault(fault)
       return
     }
-    // What has come in meanwhile goes first.
+    // Yield, so that requests that have arrived meanwhile go first.
     next = setImmediate(advance, partsLeft - 1)
   }
 

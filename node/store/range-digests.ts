@@ -1,16 +1,17 @@
 /**
- * Digests over ranges of everything certified, as cluster/rules/range-set.ts defines them, without reading
- * everything: slots are spread over buckets by their first bits, and above the buckets stands a binary tree of
- * digests in memory. What is certified marks its bucket and the way to the root as stale, and nothing is hashed
- * before somebody asks; then a bucket is read anew from the index of slots. Buckets are split in two before they
- * get long, so a name costs the same however many there are: 5 MB up to 786,432 names, then 6 to 12 bytes a name.
+ * Maintains the digests over ranges of certified slots that cluster/rules/range-set.ts defines, without reading all
+ * slots. Slots are spread over buckets by their first bits, and a binary tree of digests in memory sits above the
+ * buckets. A new certificate marks its bucket and the path to the root as stale. Hashing happens only on demand, and
+ * reads a stale bucket again from the index of slots. Buckets are split in two before they get large, so the cost per
+ * name stays constant. The tree takes 5 MB up to 786,432 names, and then 6 to 12 bytes a name.
  *
- * On disk are digests of 65,536 ranges as they once were (range_digests), and the ranges of all that was
- * certified since (fresh_slots), which is written with it in one transaction. So a start reads no names, and
- * a crash forgets nothing. Before the latter gets long, the digests are written again.
+ * The disk has the digests of 65,536 ranges as of some earlier time (`range_digests`), and the ranges of all slots
+ * certified since (`fresh_slots`), which are written in the same transaction as their certificates. So a start reads no
+ * names, and a crash loses nothing. The digests are written again before `fresh_slots` gets long.
  *
- * Digests of smaller buckets are too many to write so often: a program leaves them when it stops (bucket_digests).
- * Where a range has changed since, by a program that crashed or by an earlier version, its buckets are read once.
+ * The digests of smaller buckets are too many to write that often, so they are saved only at shutdown
+ * (`bucket_digests`). If a range has changed since, in a run that crashed or under an older version, its buckets are
+ * read once.
  */
 import type Database from 'better-sqlite3'
 import type { RangePrefix, RangeSet } from '../../cluster/rules/range-set.js'
@@ -21,38 +22,44 @@ import { StoreFault } from './fault.js'
 import { hasTable } from './migrations.js'
 import { pairsOf, summaryOf } from './range-hashes.js'
 
-/** Made when it is first needed, so that earlier programs go on opening the store. */
+/** This table is created on first use and not by a migration, so that older versions can still open the store. */
 const bucketTable = `CREATE TABLE IF NOT EXISTS bucket_digests (
   first_byte INTEGER PRIMARY KEY,
   digests BLOB NOT NULL
 ) STRICT`
 
-/** Bytes that name a range on disk. */
+/** The length of the slot prefix that identifies a range on disk. */
 const rangeBytes = 2
-/** Names in a bucket, on average, before all are split in two. Fewer would be read sooner, and take more memory. */
+/**
+ * The average number of names in a bucket at which all buckets are split. Smaller buckets are faster to read, but need
+ * more memory.
+ */
 const bucketNamesDefault = 12
-/** Certified since the digests were written, after which they are written again: once in so many. */
+/** The number of newly certified slots after which the digests are written to disk again. */
 export const freshDefault = 16_384
 
 export interface RangeDigests extends RangeSet {
-  /** Within the transaction that certifies these slots, which were not certified before. */
+  /** Adds newly certified slots. Must run inside the transaction that stores their certificates. */
   add(slots: readonly Uint8Array[]): void
-  /** Hashes what is stale among up to so many first bytes. @returns whether all is up to date */
+  /** Hashes the stale ranges of up to `firstBytesMax` first bytes, and returns whether everything is up to date. */
   advance(firstBytesMax: number): boolean
-  /** Writes what spares the next start from reading names, in a transaction of its own. Nothing is lost without it. */
+  /**
+   * Saves the digests of the buckets in a transaction of its own, so that the next start reads no names. Skipping this
+   * loses nothing.
+   */
   leave(): void
 }
 
 /**
- * A database that an earlier program has written, and that is only looked at, keeps none: all is read.
- * @param bucketNamesMax on average; fewer for tests
+ * Loads the range digests. A read-only database of an older version has none stored, so all its slots are read.
+ * @param bucketNamesMax The average number of names in a bucket before it is split. Tests use fewer.
  */
 export function rangeDigests(
   database: Database.Database,
   freshMax = freshDefault,
   bucketNamesMax = bucketNamesDefault,
 ): RangeDigests {
-  // As text: to hand over two blobs of each row takes five times as long.
+  // Select as text, because returning two blobs for each row takes five times as long.
   const pairs = database
     .prepare<[Uint8Array, Uint8Array], string>(
       'SELECT hex(slot) || hex(id) FROM certificates WHERE slot BETWEEN ? AND ? ORDER BY slot',
@@ -60,7 +67,7 @@ export function rangeDigests(
     .pluck()
   const kept = hasTable(database, 'range_digests') ? keptDigests(database) : undefined
   const tree = new DigestTree(bucketNamesMax, (from, to) => summaryOf(between(from, to)))
-  /** First bytes, since the digests of ranges were written. */
+  /** The first bytes whose ranges have changed since the digests were last written. */
   const changed = new Set<number>()
   const changedSinceStart = new Set<number>()
   let count = 0
@@ -93,7 +100,7 @@ export function rangeDigests(
     return between(bound('0'), bound('f'))
   }
 
-  /** Digests of all that is certified by now; what is fresh is in them. */
+  /** Writes the digests of all changed ranges, and clears `fresh_slots`, which they include from then on. */
   function save({ put, dropFresh }: Kept): void {
     for (const firstByte of changed) put.run(firstByte, tree.save(firstByte))
     dropFresh.run()
@@ -164,7 +171,7 @@ function keptDigests(database: Database.Database) {
 }
 
 function leftBuckets(database: Database.Database): Iterable<Buffer> {
-  // They serve only a program that adds names.
+  // Bucket digests are useful only to a process that adds names.
   if (database.readonly || !hasTable(database, 'bucket_digests')) return []
   return database.prepare<[], Buffer>('SELECT digests FROM bucket_digests').pluck().iterate()
 }

@@ -1,4 +1,7 @@
-/** Digests as cluster/rules/range-set.ts defines them, five times as fast. The stores' conformance suite compares the two. */
+/**
+ * Computes the digests that cluster/rules/range-set.ts defines, five times as fast. The stores' conformance suite
+ * compares the two.
+ */
 import { hash } from 'node:crypto'
 import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
@@ -6,7 +9,7 @@ import { hashBytes } from '../../proto/limits.js'
 import { domainBytes } from '../../proto/signatures/signing.js'
 import { StoreFault } from './fault.js'
 
-/** A slot, and the id of what is certified in it. */
+/** The size of a pair: a slot, and the id of the registration certified in it. */
 const pairBytes = 2 * hashBytes
 
 /** A leaf is hashed in the layout that protobuf gives two fields of 32 bytes. */
@@ -21,7 +24,7 @@ const slotAt = leafStart.length
 const idAt = slotAt + hashBytes + 2
 const join = Buffer.concat([Buffer.of(1), Buffer.alloc(2 * hashBytes)])
 
-/** A string of bytes is what hashing hands over soonest. */
+/** The encoding of intermediate digests. `hash` returns a binary string faster than a buffer. */
 const text = 'binary'
 
 export function joinInto(digests: Buffer, node: number, left: Uint8Array, right: Uint8Array): void {
@@ -30,7 +33,7 @@ export function joinInto(digests: Buffer, node: number, left: Uint8Array, right:
   digests.write(hash('sha256', join, text), node * hashBytes, text)
 }
 
-/** Slots and ids one after another, as views of these bytes. */
+/** Splits concatenated slots and ids into pairs, which are views of the same bytes. */
 export function pairsOf({ buffer, byteOffset, length }: Buffer): CertifiedSlot[] {
   return Array.from({ length: length / pairBytes }, (_, i) => {
     const at = byteOffset + i * pairBytes
@@ -39,14 +42,20 @@ export function pairsOf({ buffer, byteOffset, length }: Buffer): CertifiedSlot[]
   })
 }
 
-/** @param pairs by rising slot */
+/**
+ * Returns the count and digest of a list of pairs.
+ * @param pairs Sorted by slot.
+ */
 export function summaryOf(pairs: readonly CertifiedSlot[]): RangeSummary {
   if (pairs.length === 0) return emptySummary
   const digest = Uint8Array.from(Buffer.from(digestOf(pairs, 0, pairs.length), text))
   return { count: pairs.length, digest }
 }
 
-/** Of those from `from` up to `to`, which are joined where the bits of the first and the last slot fork. */
+/**
+ * Returns the digest of the pairs from `from` up to `to`. They fork at the first bit in which the first and last slot
+ * differ.
+ */
 function digestOf(pairs: readonly CertifiedSlot[], from: number, to: number): string {
   const [first, last] = [pairs[from], pairs[to - 1]]
   if (first === undefined || last === undefined) throw new RangeError('No pairs')

@@ -1,4 +1,4 @@
-/** How the store writes what has no encoding of its own in proto. */
+/** The store's encodings for data that has none of its own in proto/. */
 import { plainBytes } from '../../proto/basics/bytes.js'
 import { decodeExact, encode, type MessageType } from '../../proto/codec.js'
 import { type ProvenVote, provenVoteToWire, readProvenVote } from '../../proto/decisions/votes.js'
@@ -7,7 +7,7 @@ import { StoreFault } from './fault.js'
 
 const lengthBytes = 4
 
-/** Several byte strings in one column: each after its length, four bytes big-endian. */
+/** Packs several byte strings into one column. Each follows its length, which is four bytes, big-endian. */
 export function packRecords(records: readonly Uint8Array[]): Uint8Array {
   const packed = Buffer.allocUnsafe(
     records.reduce((sum, { length }) => sum + lengthBytes + length, 0),
@@ -22,8 +22,9 @@ export function packRecords(records: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * @returns views of the column's bytes
- * @throws StoreFault when the lengths do not add up
+ * Splits a column that `packRecords` has packed.
+ * @returns Views of the column's bytes.
+ * @throws StoreFault if the lengths do not add up
  */
 export function unpackRecords(column: Uint8Array): Uint8Array[] {
   const view = new DataView(column.buffer, column.byteOffset, column.length)
@@ -38,7 +39,10 @@ export function unpackRecords(column: Uint8Array): Uint8Array[] {
   return records
 }
 
-/** A message as this program wrote it. @throws RefusedError when it is damaged */
+/**
+ * Decodes a protobuf message that this node has stored.
+ * @throws RefusedError if it is damaged
+ */
 export function decodeRecord<Message>(type: MessageType<Message>, bytes: Uint8Array): Message {
   return decodeExact(type, plainBytes(bytes), bytes.length, 'Record')
 }
@@ -47,7 +51,10 @@ export function encodeProvenVote(vote: ProvenVote): Uint8Array {
   return encode(wire.ProvenVote, provenVoteToWire(vote))
 }
 
-/** @throws RefusedError when it is damaged */
+/**
+ * Decodes a stored vote with its proof.
+ * @throws RefusedError if it is damaged
+ */
 export function decodeProvenVote(bytes: Uint8Array): ProvenVote {
   return readProvenVote(decodeRecord(wire.ProvenVote, bytes))
 }

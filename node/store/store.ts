@@ -1,4 +1,4 @@
-/** What a node keeps on disk: manifests, certificates, and what a member must never forget. */
+/** The node's database of names: manifests, certificates, and the consensus state that a member must never forget. */
 import type Database from 'better-sqlite3'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { EncodedCertificate } from '../../cluster/messages.js'
@@ -33,33 +33,39 @@ import type { OwnPlace } from './undecided-slots.js'
 import { WriteAheadLog } from './write-ahead-log.js'
 
 export interface StoreOptions {
-  /** The node's own, 32 bytes: of undecided slots only our own votes are kept. Not needed without slots. */
+  /**
+   * This node's 32-byte key, which identifies its own votes: only those are stored for undecided slots. Needed only to
+   * store slots.
+   */
   readonly nodeKey?: Uint8Array
-  /** Newest certificates kept decoded in memory, about 3 KiB each. */
+  /** The number of names whose newest certificate is cached in decoded form, at about 3 KiB each. */
   readonly cachedNamesMax?: number
-  /** Certificates after which digests of ranges are written anew; for tests. */
+  /** The number of new certificates after which the range digests are written again. For tests. */
   readonly freshSlotsMax?: number
-  /** Names in a bucket of slots, on average, before buckets are split; for tests. */
+  /** The average number of names in a bucket of slots before buckets are split. For tests. */
   readonly bucketNamesMax?: number
-  /** For a look without a lock: nothing is written, and the database must be there already. */
+  /** Opens the store for inspection without the lock. Nothing is written, and the database must already exist. */
   readonly readonly?: boolean
 }
 
-/** Every method may throw a StoreFault, after which the store must not be used. */
+/** The database of names. Every method may throw a StoreFault, after which the store must not be used. */
 export interface Store extends MemberStore {
-  /** Whether a registration was certified, whatever its name is. It looks through all of them. */
+  /** Returns whether a registration with this id is certified, under any name. It scans all certificates. */
   hasCertified(registrationId: Uint8Array): boolean
   /** Adds the next epoch's manifest, durably. */
   addManifest(manifest: CertifiedManifest): void
-  /** How many names have a certificate, and how many certificates there are. */
+  /** Returns the number of names that have a certificate, and the number of certificates. */
   counts(): { readonly names: number; readonly certificates: number }
-  /** The digest of `rangeSet` as a whole: equal roots mean equal sets. 32 bytes. */
+  /** Returns the 32-byte digest of the whole `rangeSet`. Equal roots mean equal sets of certified slots. */
   namesRoot(): Uint8Array
-  /** Works on the names root: up to so many of 256 parts. @returns whether it is up to date */
+  /** Updates up to `partsMax` of the 256 parts of the names root, and returns whether it is up to date. */
   advanceNamesRoot(partsMax: number): boolean
-  /** Gives back what a long reader in another process has made the log keep, once that has left. */
+  /**
+   * Truncates a write-ahead log that has grown because of a long reader in another process, once that reader has
+   * finished.
+   */
   shrinkLog(): void
-  /** Every certificate's encoding by rising (name, sequence), as they stand when it starts. */
+  /** Yields the encoding of every certificate, sorted by (name, sequence), as of the start of the iteration. */
   certificates(): IterableIterator<Uint8Array>
   close(): void
 }
@@ -69,23 +75,23 @@ interface CertificateRow {
   readonly stored_at_ms: number
 }
 
-/** Names known to be absent: the claims of a flush ask for theirs several times. */
+/** The number of names cached as absent. The claims of one flush of the driver look up their names several times. */
 const absentNamesMax = 4_096
 
-/** About 30 MiB, and most of what a node of a few thousand active names is asked for. */
+/** The default size of the cache: about 30 MiB. It covers most lookups at a node with a few thousand active names. */
 const cachedNamesDefault = 10_000
 
 /**
- * Opens or makes a store. Writes are durable when they return, but for those that may be lost: WAL with
- * synchronous=NORMAL, and the log flushed here.
- * @throws StoreFault for a foreign, newer or broken database
+ * Opens or creates a store. Writes are durable when they return, except those marked `mayBeLost`: the store uses WAL
+ * with synchronous=NORMAL, and flushes the log itself.
+ * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
  */
 export function openStore(path: string, options: StoreOptions = {}): Store {
   return faulting('The store cannot be opened', () => {
     const readonly = options.readonly ?? false
     const database = openSqlite(path, { readonly, fileMustExist: readonly })
     try {
-      // Before anything else: what is not ours is not changed, not even its journal.
+      // Check this first, so that a database that cannot be used is not changed, not even its journal mode.
       expectOurs(database)
       if (!readonly) database.pragma('journal_mode = WAL')
       database.pragma('synchronous = FULL')
@@ -106,7 +112,7 @@ class SqliteStore implements Store {
   readonly #database: Database.Database
   readonly #statements: ReturnType<typeof prepare>
   readonly #newest: RecentEntries<string, StoredCertificate>
-  /** A cache of its own, so that asking for nobody pushes nobody out of the other. */
+  /** The names known to be absent. This is a separate cache, so that lookups of unknown names evict no certificates. */
   readonly #absent = new RecentEntries<string, true>(absentNamesMax)
   readonly #options: StoreOptions
   #digests: RangeDigests | undefined
@@ -127,13 +133,13 @@ class SqliteStore implements Store {
     this.#namesRoot = database.transaction(() => this.#ranges.summary('').digest)
   }
 
-  /** Prepared when it is asked for: a look at a store of an earlier schema can do without. */
+  /** The member's state. It is prepared on first use, so that a store with an older schema can still be inspected. */
   get #state(): MemberState {
     this.#member ??= memberState(this.#database, (epoch) => this.#placeIn(epoch))
     return this.#member
   }
 
-  /** Likewise. */
+  /** The range digests. Like `#state`, they are loaded on first use. */
   get #ranges(): RangeDigests {
     this.#digests ??= faulting('Digests cannot be read', () =>
       rangeDigests(this.#database, this.#options.freshSlotsMax, this.#options.bucketNamesMax),
@@ -257,7 +263,7 @@ class SqliteStore implements Store {
   commit(writes: Writes, onDurable: () => void): void {
     const added = this.#changing('What was decided cannot be stored', () => {
       const certificates = this.#commit(writes)
-      // With it all that was committed before: they are one log.
+      // This also makes all earlier commits durable, because they share one log.
       if (writes.mayBeLost !== true) this.#log.flush()
       return certificates
     })
@@ -265,7 +271,7 @@ class SqliteStore implements Store {
     onDurable()
   }
 
-  /** What a failed transaction has left in memory is forgotten. */
+  /** Runs a write. If it fails, discards the in-memory state that the failed transaction has changed. */
   #changing<Result>(what: string, change: () => Result): Result {
     const before = this.#manifests
     try {
@@ -277,7 +283,7 @@ class SqliteStore implements Store {
     }
   }
 
-  /** @returns the certificates that were not there before */
+  /** Applies the writes inside a transaction, and returns the certificates that are new. */
   #write(writes: Writes): readonly WrittenCertificate[] {
     const state = this.#state
     for (const one of writes.manifests) this.#addManifest(one)
@@ -315,8 +321,9 @@ class SqliteStore implements Store {
   }
 
   /**
-   * @returns false when the slot was certified before, by the same registration: then the earlier time stays
-   * @throws StoreFault when it was by another: whatever led there, nothing may be built on it
+   * Stores a certificate.
+   * @returns False if the slot is already certified for the same registration. The earlier storage time is then kept.
+   * @throws StoreFault if it is certified for another one. Whatever caused that, nothing may be built on it.
    */
   #addCertificate({ certificate, storedAtMs, encoded }: WrittenCertificate): boolean {
     const { name, sequence, slot, id } = certificate.registration
@@ -338,12 +345,12 @@ class SqliteStore implements Store {
   #nowCertified(stored: WrittenCertificate): void {
     const { name, sequence } = stored.certificate.registration
     const cached = this.#newest.get(name)
-    // What is neither cached nor known to be absent may have a newer one on disk.
+    // A name that is neither cached nor known to be absent may have a newer certificate on disk.
     const isNewest =
       cached === undefined
         ? this.#absent.get(name)
         : cached.certificate.registration.sequence < sequence
-    // What came encoded is a view of much that came with it.
+    // A certificate that arrived encoded is a view of a much larger buffer, which the cache must not keep alive.
     if (stored.encoded !== undefined) this.#newest.delete(name)
     else if (isNewest) this.#newest.set(name, stored)
     this.#absent.delete(name)
@@ -370,7 +377,7 @@ class SqliteStore implements Store {
     return { ...this.#counts }
   }
 
-  /** From one view of the database: while it is only looked at, the node that owns it may write. */
+  /** Computes the root inside one transaction, because the node that owns a read-only store may be writing to it. */
   namesRoot(): Uint8Array {
     return faulting('The names root cannot be computed', () => this.#namesRoot())
   }
@@ -391,7 +398,7 @@ class SqliteStore implements Store {
     try {
       if (!this.#database.readonly) this.#digests?.leave()
     } catch {
-      // A full disk, for one. All that was committed is there; the next start reads some names again.
+      // The disk may be full, for example. No committed data is lost; the next start only reads some names again.
     }
     this.#log.close()
     this.#database.close()
@@ -419,7 +426,7 @@ function prepare(database: Database.Database) {
       .prepare<[Uint8Array], Buffer>('SELECT id FROM certificates WHERE slot = ?')
       .pluck(),
     hasId: database.prepare<[Uint8Array]>('SELECT 1 FROM certificates WHERE id = ? LIMIT 1'),
-    // One text of many rows: to hand over each of them takes three times as long.
+    // Select one string for all rows, because returning each row takes three times as long.
     slotsAfter: database
       .prepare<[Uint8Array, number], string | null>(
         `SELECT group_concat(hex(slot) || hex(id), '' ORDER BY slot)

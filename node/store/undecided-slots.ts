@@ -1,7 +1,7 @@
 /**
- * Undecided slots, a row for each: what a member must know again after a restart so that it contradicts
- * nothing that it has signed (docs/protocol/deciding.md, "Rounds and steps"). Of votes and proposals only its
- * own are kept: the others' are sent again by those who cast them.
+ * Stores one row for each undecided slot, with all that a member needs after a restart to contradict nothing that it
+ * has signed (docs/protocol/deciding.md, "Rounds and steps"). Only its own votes and proposals are stored. Other
+ * members send theirs again.
  */
 import type Database from 'better-sqlite3'
 import type {
@@ -31,15 +31,15 @@ import {
   unpackRecords,
 } from './records.js'
 
-/** Who we are in an epoch. */
+/** This node's identity in an epoch. */
 export interface OwnPlace {
   readonly federationId: Uint8Array
-  /** Index in the epoch's manifest; undefined: no member of it. */
+  /** This node's index in the epoch's manifest, or undefined if it is not a member. */
   readonly member: number | undefined
 }
 
 export interface UndecidedSlots {
-  /** Replaces what was stored of the slot. */
+  /** Stores a slot, replacing its earlier state. */
   put(slot: Slot): void
   drop(slot: Uint8Array): void
   all(): Slot[]
@@ -57,7 +57,11 @@ interface SlotRow {
   readonly proposals: Uint8Array
 }
 
-/** @param placeIn throws StoreFault for an epoch whose manifest is not stored */
+/**
+ * Prepares the store of undecided slots.
+ * @param membershipIn Returns this node's membership of an epoch. It throws a StoreFault if that epoch's manifest is
+ *   not stored.
+ */
 export function undecidedSlots(
   database: Database.Database,
   placeIn: (epoch: number) => OwnPlace,
@@ -125,7 +129,7 @@ function stepOf(text: string): Step {
   throw new StoreFault(`A slot is in step ${text}.`)
 }
 
-/** Value, round, and the prevotes, each a record. */
+/** Encodes a polka as packed records: its value, its round, and then each prevote. */
 function encodePolka(polka: Polka | undefined): Uint8Array | null {
   if (polka === undefined) return null
   const { value, epoch, round, prevotes } = polka

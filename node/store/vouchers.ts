@@ -1,6 +1,6 @@
 /**
- * Vouchers that this member has taken, where names are by invitation. Their table is made with the first one: programs of
- * before go on opening the store of a federation whose names are open.
+ * Stores the vouchers that this member has accepted, if names are by invitation. The table is created with the first
+ * voucher, so that older versions can still open the store of a federation with open registration.
  */
 import type Database from 'better-sqlite3'
 import type { Writes } from '../../cluster/ports.js'
@@ -8,7 +8,7 @@ import { plainBytes } from '../../proto/basics/bytes.js'
 import { decodeVoucher, encodeVoucher, type Voucher } from '../../proto/members/voucher.js'
 import { hasTable } from './migrations.js'
 
-/** Of a number that was used twice there are two. */
+/** The registration id is part of the key, so that a voucher number that was used twice has two rows. */
 const table = `CREATE TABLE IF NOT EXISTS vouchers (
   node_key BLOB NOT NULL,
   day INTEGER NOT NULL,

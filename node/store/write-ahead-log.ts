@@ -1,24 +1,26 @@
 /**
- * The write-ahead log of a database: put on disk by whoever commits, and emptied without waiting for anybody.
+ * Manages a database's write-ahead log: syncs it after a commit, and empties it without waiting for readers.
  *
- * With synchronous=FULL SQLite syncs it itself, by fsync, which takes the file's times through the file system's
- * journal as well; the data alone takes half as long. With synchronous=NORMAL it still syncs a log that begins, and
- * the log's name in its directory, and all of the log before any of it moves to the database (sqlite.org/wal.html,
- * "Checkpointing").
+ * With synchronous=FULL, SQLite syncs the log itself with fsync, which also sends the file's timestamps through the
+ * file system's journal. Syncing only the data takes half as long. With synchronous=NORMAL, SQLite still syncs a new
+ * log and its directory entry, and syncs the whole log before a checkpoint (sqlite.org/wal.html, "Checkpointing").
  *
- * While another process reads the database (a back-up, somebody's `sqlite3`), the log keeps what has come since that
- * began, and grows. SQLite goes on with it from its beginning once the reader has left, but never makes it shorter by
+ * While another process reads the database, such as a backup or `sqlite3`, the log keeps everything written since that
+ * read began, and grows. Once the reader has finished, SQLite reuses the log from its start, but never truncates it by
  * itself.
  */
 import { closeSync, fdatasyncSync, openSync, statSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 import type Database from 'better-sqlite3'
 
-/** What a log may keep of the disk: it grows so far without any reader, in a busy moment. */
+/** The size that a log may keep on disk. It can grow that large in a busy moment even without a reader. */
 const spareBytes = 16 * 2 ** 20
-/** Of what is more a thread of its own takes care: to move as much takes a third of a second. */
+/**
+ * The largest log that this thread checkpoints itself, which takes a third of a second. A worker thread handles larger
+ * ones.
+ */
 const ownBytesMax = 32 * 2 ** 20
-/** SQLite's own: pages after which a commit moves what it can. */
+/** SQLite's default for the number of pages after which a commit runs a checkpoint. */
 const autocheckpointPages = 1_000
 
 export class WriteAheadLog {
@@ -27,15 +29,15 @@ export class WriteAheadLog {
   #file: number | undefined
   #mover: Worker | undefined
 
-  /** @param database open, in WAL mode */
+  /** @param database An open database in WAL mode. */
   constructor(database: Database.Database) {
     this.#database = database
-    // As SQLite has resolved it, links and all.
+    // Use the path as SQLite has resolved it, with symbolic links followed.
     const [main] = database.pragma('database_list') as { file: string }[]
     this.#path = `${main?.file}-wal`
   }
 
-  /** What was committed before is durable when it returns. The file is there as long as the database is open. */
+  /** Makes all earlier commits durable. The log file exists as long as the database is open. */
   flush(): void {
     this.#file ??= openSync(this.#path, 'r+')
     fdatasyncSync(this.#file)
@@ -43,8 +45,8 @@ export class WriteAheadLog {
   }
 
   /**
-   * To be called now and then while the database is written to. A log that a reader has made large would be moved by the
-   * first commit after that has left, which would stop this thread: from here on `log-mover.ts` does it.
+   * Hands an oversized log to the thread of log-mover.ts. Otherwise the first commit after a long reader has finished
+   * would checkpoint all of it, and block this thread. Call this periodically while the database is written to.
    */
   relieve(): void {
     if (this.#mover !== undefined || this.#bytes <= ownBytesMax) return
@@ -68,9 +70,9 @@ export class WriteAheadLog {
   }
 
   /**
-   * Moves all that it holds to the database, and gives its room back to the disk, as far as nobody reads what was there
-   * before. SQLite would wait for a reader by the connection's time-out, and this thread with it.
-   * @returns whether nothing is left in it
+   * Checkpoints the log into the database and truncates it, as far as readers of older snapshots allow. It does not
+   * wait for them, as SQLite would for the connection's timeout, because that would block this thread.
+   * @returns Whether the log is empty.
    */
   empty(): boolean {
     this.relieve()
@@ -81,7 +83,7 @@ export class WriteAheadLog {
     })
   }
 
-  /** The same for a log that has grown beyond what it needs. */
+  /** Empties the log if it has grown beyond `spareBytes`. */
   shrink(): void {
     if (this.#bytes > spareBytes) this.empty()
   }
@@ -114,7 +116,7 @@ export class WriteAheadLog {
     }
   }
 
-  /** Before the database, which removes the file. */
+  /** Releases the log file. Call this before closing the database, which deletes the file. */
   close(): void {
     if (this.#file !== undefined) closeSync(this.#file)
     this.#file = undefined

@@ -1,9 +1,9 @@
-/** What the main thread and a verifying worker say to each other. */
+/** The messages between the main thread and a verification worker. */
 
 export type ToWorker =
-  /** The chain under which everything after it is opened: certified manifests, encoded. */
+  /** Sets the chain against which all later certificates are verified, as encoded certified manifests. */
   | { readonly kind: 'chain'; readonly manifests: readonly Uint8Array[] }
-  /** Encoded certificates one after another, each as long as said. */
+  /** Asks to verify concatenated, encoded certificates. `lengths` has the length of each. */
   | {
       readonly kind: 'open'
       readonly job: number
@@ -13,6 +13,6 @@ export type ToWorker =
 
 export interface FromWorker {
   readonly job: number
-  /** For each certificate whether it holds. */
+  /** Whether each certificate is valid. */
   readonly holds: readonly boolean[]
 }

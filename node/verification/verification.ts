@@ -1,7 +1,6 @@
 /**
- * Verifies certificates on worker threads when there are many, as while a node catches up.
- * The driver trusts a worker that says that a certificate holds, and verifies all others itself: so a worker
- * that fails costs only time.
+ * Verifies certificates on worker threads when there are many, as while a node catches up. The driver trusts a worker's
+ * verdict that a certificate is valid, and verifies all others itself. So a failing worker costs only time.
  */
 import { Worker } from 'node:worker_threads'
 import type { EncodedCertificate } from '../../cluster/messages.js'
@@ -11,14 +10,14 @@ import { encodeCertifiedManifest, type ManifestChain } from '../../proto/members
 import type { FromWorker, ToWorker } from './messages.js'
 
 export interface VerificationOptions {
-  /** At most; started when they are first needed, and let go when they are not. */
+  /** The maximum number of workers. They start when they are first needed, and stop when they are idle. */
   readonly threads?: number
-  /** Of fewer certificates than that at once, the main thread has soon verified all. */
+  /** The smallest batch that is given to a worker. The main thread verifies smaller ones quickly itself. */
   readonly fewest?: number
-  /** Without work for so long, the workers end. */
+  /** The idle time after which the workers stop. */
   readonly idleMs?: number
   readonly log?: VerificationLog
-  /** Another program for the workers, for tests. */
+  /** An alternative script for the workers, for tests. */
   readonly worker?: URL
 }
 
@@ -27,15 +26,15 @@ export interface VerificationLog {
 }
 
 export interface ClosableVerification extends Verification {
-  /** How many workers run. */
+  /** The number of running workers. */
   readonly running: number
-  /** Whoever waits is told that nothing was looked at. */
+  /** Stops all workers. Pending jobs complete with undefined, which means that nothing was verified. */
   close(): Promise<void>
 }
 
-/** Of a worker; beyond that, the main thread helps. */
+/** The most pending jobs of one worker. Beyond that, the main thread verifies too. */
 const jobsMax = 16
-/** Workers that ended by themselves, after which no more are started. */
+/** The number of unexpected worker exits after which no more workers are started. */
 const failuresMax = 3
 
 type Done = (holds: readonly boolean[] | undefined) => void
@@ -43,7 +42,7 @@ type Done = (holds: readonly boolean[] | undefined) => void
 interface Helper {
   readonly worker: Worker
   readonly jobs: Map<number, Done>
-  /** The chain that it was told last. */
+  /** The chain that was last sent to this worker. */
   chain: ManifestChain | undefined
 }
 
@@ -92,7 +91,10 @@ class WorkerVerification implements ClosableVerification {
     await this.#endAll()
   }
 
-  /** The one with the least to do; another one is started while all are busy and there may be more. */
+  /**
+   * Returns the least busy worker, or starts another if all are busy and the limit allows it. Undefined if none can
+   * take a job.
+   */
   #freeHelper(): Helper | undefined {
     if (this.#isClosed || this.#failures >= failuresMax) return undefined
     let best: Helper | undefined
@@ -126,7 +128,7 @@ class WorkerVerification implements ClosableVerification {
     const worker = new Worker(this.#program)
     const helper: Helper = { worker, jobs: new Map(), chain: undefined }
     this.#helpers.add(helper)
-    // A worker keeps the process only while somebody waits for its answer.
+    // A worker keeps the process alive only while it has pending jobs.
     worker.unref()
     worker.on('message', ({ job, holds }: FromWorker) => {
       const done = helper.jobs.get(job)
@@ -167,7 +169,7 @@ function post({ worker }: Helper, message: ToWorker, transferred: ArrayBuffer[] 
   worker.postMessage(message, transferred)
 }
 
-/** Tells whoever waits for a worker that nothing was looked at. */
+/** Completes a worker's pending jobs with undefined, which means that nothing was verified. */
 function giveBack(helper: Helper): void {
   const waiting = [...helper.jobs.values()]
   helper.jobs.clear()

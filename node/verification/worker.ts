@@ -1,4 +1,4 @@
-/** Opens certificates: all that the main thread would check of them, by the same code. */
+/** The worker thread that verifies certificates. It runs the same checks as the main thread, with the same code. */
 import { parentPort } from 'node:worker_threads'
 import { cachedSignatures } from '../../cluster/signature-cache.js'
 import { refusedBy } from '../../proto/errors.js'
@@ -19,7 +19,7 @@ let chain: ManifestChain | undefined
 
 port.on('message', (message: ToWorker) => {
   if (message.kind === 'chain') {
-    // Verified by the main thread, of which this is a part.
+    // The main thread of this process has already verified the chain.
     const [genesis, ...later] = message.manifests.map(decodeCertifiedManifest)
     if (genesis !== undefined) chain = [genesis, ...later]
     return
