@@ -10,19 +10,19 @@ import {
 } from './options.js'
 import { instantProfile, publicProfile } from './profiles.js'
 
-/** An option that cannot be. */
+/** An option has an invalid value. */
 export class OptionError extends Error {
   override readonly name = 'OptionError'
   constructor(
     readonly option: keyof LocalnetOptions,
-    /** Goes behind the option's name: "must be …". */
+    /** The part of the message that follows the option's name: "must be …". */
     readonly requirement: string,
   ) {
     super(`${option} ${requirement}`)
   }
 }
 
-/** Options with every default filled in; counts and ports that a data directory may decide stay open. */
+/** Validated options with defaults filled in. Counts and ports that a data directory may determine are left unset. */
 export interface CheckedOptions {
   readonly host: string
   readonly apiPort: number
@@ -34,7 +34,7 @@ export interface CheckedOptions {
   readonly linkMs: number
   readonly accessMs: number
   readonly seed: string
-  /** Undefined: until midnight UTC. */
+  /** How long claimed bandwidth is valid. Undefined if it lasts until midnight UTC. */
   readonly bandwidthMs: number | undefined
   readonly epochs: EpochLengths
   readonly tls: { readonly context: SecureContext; readonly hostname: string } | undefined
@@ -45,7 +45,10 @@ export interface CheckedOptions {
 
 const nodesOfAKindMax = 64
 
-/** @throws OptionError */
+/**
+ * Validates the options and fills in the defaults.
+ * @throws OptionError
+ */
 export function checkOptions(options: LocalnetOptions): CheckedOptions {
   const profile = options.likePublic ? publicProfile : instantProfile
   const { loss = profile.loss, meanDelayMs, host = '127.0.0.1', bandwidthSeconds } = options
@@ -88,7 +91,7 @@ function checkUrls(urls: readonly string[]): readonly string[] {
   throw new OptionError('nymApi', 'must be one or more URLs http://… or https://…')
 }
 
-/** Clients set timers of this length, which have 32 bits. */
+/** The longest epoch. Clients set timers for the length of an epoch, and timers are limited to 32 bits. */
 const epochSecondsMax = 1_209_600
 const rotationEpochsMax = 10_000
 

@@ -2,43 +2,58 @@ import type { Epochs } from './network/epochs.js'
 import type { GatewayNode, RunningNode } from './running-node.js'
 import type { NetworkStorage } from './store/storage.js'
 
-/** What goes wrong in a real network, on demand. @throws RangeError for a gateway that is not there */
+/**
+ * Injects the failures that occur in a real network.
+ * @throws RangeError if a gateway index does not exist
+ */
 export interface LocalnetFaults {
-  /** Midnight at this gateway: all bandwidth of its clients is gone. */
+  /** Expires the bandwidth of all clients of this gateway, as happens at midnight. */
   endBandwidth(gateway: number): void
-  /** Takes paid credentials only from now on, or no longer. */
+  /** Sets whether the gateway accepts only paid credentials and refuses free bandwidth. */
   charge(gateway: number, isOn: boolean): void
-  /** Its database is lost: clients, and what waited for them; their connections end. */
+  /**
+   * Simulates the loss of the gateway's database: deletes its clients and their queued messages, and closes their
+   * connections.
+   */
   forgetClients(gateway: number): Promise<void>
-  /** Its clock is so many seconds ahead; negative: behind. */
+  /** Sets the gateway's clock ahead by this many seconds, or behind if negative. */
   setClock(gateway: number, aheadSeconds: number): void
   /**
-   * Takes another port, which the API tells from then on; connections end. Resolves with the new URL. A stopped
-   * gateway comes back there.
+   * Moves the gateway to another port, which the API lists from then on, and closes its connections. A stopped gateway
+   * is restarted at the new port. Resolves with the new URL.
    * @throws ListenError
    */
   moveGateway(gateway: number, port?: number): Promise<string>
-  /** Leaves the API's lists and the rewarded set, or comes back; it runs on meanwhile. */
+  /** Removes the gateway from the API's lists and the rewarded set, or restores it. It keeps running meanwhile. */
   hideGateway(gateway: number, isHidden: boolean): void
-  /** What the API says about its performance, 0 to 1. */
+  /** Sets the performance score that the API reports for the gateway, from 0 to 1. */
   ratePerformance(gateway: number, performance: number): void
-  /** The next rotation begins now; keys of the one before serve for one more epoch. */
+  /** Starts the next key rotation immediately. The keys of the previous rotation stay valid for one more epoch. */
   rotateKeys(): void
-  /** Epochs are counted on as before, whatever another program that is nym-api says. */
+  /** Keeps the current epoch schedule, and ignores the one that an external nym-api reports. */
   keepEpochs(): void
-  /** The part of the packets that each link loses from now on, 0 to below 1. */
+  /** Sets the fraction of packets that each link loses, from 0 to below 1. */
   losePackets(part: number): void
-  /** Loses certain ones of the next packets for this gateway's clients, counted from 0 and without acks. For tests. */
+  /**
+   * Drops selected packets among the next ones for this gateway's clients. Positions count from 0, and acks are not
+   * counted. For tests.
+   */
   loseDeliveries(gateway: number, positions: readonly number[]): void
-  /** A mix goes away, as if its machine were down, or comes back. @throws RangeError for one that is not there */
+  /**
+   * Stops a mix, as if its machine were down, or restarts it.
+   * @throws RangeError if the mix does not exist
+   */
   powerMix(mix: number, isOn: boolean): void
-  /** nym-api is out of reach, and comes back at the same port. */
+  /** Makes nym-api unreachable. `startApi` brings it back at the same port. */
   stopApi(): Promise<void>
   startApi(): Promise<void>
 }
 
 export interface FaultParts {
-  /** @throws RangeError */
+  /**
+   * Returns the gateway with this index.
+   * @throws RangeError if it does not exist
+   */
   gatewayAt(index: number): GatewayNode
   readonly mixes: readonly RunningNode[]
   urlOf(node: RunningNode): string
@@ -46,7 +61,7 @@ export interface FaultParts {
   readonly router: { loss: number }
   readonly api: { isAway: boolean }
   readonly storage: NetworkStorage
-  /** Whether nym-api is another program: then nothing can be done to it here. */
+  /** Whether another program provides nym-api. Faults of nym-api cannot be injected then. */
   readonly isApiElsewhere: boolean
 }
 
@@ -82,14 +97,14 @@ export function createFaults(parts: FaultParts): LocalnetFaults {
       if (!(performance >= 0 && performance <= 1)) {
         throw new RangeError('performance must be a number from 0 to 1')
       }
-      // Few digits, because the API writes a plain decimal number, without an exponent.
+      // Round to four decimals, because the API must write a plain decimal number without an exponent.
       gatewayAt(index).listing.performance = Math.round(performance * 10_000) / 10_000
     },
     rotateKeys() {
       expectOwnApi()
       epochs.rotate()
       storage.state.epochs = epochs.origin
-      // When the disk fails, a restart goes back to the rotation before.
+      // If saving fails, a restart merely returns to the previous rotation.
       storage.saveState().catch(() => {})
     },
     keepEpochs() {

@@ -27,37 +27,43 @@ import {
 import { countGateways, countMixes, growNetwork, type NetworkState } from './store/network-state.js'
 import { type NetworkStorage, openStorage } from './store/storage.js'
 
-/** A running network. */
+/** A running local mixnet. */
 export interface Localnet {
-  /** What SDKs call the nym-api URL: `http://127.0.0.1:PORT/api`. */
+  /** The URL that the Nym SDKs take as their nym-api URL: `http://127.0.0.1:PORT/api`. */
   readonly apiUrl: string
-  /** Counters of all nodes as JSON. */
+  /** The URL that serves the counters of all nodes as JSON. */
   readonly countersUrl: string
   readonly gateways: readonly LocalnetGateway[]
-  /** `HOST:PORT` of every node, where it tells what it is; none without `nymApi`. */
+  /** The `HOST:PORT` at which each node describes itself over HTTP. Empty without the `nymApi` option. */
   readonly nymNodes: readonly string[]
   readonly seed: string
-  /** Sentences for whoever started it: what is not as it was the last time. */
+  /** Messages for the user about differences from the previous run, such as a changed port. */
   readonly notices: readonly string[]
   readonly faults: LocalnetFaults
   counters(): LocalnetCounters
-  /** The gateway goes away, as if its machine were down. @throws RangeError */
+  /**
+   * Stops a gateway, as if its machine were down.
+   * @throws RangeError
+   */
   stopGateway(index: number): Promise<void>
-  /** It comes back with the same port, keys and clients. @throws RangeError, ListenError */
+  /**
+   * Restarts a gateway with the same port, keys and clients.
+   * @throws RangeError, ListenError
+   */
   startGateway(index: number): Promise<void>
-  /** Safe to call twice. */
+  /** Stops the whole network. It is safe to call this twice. */
   close(): Promise<void>
 }
 
 export interface LocalnetGateway {
-  /** Ed25519 public key in base58: what SDKs call the preferred gateway. */
+  /** The gateway's Ed25519 public key in base58, which the SDKs take as their preferred gateway. */
   readonly identity: string
-  /** Follows a gateway that moves. */
+  /** The current websocket URL. It changes when the gateway moves. */
   readonly url: string
 }
 
 export interface LocalnetCounters {
-  /** Between nodes at this moment, delayed packets included. */
+  /** The packets that are currently between nodes, including those that a mix is delaying. */
   readonly inTransit: { readonly packets: number; readonly bytes: number }
   readonly nodes: readonly NodeReport[]
 }
@@ -66,7 +72,7 @@ const defaultCount = 2
 
 /**
  * Starts a whole mixnet in this process: nym-api, gateways and three layers of mixes.
- * @throws OptionError, ListenError, StorageError; then nothing is left running
+ * @throws OptionError, ListenError or StorageError, in which case nothing is left running
  */
 export async function startLocalnet(options: LocalnetOptions = {}): Promise<Localnet> {
   const checked = checkOptions(options)
@@ -91,7 +97,7 @@ async function startParts(
   fitNetwork(state, options)
   const epochs = new Epochs(clock, options.epochs, state.epochs)
   state.epochs = epochs.origin
-  // Before anybody can register with keys that a crash would lose; the ports follow below.
+  // Save the keys before any client can register, since a crash would otherwise lose them. The ports are saved below.
   await storage.saveState()
   const router = new Router({
     random: seededRandom(options.seed),
@@ -176,13 +182,13 @@ async function openGateways(
     const started = gateway.door.start(ports)
     const { ws, wss } = await started.catch(chosen > 0 ? undefined : explainKeptPort)
     state.gatewayPort = ws
-    // Without TLS the port is kept for the next time with it.
+    // In a run without TLS, keep the saved TLS port for the next run with TLS.
     if (wss > 0) state.gatewayTlsPort = wss
     closers.push(() => gateway.door.stop())
   }
 }
 
-/** What can be done to a running network. */
+/** Creates the methods that stop and start gateways and inject faults into a running network. */
 function createControls({
   options,
   gateways,
@@ -231,7 +237,7 @@ function viewNetwork(
   }
 }
 
-/** Each node tells at its mix port what it is. */
+/** Starts an HTTP server at each node's mix port, through which the node describes itself. */
 async function openNodeInformation(
   state: NetworkState,
   nodes: () => readonly RunningNode[],
@@ -253,18 +259,23 @@ async function openNodeInformation(
   }
 }
 
-/** Below those of the nodes of a cluster, which must keep theirs. */
+/** The range of mix ports. It lies below the ports of a cluster's nodes, which must be able to keep theirs. */
 const mixPorts = { from: 10_000, to: 20_000 }
 const mixPortAttempts = 50
 
-/** At the port of before where that is free: what is on its way names it. @returns the port @throws ListenError */
+/**
+ * Listens at the saved port if it is free, because packets in transit are addressed to it. Otherwise tries random
+ * ports.
+ * @returns the port
+ * @throws ListenError
+ */
 async function listenNear(
   { server }: DocumentServer,
   host: string,
   keptPort: number,
 ): Promise<number> {
   const anyPort = () => randomInt(mixPorts.from, mixPorts.to)
-  // Earlier versions never opened theirs, and took higher ones.
+  // Older versions never opened the mix port, and saved port numbers above the range.
   const first = keptPort < mixPorts.to ? keptPort : anyPort()
   for (let attempt = 0, port = first; ; attempt++) {
     try {
@@ -277,7 +288,10 @@ async function listenNear(
   }
 }
 
-/** Makes the network as large as it should be. A kept one grows; it does not shrink, because clients live there. */
+/**
+ * Adds nodes until the network has the requested size. A saved network never shrinks, because clients are registered at
+ * its gateways.
+ */
 function fitNetwork(state: NetworkState, options: CheckedOptions): void {
   const kept = { gateways: countGateways(state), mixes: countMixes(state, 1) }
   const gateways = options.gateways ?? Math.max(kept.gateways, defaultCount)
@@ -291,7 +305,11 @@ function fitNetwork(state: NetworkState, options: CheckedOptions): void {
   growNetwork(state, gateways, mixes)
 }
 
-/** On the chosen port, or the kept one, or, when another program has that, on any. @returns the port */
+/**
+ * Listens at the port in the options, or else at the saved port. If another program uses the saved port, takes any free
+ * one.
+ * @returns the port
+ */
 async function listenApi(
   { server }: DocumentServer,
   { host, apiPort }: CheckedOptions,
@@ -310,7 +328,11 @@ async function listenApi(
   }
 }
 
-/** Clients keep the URL of their gateway, so another port is not ours to choose. @throws always */
+/**
+ * Rethrows an error, adding advice if a gateway's saved port is in use. Clients store their gateway's URL, so the
+ * network cannot simply pick another port.
+ * @throws always
+ */
 function explainKeptPort(error: unknown): never {
   if (!(error instanceof ListenError) || !error.isInUse) throw error
   const wayOut =
@@ -318,7 +340,7 @@ function explainKeptPort(error: unknown): never {
   throw new ListenError(`${error.message}; ${wayOut}`, { cause: error.cause })
 }
 
-/** In reverse order of starting; one that fails does not keep the others open. */
+/** Runs the closers in reverse order of starting. If one fails, the others still run. */
 async function closeAll(closers: (() => Promise<void>)[]): Promise<void> {
   const failures: unknown[] = []
   for (const close of closers.splice(0).reverse()) {
@@ -327,7 +349,7 @@ async function closeAll(closers: (() => Promise<void>)[]): Promise<void> {
   if (failures.length > 0) throw failures[0]
 }
 
-/** Where this machine reaches what listens on `host`. */
+/** Returns the host part of a URL by which this machine reaches a server that listens on `host`. */
 function urlHost(host: string): string {
   const plain = plainHost(host)
   return plain.includes(':') ? `[${plain}]` : plain
@@ -335,7 +357,10 @@ function urlHost(host: string): string {
 
 const anyAddress = '0.0.0.0'
 
-/** Where nodes tell a nym-api that they are. If they listen everywhere, that is an address that other machines reach. */
+/**
+ * Returns the address that nodes announce to an external nym-api. If they listen on all interfaces, it is one that
+ * other machines can reach.
+ */
 function announcedHost(host: string): string {
   if (host !== anyAddress) return plainHost(host)
   const addresses = Object.values(networkInterfaces()).flat()

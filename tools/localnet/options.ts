@@ -3,43 +3,51 @@ import type { StoreLimits } from './gateway/gateway-store.js'
 import type { GuardLimits } from './network/connection-guard.js'
 import type { RouterLimits } from './network/router.js'
 
-/** What a local network may be told. Everything has a default. */
+/** Options of a local mixnet. All are optional. */
 export interface LocalnetOptions {
-  /** Address to listen on; 127.0.0.1. Use 0.0.0.0 in a container. */
+  /** The address to listen on. Default: 127.0.0.1. Use 0.0.0.0 in a container. */
   readonly host?: string
-  /** Port of the API; 0 takes that of the data directory when it is free, or any. */
+  /** The port of the API. 0 selects the port saved in the data directory if it is free, and otherwise any free port. */
   readonly apiPort?: number
-  /** Port of the first gateway, the others follow; 0 takes those of the data directory, or any. */
+  /**
+   * The port of the first gateway; the others take the following ports. 0 selects the ports saved in the data
+   * directory, or any free ones.
+   */
   readonly gatewayPort?: number
-  /** 2; at most 64. */
+  /** The number of gateways, at most 64. Default: 2. */
   readonly gateways?: number
-  /** Mixes in each of the three layers; 2, at most 64. */
+  /** The number of mixes in each of the three layers, at most 64. Default: 2. */
   readonly mixesPerLayer?: number
   /**
-   * Mean of the delays at each mix, drawn from the seed. Without it a mix waits as long as the packet says,
-   * which is what Nym does; 0 passes everything on at once.
+   * The mean delay at each mix, with delays drawn from the seed. If unset, a mix waits as long as the packet requests,
+   * as in Nym. 0 forwards every packet immediately.
    */
   readonly meanDelayMs?: number
-  /** Probability that a link between two nodes loses a packet, 0 to below 1; 0. A route has three links. */
+  /**
+   * The probability that a link between two nodes loses a packet, from 0 to below 1. A route has three such links.
+   * Default: 0.
+   */
   readonly loss?: number
   /** Gives the links the delay of the public Nym network, and its loss unless `loss` is given. See `profiles.ts`. */
   readonly likePublic?: boolean
-  /** Of losses and delays; random when not given. */
+  /** The seed for losses and delays. Default: a random one. */
   readonly seed?: string
-  /** How long claimed bandwidth lasts, in seconds; without it until midnight UTC. */
+  /** How long claimed bandwidth is valid, in seconds. Default: until midnight UTC. */
   readonly bandwidthSeconds?: number
-  /** Length of an epoch in seconds; 3,600. */
+  /** The length of an epoch in seconds. Default: 3,600. */
   readonly epochSeconds?: number
-  /** Epochs for which mix keys serve; 24. */
+  /** The number of epochs in each rotation of the mix keys. Default: 24. */
   readonly rotationEpochs?: number
-  /** Offers wss beside ws: PEM texts, and the host name that the certificate is for. */
+  /** Offers wss in addition to ws. Takes a certificate and key in PEM format, and the certificate's host name. */
   readonly tls?: TlsOptions
   /**
-   * Base URLs of the nym-api of these nodes, where that is another program: the nodes follow its epochs, each tells over
-   * HTTP what it is, and here nobody is told of the others.
+   * Base URLs of an external nym-api for these nodes. The nodes then follow its epochs and describe themselves over
+   * HTTP, and this network does not publish a node list of its own.
    */
   readonly nymApi?: readonly string[]
-  /** Where keys, ports, clients and waiting messages are kept. Without it they end with the network. */
+  /**
+   * The directory that stores keys, ports, clients and queued messages. If unset, they are lost when the network stops.
+   */
   readonly dataDirectory?: string
   readonly limits?: Partial<LocalnetLimits>
 }
@@ -54,20 +62,20 @@ export interface LocalnetLimits extends GatewayLimits, StoreLimits, RouterLimits
 
 const mebibyte = 1024 * 1024
 
-/** Memory and disk that others can make the network use. */
+/** The default limits on the memory and disk space that clients can make the network use. */
 export const defaultLimits: LocalnetLimits = {
-  // The largest packet in its frame takes 33,182 bytes.
+  // The frame of the largest packet has 33,182 bytes.
   frameBytesMax: 40_000,
-  // Life in the network takes some 100 ms at 15 ms a hop: over a thousand packets a second for each client.
+  // At 15 ms per hop a packet is in transit for about 100 ms, so each client can send over a thousand per second.
   underwayPacketsMax: 128,
   underwayBytesMax: 2 * mebibyte,
   bufferedBytesMax: mebibyte,
-  // Gateways end a stranger at its first error, and a client at none.
+  // Real gateways close a connection at its first error before login, and never for errors after login.
   failuresMax: 1,
   clientFailuresMax: Number.POSITIVE_INFINITY,
   unconfirmedMessagesMax: 1024,
   unconfirmedBytesMax: 4 * mebibyte,
-  // Gateways keep a client that reads nothing until it connects again.
+  // Real gateways keep the connection of a client that reads nothing, until that client connects again.
   confirmMsMax: Number.POSITIVE_INFINITY,
   pongMsMax: 1_000,
   strangersMax: 256,
@@ -81,6 +89,6 @@ export const defaultLimits: LocalnetLimits = {
   messageAgeMsMax: 24 * 3600 * 1000,
   transitPacketsMax: 50_000,
   transitBytesMax: 256 * mebibyte,
-  // 15 ms is the usual mean; nobody draws 10 s from it.
+  // With the usual mean of 15 ms, no honest sender draws a delay of 10 s.
   delayMsMax: 10_000,
 }

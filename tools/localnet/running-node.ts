@@ -24,10 +24,10 @@ import type { NetworkStorage } from './store/storage.js'
 export interface NodeReport extends NodeCounts {
   readonly id: number
   readonly role: 'mix' | 'gateway'
-  /** Mixes only. */
+  /** The layer of a mix. Absent for gateways. */
   readonly layer?: number
   readonly identity: string
-  /** Gateways only. */
+  /** Whether a gateway is running. This and the following fields are absent for mixes. */
   readonly running?: boolean
   readonly traffic?: GatewayTraffic
   readonly clients?: {
@@ -38,16 +38,16 @@ export interface NodeReport extends NodeCounts {
   }
 }
 
-/** A node with everything that belongs to it. */
+/** A mix or gateway with its runtime state. */
 export interface RunningNode {
   readonly state: NodeState
   readonly counters: NodeCounters
   readonly keys: MixKeys
-  /** What the API says about it. */
+  /** How the API lists the node. */
   readonly listing: { isHidden: boolean; performance: number }
-  /** A machine that is down loses what reaches it. */
+  /** Whether the node is running. A stopped node drops all packets that reach it. */
   isRunning(): boolean
-  /** Of a mix: whether its machine is on. */
+  /** Whether a mix is switched on. Absent for gateways. */
   readonly power?: { isOn: boolean }
   readonly gateway: RunningGateway | undefined
 }
@@ -55,9 +55,12 @@ export interface RunningNode {
 export interface RunningGateway {
   readonly door: Gateway
   readonly store: GatewayStore
-  /** How far its clock is off. */
+  /** The offset of the gateway's clock from the real time. */
   readonly clock: { aheadMs: number }
-  /** Counts the packets for its clients, apart from acks, and lists those that a fault loses. */
+  /**
+   * The number of packets for the gateway's clients so far, excluding acks, and the positions of those that a fault
+   * drops.
+   */
   readonly deliveries: { count: number; toLose: readonly number[] }
 }
 
@@ -71,7 +74,7 @@ export interface NodeSurroundings {
   readonly clock: Clock
 }
 
-/** Puts a node into the network. The door of a gateway stays closed. */
+/** Creates a node and attaches it to the router. A gateway does not listen for clients yet. */
 export async function startNode(
   state: NodeState,
   surroundings: NodeSurroundings,
@@ -142,7 +145,10 @@ export function reportNode({ state, counters, gateway }: RunningNode): NodeRepor
   }
 }
 
-/** @param tlsHostname of the certificate, if there is one */
+/**
+ * Returns a node's entry in the lists of nym-api.
+ * @param tlsHostname The host name of the TLS certificate, if there is one.
+ */
 export function listNode(
   { state, keys, listing }: RunningNode,
   epoch: Epoch,

@@ -1,4 +1,4 @@
-/** What each node, and any three of them together, can guess from times. Pure. */
+/** Evaluates the timing attacks for each single node and each coalition of three nodes. All functions are pure. */
 import { type Conclusions, conclude } from './joins.js'
 import { type Guess, guess, type Play, plays, slowPlay, soonPlay, together } from './timing.js'
 import type { Done, VillageSeen } from './village.js'
@@ -6,14 +6,16 @@ import type { Habit } from './villagers.js'
 
 export interface PlayFindings {
   readonly play: string
-  /** Of the node, and of the three, that guess best. */
+  /** The score of the best single node. `three` is the score of the best three nodes together. */
   readonly one: Guess
   readonly three: Guess
 }
 
 export interface VillageFindings extends Done {
   readonly habit: Habit
-  /** Contacts that all nodes together can name by what they know people again by, without any times. */
+  /**
+   * The number of contact pairs that all nodes together can identify from linkable identifiers alone, without timing.
+   */
   readonly named: number
   readonly plays: readonly PlayFindings[]
 }
@@ -34,19 +36,24 @@ export function findingsOf(habit: Habit, village: VillageSeen): VillageFindings 
 }
 
 /**
- * What part of the pairs three nodes may guess. What happens within seconds of a letter is the doing of programs, and tells
- * hardly more than chance. Receipts and copies follow after ten minutes on average, which tells more: 4 to 12 of 20
- * pairs in a model without programs.
+ * The largest share of contact pairs that three nodes may guess. Activity within seconds of a message is caused by the
+ * clients, and reveals little more than chance. Receipts and copies for other devices follow after ten minutes on
+ * average, which reveals more: 4 to 12 of 20 pairs in a model without real clients. `minutesAttackShareMax` covers that
+ * case.
  */
 export const shareInSeconds = 0.5
 const shareInMinutes = 0.75
 /**
- * Letters to a group leave within ten seconds, which names everybody in the end. After a quarter of an hour it is 16 to 19 of
- * 30 pairs in that model, and all of them where letters leave at once.
+ * The largest share of group pairs that three nodes may guess. The envelopes of a group message are sent within ten
+ * seconds, which eventually reveals all members. After 15 minutes the same model gives 16 to 19 of 30 pairs, and all 30
+ * if the envelopes are sent at once.
  */
 const shareOfGroups = 0.8
 
-/** @param share in place of `shareInSeconds` @returns those ways to guess by which three nodes name too many */
+/**
+ * Returns the attacks with which three nodes guess more pairs than allowed.
+ * @param share Overrides `secondsAttackShareMax`.
+ */
 export function tooMany(
   { habit, plays }: Pick<VillageFindings, 'habit' | 'plays'>,
   share = shareInSeconds,
@@ -58,7 +65,7 @@ export function tooMany(
   return plays.filter(({ play, three }) => three.right > shareOf(play) * three.pairs)
 }
 
-/** Every choice of so many. */
+/** Returns all combinations of `size` items. */
 export function some<Item>(all: readonly Item[], size: number): Item[][] {
   if (size === 0) return [[]]
   return all.flatMap((one, i) => some(all.slice(i + 1), size - 1).map((rest) => [one, ...rest]))

@@ -1,4 +1,4 @@
-/** Somebody who runs one command at a time, as `rookery` does it, in this process. */
+/** A simulated user who runs one `rookery` command at a time, inside this process. */
 import { type ExitCode, exitCodes } from '../../client/cli/exit-codes.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
 import type { Terminal } from '../../client/cli/terminal.js'
@@ -7,7 +7,7 @@ import type { SimulatedTime } from '../year/simulated-time.js'
 
 export interface CommandUserParts {
   readonly time: SimulatedTime
-  /** Of the home. */
+  /** The user's data directory. */
   readonly folder: string
   readonly passphrase: string
   readonly openCarrier: OpenCarrier
@@ -20,12 +20,18 @@ export class CommandUser {
     this.#parts = parts
   }
 
-  /** @throws Error with what the command said, when it fails */
+  /**
+   * Runs a command.
+   * @throws Error with the command's output if it fails
+   */
   async run(...words: readonly string[]): Promise<void> {
     await this.expect([exitCodes.ok], ...words)
   }
 
-  /** @returns with which of these codes it ended @throws Error for any other */
+  /**
+   * Runs a command, and returns its exit code.
+   * @throws Error if the exit code is not among `expected`
+   */
   async expect(expected: readonly ExitCode[], ...words: readonly string[]): Promise<ExitCode> {
     const { time, folder, openCarrier } = this.#parts
     let said = ''

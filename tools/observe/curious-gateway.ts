@@ -1,4 +1,6 @@
-/** Runs a mixnet whose gateway records all that it sees of its clients, and compares their minutes with and without messages. */
+/**
+ * Runs a mixnet whose gateway records all frames of its clients, and compares their minutes with and without messages.
+ */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'

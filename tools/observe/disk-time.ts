@@ -1,10 +1,13 @@
-/** Time stands still while a disk reads or writes: how long that takes, no seed knows. */
+/**
+ * Stops the simulated clock during disk operations. Their real duration does not depend on the seed, so it would make
+ * runs irreproducible.
+ */
 import fs from 'node:fs'
 import promises from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
 import type { SimulatedTime } from '../year/simulated-time.js'
 
-/** What streams of files call, and what `rookery save` does besides. */
+/** The `fs` functions to patch: those that file streams call, and the others that `rookery save` uses. */
 const withCallback = ['open', 'read', 'write', 'writev', 'close'] as const
 const withPromise = ['stat', 'link', 'rm', 'copyFile'] as const
 

@@ -1,4 +1,6 @@
-/** What is on a node's disk: every table that it has, also those that nobody thought of here. */
+/**
+ * Scans a node's databases for data about users. It reads every table, including those that this file does not know.
+ */
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { messageIdBytes, ownerKeyBytes } from '../../proto/limits.js'
@@ -7,13 +9,16 @@ import type { Fact } from './joins.js'
 type Row = Readonly<Record<string, unknown>>
 
 export interface DiskRecord {
-  /** For each row what it ties together. */
+  /** The names and identifiers that each row links together. */
   readonly facts: readonly Fact[]
-  /** Columns that tell of somebody by name how often something happened, or exactly when. */
+  /** The columns that reveal an activity count or an exact time for a named user. */
   readonly exact: readonly string[]
 }
 
-/** @param names that may stand there */
+/**
+ * Scans all tables of a node's databases.
+ * @param names The usernames to look for.
+ */
 export function readDisk(files: readonly string[], names: ReadonlySet<string>): DiskRecord {
   const facts: Fact[] = []
   const exact = new Set<string>()
@@ -41,7 +46,7 @@ const ofMonth = 'a name may invite three friends a month'
 const ofPoll = 'polls are public, and name their organiser'
 const ofRow = 'numbers the rows of all names together'
 
-/** Numbers that may stand beside a name, and why. */
+/** The numeric columns that are allowed in a row with a username, each with its justification. */
 const allowed: Readonly<Record<string, string>> = {
   'certificates.sequence': isPublic,
   'certificates.stored_at_ms': isPublic,
@@ -69,13 +74,16 @@ const allowed: Readonly<Record<string, string>> = {
 
 const beginAnywhere = new Set(['queues.last_place', 'key_packages.position'])
 
-/** What counts something, from 1 on. */
+/** Numbers from 1 up to this are considered counters. */
 const countMax = 1_000_000
-/** Milliseconds since 1970 of this century, as far as they matter. */
+/** Numbers in this range, 2020 to 2100 in Unix milliseconds, are considered timestamps. */
 const [firstTimeMs, lastTimeMs] = [Date.UTC(2020), Date.UTC(2100)]
 const hourMs = 3_600_000
 
-/** @returns columns whose numbers tell of a name that stands beside them */
+/**
+ * Returns the columns of a table that hold a counter or an exact time in a row with a username, unless they are
+ * allowed.
+ */
 export function exactIn(table: string, rows: readonly Row[], names: ReadonlySet<string>): string[] {
   const named = rows.filter((row) =>
     Object.values(row).some((cell) => typeof cell === 'string' && names.has(cell)),
@@ -84,7 +92,7 @@ export function exactIn(table: string, rows: readonly Row[], names: ReadonlySet<
     const column = `${table}.${name}`
     if (column in allowed) return []
     const telling = named.filter((row) => isExact(row[name])).length
-    // What begins anywhere looks like a time now and then.
+    // A counter that starts at a random value sometimes looks like a timestamp.
     const isByChance = beginAnywhere.has(column) && telling <= named.length / 2
     return telling === 0 || isByChance ? [] : [column]
   })
@@ -96,14 +104,14 @@ function isExact(cell: unknown): boolean {
   return (cell >= 1 && cell <= countMax) || (isTime && cell % hourMs !== 0)
 }
 
-/** A row without a name of somebody ties nothing to anybody. */
+/** Returns the links that a row establishes. A row without a username links nothing to a user. */
 export function factOfRow(cells: readonly unknown[], names: ReadonlySet<string>): Fact[] {
   const texts = cells.filter((cell) => typeof cell === 'string')
   const [first, ...others] = texts.filter((text) => names.has(text))
   if (first === undefined) return []
   const marks = cells.filter((cell) => cell instanceof Uint8Array).flatMap(markOf)
   if (others.length === 0) return marks.length === 0 ? [] : [{ marks, asked: [first] }]
-  // Names in one row belong together, whoever wrote it.
+  // Names in the same row are linked, no matter who caused the row to be written.
   return [{ marks: [...marks, `holder of ${first}`], own: first, asked: others }]
 }
 

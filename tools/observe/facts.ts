@@ -1,11 +1,11 @@
-/** From what a node hears to what it knows of people. */
+/** Extracts what a node can learn about users from its recorded frames and peer messages. */
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeRequest, protocolVersion, type RequestBody } from '../../proto/requests/requests.js'
 import type { Fact } from './joins.js'
 import type { Entry } from './record.js'
 
-/** Somebody did something, or something was done for somebody. */
+/** A timestamped event that was caused by a user or concerns one. */
 export interface Sighting {
   readonly atMs: number
   readonly name: string
@@ -18,24 +18,30 @@ export interface SeenBallot {
 
 export interface Seen {
   readonly facts: readonly Fact[]
-  /** By message id: to whom they are, and when the node saw them first. */
+  /** The envelopes by message id, each with its recipient and the time at which the node first saw it. */
   readonly letters: ReadonlyMap<string, Sighting>
-  /** Letters to the name that sent them, as its sender tag shows: copies for its other devices. */
+  /**
+   * Envelopes whose sender tag shows that the recipient is also the sender. These are copies for the user's other
+   * devices.
+   */
   readonly copies: readonly Sighting[]
   readonly logins: readonly Sighting[]
-  /** Fetching and acknowledging, by names that are logged in. */
+  /** Fetch and acknowledge requests of logged-in users. */
   readonly readings: readonly Sighting[]
-  /** Names that were asked about, by whomever: who has them, and what became of letters to them. */
+  /** Requests about a name, from any sender: lookups, requests for key packages, and queries for delivery status. */
   readonly questions: readonly Sighting[]
-  /** Files that were left, with the name at whose home node they wait. */
+  /** File uploads, each with the name at whose home node the file is stored. */
   readonly files: readonly Sighting[]
-  /** Somebody begins to take a file that was left here, with the same name: nobody says who takes it. */
+  /**
+   * The starts of downloads of files that were uploaded here. Each has the name of the upload, because the downloader
+   * is anonymous.
+   */
   readonly takes: readonly Sighting[]
-  /** Names that asked for their ballots. */
+  /** The names that requested a ballot ticket. */
   readonly draws: readonly Sighting[]
-  /** By the ballot's key: when the node saw it first. */
+  /** The ballots by their key, each with the time at which the node first saw it. */
   readonly ballots: ReadonlyMap<string, SeenBallot>
-  /** Requests with a sender since the node's last start, to compare with its own count. */
+  /** The number of requests with a sender tag since the node last started, for comparison with the node's own count. */
   readonly requests: number
 }
 
@@ -45,7 +51,7 @@ export function readEntries(entries: readonly Entry[]): Seen {
   return reader
 }
 
-/** Reads on while the node runs, and keeps no frames. */
+/** Collects observations incrementally while a node runs, without keeping the frames. */
 export class Reader implements Seen {
   readonly facts: Fact[] = []
   letters = new Map<string, Sighting>()
@@ -58,10 +64,13 @@ export class Reader implements Seen {
   readonly draws: Sighting[] = []
   readonly ballots = new Map<string, SeenBallot>()
   requests = 0
-  /** Names by the sender tags under which they logged in. */
+  /** The usernames by the sender tags with which they logged in. */
   readonly #names = new Map<string, string>()
   readonly #known = new Set<string>()
-  /** By file: the name at whose home node it waits, and the sender tags that have taken it. */
+  /**
+   * The uploads by file id: the name at whose home node the file is stored, and the sender tags that have downloaded
+   * it.
+   */
   readonly #left = new Map<string, { readonly name: string; readonly takers: Set<string> }>()
 
   take(entry: Entry): void {
@@ -80,7 +89,9 @@ export class Reader implements Seen {
     if (body.kind === 'login' && tag !== undefined) this.#names.set(tag, body.name)
   }
 
-  /** What was seen until now is not to be guessed from. Who is who stays known. */
+  /**
+   * Discards the timing data so far, so that attacks do not use it. The links between names and identifiers are kept.
+   */
   forgetTimes(): void {
     this.letters = new Map()
     this.copies = []
@@ -91,7 +102,10 @@ export class Reader implements Seen {
     this.takes = []
   }
 
-  /** What nodes tell each other is about names, never about who asked; a relayed letter has its id. */
+  /**
+   * Handles a message from another node. Such messages concern names and never reveal the requester, but a relayed
+   * envelope has its message id.
+   */
   #takePeer(atMs: number, said: unknown): void {
     const { kind, recipient, messageId } = said as Record<string, unknown>
     if (kind !== 'relayed') return
@@ -100,7 +114,7 @@ export class Reader implements Seen {
     this.#letter(id, { atMs, name: String(recipient) })
   }
 
-  /** Requests are repeated, and pings have nothing new each minute. */
+  /** Stores a fact unless it is already known. Requests are retried, and the pings of each minute add nothing. */
   #keep(fact: Fact): void {
     const key = JSON.stringify(fact)
     if (this.#known.has(key)) return
@@ -114,7 +128,10 @@ export class Reader implements Seen {
     return true
   }
 
-  /** @param own name of whoever asks, if he is logged in */
+  /**
+   * Records the time of a request.
+   * @param own The requester's name, if the requester is logged in.
+   */
   #time(body: RequestBody, atMs: number, own: string | undefined): void {
     switch (body.kind) {
       case 'send': {
@@ -150,7 +167,7 @@ export class Reader implements Seen {
     }
   }
 
-  /** Each comes and goes in pieces, of which the first says it all. */
+  /** Records the start of an upload or download. Files travel in chunks, and only the first chunk is of interest. */
   #timeFile(body: RequestBody, atMs: number, tag = ''): void {
     if (body.kind !== 'shelve' && body.kind !== 'take-piece') return
     const id = bytesToHex(body.fileId)
@@ -194,7 +211,7 @@ function factOf(body: RequestBody, tag: string | undefined): Fact {
     case 'sign-ticket':
       return { marks, own: body.name }
     case 'cast-ballot':
-      // It belongs to somebody, as a name does.
+      // Treat a ballot like a name, since it too belongs to one user.
       return { marks, asked: [`ballot-${bytesToHex(body.ballot.ticket.key)}`] }
     case 'lookup':
       return { marks, asked: [body.name, ...(body.more ?? [])] }
@@ -204,7 +221,7 @@ function factOf(body: RequestBody, tag: string | undefined): Fact {
       return { marks: [...marks, fileMark(body.fileId)], asked: [body.name] }
     case 'take-piece':
     case 'shelf-state':
-      // Only who sent it and those for whom it is know its number.
+      // Only the sender and the recipients know a file's id, so it links them.
       return { marks: [...marks, fileMark(body.fileId)] }
     case 'status':
       return { marks: [...marks, messageMark(body.messageId)], asked: [body.recipient] }

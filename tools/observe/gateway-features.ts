@@ -1,4 +1,4 @@
-/** The measures by which a curious gateway tries to tell a minute with messages from one without. */
+/** The traffic features by which a gateway tries to distinguish a minute with messages from one without. */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { bytesToNumberLE } from '@noble/curves/utils.js'
 
@@ -6,7 +6,7 @@ import { bytesToNumberLE } from '@noble/curves/utils.js'
 export interface Sighting {
   readonly atMs: number
   readonly kind: 'login' | 'sent' | 'ack' | 'message'
-  /** Its size, and the Sphinx version where the gateway is the last hop. */
+  /** The frame's size, plus the Sphinx version if the gateway is the last hop. */
   readonly form: string
   /** The first 32 bytes of a message. */
   readonly head?: Uint8Array
@@ -19,15 +19,18 @@ export interface Minute {
 
 export interface FeatureFindings {
   readonly feature: string
-  /** The manual says that a gateway learns this. */
+  /** Whether the manual documents that a gateway can learn from this feature. */
   readonly isAdmitted: boolean
   readonly meanWith: number
   readonly meanWithout: number
-  /** The probability of a difference this large if the messages made none. */
+  /** The p-value: the probability of a difference this large if the messages had no effect. */
   readonly chance: number
 }
 
-/** With all features of two modes, a run raises a false alarm about once in a hundred. */
+/**
+ * The significance threshold. Across all features of two traffic modes, about one run in a hundred raises a false
+ * alarm.
+ */
 export const chanceMin = 0.001
 
 type Feature = (sightings: readonly Sighting[]) => number
@@ -71,12 +74,12 @@ export function compareMinutes(minutes: readonly Minute[]): FeatureFindings[] {
   })
 }
 
-/** Returns the features that give the messages away, although the manual does not say so. */
+/** Returns the features that reveal the messages although the manual does not document that. */
 export function leaks(findings: readonly FeatureFindings[]): FeatureFindings[] {
   return findings.filter(({ isAdmitted, chance }) => !isAdmitted && chance < chanceMin)
 }
 
-/** An exact two-sided permutation test of the difference of the means. */
+/** Returns the p-value of an exact two-sided permutation test of the difference of the means. */
 function chanceOf(some: readonly number[], none: readonly number[]): number {
   const all = [...some, ...none]
   const expected = mean(all) * some.length
@@ -104,7 +107,10 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length
 }
 
-/** A message that is no reply begins with an X25519 key. A reply begins with a hash, and passes this test one time in four. */
+/**
+ * Whether these bytes are a valid X25519 point. A message that is not a reply begins with one. A reply begins with a
+ * hash, which passes this test one time in four.
+ */
 export function isCurvePoint(head: Uint8Array): boolean {
   const { Fp } = ed25519.Point
   const u = bytesToNumberLE(head)

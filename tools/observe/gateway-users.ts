@@ -1,4 +1,7 @@
-/** The process with a node and the users whom the curious gateway watches. Their work must not delay the gateway's clock. */
+/**
+ * The child process that runs a node and the users whom the gateway observes. It is a separate process so that its work
+ * does not distort the gateway's timestamps.
+ */
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -19,10 +22,10 @@ export interface GatewayUsersOptions {
   readonly seed: number
 }
 
-/** What one user did in one minute. */
+/** One minute of one user, and whether the user sent messages in it. */
 export interface PlayedMinute {
   readonly mode: TrafficMode
-  /** As in `GatewayEvent`. */
+  /** The client's identity key in hexadecimal, as in `GatewayEvent`. */
   readonly client: string
   readonly fromMs: number
   readonly toMs: number
@@ -31,7 +34,7 @@ export interface PlayedMinute {
 
 const minuteMs = 60_000
 const messagesPerMinute = 5
-/** No message is sent this late in a minute, so that its packets do not fall into the next one. */
+/** No message is sent this close to the end of a minute, so that its packets do not fall into the next one. */
 const marginMs = 10_000
 /** Nym's mean delay at each mix. */
 const meanDelayMs = 15
@@ -78,7 +81,7 @@ await pause(2 * marginMs)
 const played: PlayedMinute[] = []
 for (let minute = 0; minute < minutes; minute++) {
   const fromMs = Date.now()
-  // Of the two users of each mode, one writes.
+  // Each traffic mode has two users, and in each minute exactly one of them sends messages.
   const isFirstWriting = chance.oneIn(2)
   const sends = writers.flatMap(({ mode, client, messenger }, i) => {
     const hasMessages = i < modes.length === isFirstWriting

@@ -1,26 +1,31 @@
-/** What one node can conclude from what it knows: which names belong together. Pure. */
+/**
+ * Links a node's observations through shared identifiers, to find which names belong together. All functions are pure.
+ */
 
-/** Something that somebody did, as a node sees it. */
+/** One action of a user, as a node observes it. */
 export interface Fact {
-  /** What the node knows a person again by: sender tags, device keys, ids of messages and files. */
+  /**
+   * The identifiers by which the node can recognize the user again: sender tags, device keys, and ids of messages and
+   * files.
+   */
   readonly marks: readonly string[]
-  /** The person's own name, as a login or a registration shows it. */
+  /** The user's own name, if a login or registration reveals it. */
   readonly own?: string
-  /** Names of others that were asked about or written to. */
+  /** The other names that the user looked up or wrote to. */
   readonly asked?: readonly string[]
-  /** Of a change that was to be put in order. */
+  /** The group id, if the action submits a commit to the group's sequencer. */
   readonly group?: string
 }
 
-/** Two names in the order of the alphabet. */
+/** Two names in alphabetical order, separated by a space. */
 export type Pair = `${string} ${string}`
 
 export interface Conclusions {
-  /** Contacts by name: both names are known. */
+  /** The contacts that the node can identify, with both names. */
   readonly named: ReadonlySet<Pair>
-  /** Names that somebody without a name asked for: friends of a friend, or members of a group. */
+  /** Pairs of names that the same anonymous user asked for. They share a contact or are members of one group. */
   readonly nameless: ReadonlySet<Pair>
-  /** Marks under which more than one name was seen. */
+  /** The identifiers that were seen together with more than one name. */
   readonly crowdedMarks: readonly string[]
 }
 
@@ -37,7 +42,7 @@ export function conclude(facts: readonly Fact[]): Conclusions {
   const known = new Map<string, { own: Set<string>; asked: Set<string>; groups: Set<string> }>()
   for (const { marks, own, asked = [], group } of facts) {
     const [first] = marks
-    // Said by nobody in particular.
+    // Without an identifier, the fact cannot be attributed to a user.
     if (first === undefined) continue
     const person = people(first)
     const one = known.get(person) ?? { own: new Set(), asked: new Set(), groups: new Set() }
@@ -69,7 +74,10 @@ function pairsBetween(some: ReadonlySet<string>, others: ReadonlySet<string>): P
   return [...some].flatMap((a) => [...others].flatMap((b) => (a === b ? [] : [pairOf(a, b)])))
 }
 
-/** @returns who stands behind a mark: the same text for all marks of a person */
+/**
+ * Merges identifiers that occur together (union-find). Returns a function that maps all identifiers of one user to the
+ * same representative.
+ */
 function joinMarks(facts: readonly Fact[]): (mark: string) => string {
   const parents = new Map<string, string>()
   const find = (mark: string): string => {
@@ -80,7 +88,7 @@ function joinMarks(facts: readonly Fact[]): (mark: string) => string {
     return root
   }
   for (const { marks, own } of facts) {
-    // Whoever proves to hold a name is the same person each time.
+    // All actions that prove ownership of the same name belong to the same user.
     const all = own === undefined ? marks : [...marks, `holder of ${own}`]
     const [first] = all
     if (first !== undefined) for (const mark of all) parents.set(find(mark), find(first))

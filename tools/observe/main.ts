@@ -1,4 +1,6 @@
-/** `npm run observe`: what can nodes find out about who talks with whom, by what they know again and by times? */
+/**
+ * `npm run observe`: checks what nodes can learn about who talks to whom, from linkable identifiers and from timing.
+ */
 import { join } from 'node:path'
 import process from 'node:process'
 import yargs from 'yargs'
@@ -74,7 +76,10 @@ const options = await runOptions(
 
 const patienceMs = 240_000
 const faultsShown = 20
-/** With two users, this gives eight minutes of each kind: enough to reach `chanceMin`. */
+/**
+ * How long the gateway observes. With two users per mode this gives eight minutes with messages and eight without,
+ * which is enough to reach `significanceLevel`.
+ */
 const watchedMinutes = 8
 
 const interrupted = interruption()
@@ -172,7 +177,10 @@ function observeMinutes(seed: string): Promise<GatewayFindings[]> {
   })
 }
 
-/** Without dummies the gateway must notice the messages. Otherwise its measures prove nothing. */
+/**
+ * Whether the result for a traffic mode is wrong. The gateway must not detect the messages, except in Save data mode,
+ * which has no cover traffic. If it misses them there, its features prove nothing.
+ */
 function isGatewayFault({ mode, features }: GatewayFindings): boolean {
   return leaks(features).length > 0 !== (mode === 'save-data')
 }

@@ -1,6 +1,4 @@
-/**
- * Lets people talk over four nodes that write down everything, and asks what each of the nodes can conclude alone.
- */
+/** Runs a soak test over four recording nodes, and reports what each node can conclude on its own. */
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Cluster } from '../cluster/cluster.js'
@@ -16,20 +14,23 @@ export type ObserveOptions = Omit<SoakOptions, 'recordsIn' | 'beforeEnd' | 'isLi
 
 export interface NodeFindings extends Conclusions {
   readonly node: string
-  /** Columns on its disk that tell of somebody by name how often something happened, or exactly when. */
+  /** The columns on the node's disk that reveal an activity count or an exact time for a named user. */
   readonly exact: readonly string[]
-  /** Files that somebody took from it, each time. */
+  /** The number of file downloads from this node, counting repeated downloads of a file. */
   readonly filesTaken: number
-  /** Since its last start. */
+  /** The number of requests since the node last started. */
   readonly requests: {
     readonly recorded: number
-    /** By the node itself, before and after the record was read. */
+    /** The node's own count, taken before and after the recording was read. */
     readonly counted: readonly [number, number]
   }
 }
 
 export interface Observation {
-  /** Contacts of the hidden plan: who writes to whom, and who is in a group with whom. */
+  /**
+   * The true contacts according to the plan, which the nodes do not know: pairs who write to each other or share a
+   * group.
+   */
   readonly truth: ReadonlySet<Pair>
   readonly nodes: readonly NodeFindings[]
   readonly run: SoakResult

@@ -1,23 +1,23 @@
-/** What a curious node could write down: every frame of the mixnet, and all that other nodes say. */
+/** Records everything that a curious node could log: every frame from the mixnet and every message from other nodes. */
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
 import type { NodeOptions } from '../../node/compose.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 
 export type Entry =
-  /** The node has started; it may have been killed before. */
+  /** The node has started, possibly after being killed. */
   | { readonly kind: 'start'; readonly atMs: number }
   | { readonly kind: 'frame'; readonly atMs: number; readonly tag?: string; readonly hex: string }
-  /** What another node said; its bytes may be in hex. */
+  /** A message from another node, in `said`. Its byte fields are hexadecimal if the entry was read from a file. */
   | { readonly kind: 'peer'; readonly atMs: number; readonly from: string; readonly said: unknown }
 
-/** @returns writes each entry to the file at once: the node may be killed */
+/** Returns a function that appends an entry to `file`. It writes synchronously, because the node may be killed. */
 export function recordIn(file: string): (entry: Entry) => void {
   const descriptor = openSync(file, 'a', 0o600)
   process.once('exit', () => closeSync(descriptor))
   return (entry) => writeSync(descriptor, `${JSON.stringify(entry, hexOfBytes)}\n`)
 }
 
-/** @returns the same node, which writes everything down */
+/** Wraps a node's options so that the node passes everything that it receives to `write`. */
 export function recorded(options: NodeOptions, write: (entry: Entry) => void): NodeOptions {
   write({ kind: 'start', atMs: Date.now() })
   const peer = (from: string, said: unknown) =>
@@ -64,6 +64,6 @@ function hexOfBytes(_key: string, value: unknown): unknown {
 
 export function readRecord(file: string): Entry[] {
   const lines = readFileSync(file, 'utf8').split('\n')
-  // The last one may have been cut off by a kill.
+  // A kill may have truncated the last line.
   return lines.flatMap((line) => (line.endsWith('}') ? [JSON.parse(line) as Entry] : []))
 }

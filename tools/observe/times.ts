@@ -1,4 +1,4 @@
-/** Lets villages live, each in a process of its own, and collects what nodes can guess there. */
+/** Runs each simulation in its own process (`village-process.ts`), and collects what the nodes can guess there. */
 import { spawn } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import type { Habit } from './villagers.js'
 import type { VoteFindings } from './votes.js'
 
 export type VillageWishes = Omit<VillageOptions, 'time' | 'tell' | 'habit'> & {
-  /** `votes`: nobody writes, and everybody votes. */
+  /** The users' behaviour. With `votes`, they send no messages and all vote in a poll. */
   readonly habit: Habit | 'votes'
 }
 
@@ -22,7 +22,10 @@ export interface TimesOptions extends Omit<VillageWishes, 'habit'> {
 
 const program = fileURLToPath(new URL('./village-process.js', import.meta.url))
 
-/** @throws Error when one of them fails */
+/**
+ * Runs one simulation for each usage pattern, in parallel, and returns the results of the timing attacks.
+ * @throws Error if a simulation fails
+ */
 export function observeTimes({
   habits,
   signal,
@@ -34,7 +37,10 @@ export function observeTimes({
   )
 }
 
-/** @throws Error when it fails */
+/**
+ * Runs the voting simulation, and returns the results of the attacks on it.
+ * @throws Error if the simulation fails
+ */
 export function observeVotes({
   signal,
   ...wishes

@@ -1,39 +1,46 @@
 /**
- * What times alone suggest: who does something whenever somebody else gets a letter probably writes these letters. Pure.
+ * Timing attacks that guess who writes to whom. They rest on one idea: a user who is active whenever another user
+ * receives a message is probably its sender. All functions are pure.
  */
 import type { Seen, Sighting } from './facts.js'
 import { type Pair, pairOf } from './joins.js'
 
 export interface Guess {
-  /** Pairs of people who know each other, and as many guesses. */
+  /** The number of true contact pairs, which is also the number of guesses allowed. */
   readonly pairs: number
-  /** How many of the guesses are among them, and how many are not. */
+  /** The number of correct guesses. `wrong` counts the others. */
   readonly right: number
   readonly wrong: number
-  /** How many would be, if they were drawn blindly. */
+  /** The expected number of correct guesses if they were made at random. */
   readonly chance: number
 }
 
-/** What comes before and after a deed; `fadeMs`: the nearer ones count for more. */
+/**
+ * The time window around an event in which other events are correlated with it. With `fadeMs`, their weight decays
+ * exponentially with distance.
+ */
 export interface Window {
   readonly beforeMs: number
   readonly afterMs: number
   readonly fadeMs?: number
 }
 
-/** One way to guess. */
+/** A timing attack: one way to guess contacts. */
 export interface Play {
   readonly name: string
-  /** What somebody does, or gets. */
+  /** Selects the trigger events: actions of a user, or deliveries to one. */
   readonly deeds: (seen: TimesSeen) => readonly Sighting[]
-  /** What is looked at beside that, about others: letters when absent. */
+  /** Selects the events of other users to correlate with the triggers. Defaults to envelopes. */
   readonly beside?: (seen: TimesSeen) => readonly Sighting[]
   readonly window: Window
-  /** Only so much is looked at, from the first deed on: all of it would name everybody. */
+  /**
+   * Limits the attack to this period after the first trigger, for attacks that would identify every pair given all the
+   * data.
+   */
   readonly forMs?: number
 }
 
-/** What one node has seen, or several together. */
+/** The timing data of one node or of a coalition. */
 export type TimesSeen = Omit<Seen, 'facts' | 'requests' | 'draws' | 'ballots'>
 
 const second = 1_000
@@ -44,7 +51,7 @@ const files = (seen: TimesSeen) => seen.files
 export const soonPlay = 'letters at one moment, in 15 min'
 export const slowPlay = 'letters within 20 min'
 
-/** Whoever attacks knows the program, and how long it lets letters wait. */
+/** All timing attacks. Their windows assume an attacker who knows the client and how long it delays envelopes. */
 export const plays: readonly Play[] = [
   {
     name: 'letters beside copies',
@@ -100,20 +107,22 @@ export const plays: readonly Play[] = [
     window: { beforeMs: 0, afterMs: 15 * second },
   },
   {
-    // Letters to a group go to all of it, and its files to a home node of one member.
+    // A group message goes to all members, while its file goes to a home node of one member.
     name: 'letters beside files',
     deeds: files,
     window: { beforeMs: 10 * second, afterMs: 10 * second },
   },
   {
-    // Whoever gets a picture takes it within a minute: another member of a group, or another device of its sender.
+    // Recipients download a picture within a minute. They are other members of a group, or other devices of the sender.
     name: 'letters before files are taken',
     deeds: ({ takes }) => takes,
     window: { beforeMs: minute, afterMs: 0 },
   },
 ]
 
-/** The same letter is one, however many of them have seen it. */
+/**
+ * Merges the timing data of several nodes. An envelope counts once, at its earliest time, however many nodes saw it.
+ */
 export function together(all: readonly TimesSeen[]): TimesSeen {
   const letters = new Map<string, Sighting>()
   for (const seen of all) {
@@ -133,7 +142,11 @@ export function together(all: readonly TimesSeen[]): TimesSeen {
   }
 }
 
-/** @param names of everybody: they are public @param truth who knows whom, to judge the guesses */
+/**
+ * Runs an attack and scores its guesses.
+ * @param names All usernames, which are public.
+ * @param truth The true contact pairs, used only for scoring.
+ */
 export function guess(
   { deeds, beside = letters, window, forMs = Number.POSITIVE_INFINITY }: Play,
   seen: TimesSeen,
@@ -159,7 +172,10 @@ function inOrder(all: readonly Sighting[]): Sighting[] {
   return [...all].sort((a, b) => a.atMs - b.atMs)
 }
 
-/** What somebody does at several nodes, or in several requests, is done once. */
+/**
+ * Events of one user that are at most this far apart count as one, since one action causes several requests to several
+ * nodes.
+ */
 const onceMs = second
 
 function oncePer(all: readonly Sighting[]): Sighting[] {
@@ -172,8 +188,9 @@ function oncePer(all: readonly Sighting[]): Sighting[] {
 }
 
 /**
- * Each deed has one point for the letters beside it: the fewer there are, the more each of them says. What the recipients
- * would get anyway, by how many letters they have, is taken off.
+ * Scores each pair of users. Each trigger distributes one point among the recipients of the envelopes in its window, so
+ * the fewer there are, the more each gets. The points that a recipient would get by chance, given its share of all
+ * envelopes, are subtracted.
  */
 function scoresOf(
   deeds: readonly Sighting[],

@@ -1,4 +1,7 @@
-/** One village in a process of its own, whose clock moves from timer to timer. Prints what the nodes can guess. */
+/**
+ * The child process that runs one simulation (a "village" of users) on a clock that jumps from timer to timer. It
+ * prints what the nodes can guess, as JSON.
+ */
 import process from 'node:process'
 import { replaceChance } from '../year/seeded-chance.js'
 import { simulateTime } from '../year/simulated-time.js'
@@ -6,7 +9,8 @@ import { waitForDisks } from './disk-time.js'
 import type { VillageWishes } from './times.js'
 
 const wishes: VillageWishes = JSON.parse(process.argv[2] ?? '')
-// First of all: the rest takes clocks, timers, disks and chance as it finds them.
+// This must run before the imports below, which use whatever clock, timers, file functions and randomness they find
+// when they load.
 const time = simulateTime()
 waitForDisks(time)
 replaceChance(wishes.seed)

@@ -1,6 +1,6 @@
 /**
- * People who write to each other for some hours, react to texts, and send and fetch files, all with the same habit, while the
- * nodes write down all that they hear.
+ * Simulates users who exchange messages, reactions and files for some hours, all with the same usage pattern, while the
+ * nodes record everything that they receive.
  */
 import { randomBytes } from 'node:crypto'
 import { userNames } from '../soak/plan.js'
@@ -16,36 +16,36 @@ export interface VillageOptions {
   readonly habit: Habit
   readonly users: number
   readonly hours: number
-  /** Of everybody in an hour, on average. */
+  /** The average number of messages per user and hour. */
   readonly texts: number
   readonly seed: number
-  /** An empty one, which the caller removes. */
+  /** An empty directory, which the caller removes afterwards. */
   readonly directory: string
   readonly time: SimulatedTime
   readonly tell: (line: string) => void
 }
 
-/** What people did. */
+/** Counts of the users' actions. */
 export interface Done {
   readonly texts: number
-  /** Texts with a file. */
+  /** The number of messages with a file. */
   readonly files: number
   readonly reactions: number
 }
 
 export interface VillageSeen {
   readonly names: readonly string[]
-  /** Who knows whom. */
+  /** The true contact pairs. */
   readonly truth: ReadonlySet<Pair>
   readonly done: Done
-  /** What each node has seen since everybody knows everybody else. */
+  /** Each node's observations. The timing data starts after all contacts have been established. */
   readonly nodes: readonly Seen[]
 }
 
 const nodes = 4
-/** One text in so many has a file, and somebody looks for one as often. */
+/** One message in this many has a file, and users try to download a file equally often. */
 const fileEach = 6
-/** One reaction for so many texts. */
+/** There is one reaction for this many messages. */
 const reactionEach = 3
 const fileSizes = [2_000, 20_000, 60_000] as const
 
@@ -68,14 +68,14 @@ export async function live(options: VillageOptions): Promise<VillageSeen> {
   await settle(time)
   for (const reader of readers) reader.forgetTimes()
   const done = await talk(people, { hours, texts, time, tell, chance: seededChance(seed) })
-  // That all of them end one after the other is our doing.
+  // Stop recording: closing all clients one after the other is an artefact of the simulation.
   isWatched = false
   for (const person of people) await person.close()
   for (const node of town.nodes) await node.stop()
   return { names, truth: truthOf(habit, people), done, nodes: readers }
 }
 
-/** Until what making each other's acquaintance has caused is over. */
+/** Advances the clock until the delayed traffic from establishing contacts has ended. */
 async function settle(time: SimulatedTime): Promise<void> {
   for (let i = 0; i < 9; i++) {
     await time.leap(10 * minuteMs)
@@ -91,7 +91,10 @@ interface Talk {
   readonly chance: Chance
 }
 
-/** When somebody does what is drawn before: nobody answers anybody, and whatever times tell is the doing of programs. */
+/**
+ * Runs the users' actions at times that are chosen at random in advance. No user replies to another, so any timing
+ * correlation is caused by the clients.
+ */
 async function talk(
   people: readonly Villager[],
   { hours, texts, time, tell, chance }: Talk,
@@ -130,7 +133,7 @@ async function talk(
   return done
 }
 
-/** Half of them are pictures by their first bytes, which come by themselves. */
+/** Returns a random file. Half of the files begin like a JPEG, so that clients download them automatically. */
 function drawFile(chance: Chance): Uint8Array {
   const content = new Uint8Array(randomBytes(chance.pick(fileSizes) ?? 0))
   if (chance.oneIn(2)) content.set([0xff, 0xd8, 0xff])

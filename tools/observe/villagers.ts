@@ -1,8 +1,9 @@
-/** People with one habit, who have a name and know some others. */
+/** Simulated users. Each has a name, a few contacts, and one usage pattern (`habit`). */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { exitCodes } from '../../client/cli/exit-codes.js'
-// A command would load this when it first saves something, which takes a moment that no seed knows.
+// Loaded in advance. Otherwise a command would load it on its first save, which takes real time and makes runs
+// irreproducible.
 import '../../client/cli/messaging/save.js'
 import type { Message } from '../../client/messaging/events.js'
 import { type Device, passphrase } from '../year/device.js'
@@ -22,21 +23,27 @@ export type Habit = keyof typeof habits
 
 export interface Villager {
   readonly name: string
-  /** To whom she writes: names, or keys of groups. */
+  /** The user's recipients: names or group keys. */
   readonly friends: readonly string[]
   write(to: string, text: string, file?: Uint8Array): Promise<unknown>
-  /** Where that is something of its own. */
+  /** Checks for new messages. Absent if the usage pattern has no separate step for that. */
   read?(): Promise<unknown>
-  /** To one of the last texts from there; absent: her program cannot. @returns whether there was one */
+  /**
+   * Reacts to one of the latest messages in a conversation. Absent if the user's client cannot react.
+   * @returns whether there was a message
+   */
   react?(from: string, chance: Chance): Promise<boolean>
-  /** The newest file from there. @returns whether there was one */
+  /**
+   * Downloads the newest file in a conversation.
+   * @returns whether there was one
+   */
   fetchFile(from: string): Promise<boolean>
   close(): Promise<void>
 }
 
 const groupSize = 4
 const emojis = ['👍', '❤️', '😂', '🎉'] as const
-/** Nobody looks further up. */
+/** The number of recent messages that a user considers for reactions and downloads. */
 const lastMax = 8
 
 export const settlers: Readonly<
@@ -73,7 +80,7 @@ export const settlers: Readonly<
 
 type Acts = Omit<Villager, 'name' | 'friends'>
 
-/** A program that stays open. */
+/** Returns the actions of a user whose client keeps running. */
 function byProgram(device: Device): Acts {
   const lastFrom = async (to: string): Promise<readonly Message[]> => {
     const conversation = to.length >= 32 ? to : `@${to}`
@@ -93,7 +100,7 @@ function byProgram(device: Device): Acts {
       if (message === undefined) return false
       await device.do(async (rookery) => {
         for await (const _ of rookery.fileOf(message.key)) {
-          // Whoever looks at it needs all of it.
+          // Read the whole file, as a user who opens it would.
         }
       })
       return true
@@ -123,7 +130,11 @@ function byCommands({ time, network }: Town, { folder }: Device): Acts {
   }
 }
 
-/** @param looks whether somebody looks at the second one as well: then it asks the first for what was written there */
+/**
+ * Creates users with two devices each.
+ * @param looks Whether the user also looks at the second device, which then asks the first for the messages that were
+ *   written there.
+ */
 async function withTwoDevices(
   town: Town,
   names: readonly string[],
@@ -148,7 +159,7 @@ async function withTwoDevices(
   return people
 }
 
-/** On a ring: everybody knows two. */
+/** Returns a user's two contacts: the neighbours on a ring of all names. */
 function neighbours(names: readonly string[], at: number): string[] {
   const { length } = names
   return [names[(at + 1) % length] ?? '', names[(at + length - 1) % length] ?? '']
@@ -166,7 +177,7 @@ async function newcomer(town: Town, name: string): Promise<Device> {
   return device
 }
 
-/** As the chat page is: pictures come by themselves. */
+/** Opens a device that downloads pictures automatically, as the chat page does. */
 async function opened(town: Town, name: string): Promise<Device> {
   const device = town.device(name, 'sqlite')
   device.fetchesPictures = true

@@ -1,36 +1,39 @@
-/** Whose ballot is whose, as nodes guess from when names draw and ballots come. Pure. */
+/**
+ * Timing attacks on polls: nodes match ballots to voters by when tickets are issued and ballots arrive. All functions
+ * are pure.
+ */
 import { some } from './coalitions.js'
 import type { Seen, SeenBallot, Sighting } from './facts.js'
 import { conclude } from './joins.js'
 import type { Guess } from './timing.js'
 
 export interface VotesSeen {
-  /** What each name has voted. */
+  /** The true choice of each name. */
   readonly truth: ReadonlyMap<string, number>
   readonly nodes: readonly Seen[]
 }
 
 export interface VotePlay {
   readonly play: string
-  /** Of the three nodes that guess best: names whose choice they know. */
+  /** The score of the best three nodes together: the names whose choice they guess. */
   readonly three: Guess
 }
 
 export interface VoteFindings {
-  /** Ballots that came from somebody whom a node knew by name, without any times. */
+  /** The number of ballots that the nodes can link to a name from identifiers alone, without timing. */
   readonly named: number
   readonly plays: readonly VotePlay[]
 }
 
 /**
- * What part of the choices three nodes may guess. Chance gives them one in ten, with as many choices, and 20 voters; more than eight of these
- * come by chance in one run of two thousand.
+ * The largest share of votes that three nodes may guess. With ten choices, chance gives one in ten. Among 20 voters,
+ * chance gives more than eight correct guesses in one run of two thousand.
  */
 export const shareOfVotes = 0.4
 
 type Plan = (draws: readonly Sighting[], ballots: readonly SeenBallot[]) => Map<string, number>
 
-/** @returns a choice for each name */
+/** The attacks by name. Each returns a guessed choice for each voter. */
 const plans: Readonly<Record<string, Plan>> = {
   'who draws first votes first': (draws, ballots) =>
     new Map(draws.flatMap(({ name }, i) => pairOf(name, ballots[i]))),
@@ -89,7 +92,7 @@ function inOrder<Seen extends { readonly atMs: number }>(all: ReadonlyMap<string
   return [...all.values()].sort((a, b) => a.atMs - b.atMs)
 }
 
-/** @returns those ways to guess by which three nodes know too many votes */
+/** Returns the attacks with which three nodes guess more votes than allowed. */
 export function tooManyVotes({ plays }: Pick<VoteFindings, 'plays'>): VotePlay[] {
   return plays.filter(({ three }) => three.right > shareOfVotes * three.pairs)
 }

@@ -1,4 +1,4 @@
-/** People who vote when they like, within some hours, while the nodes write down all that they hear. */
+/** Simulates users who vote at random times within some hours, while the nodes record everything that they receive. */
 import { userNames } from '../soak/plan.js'
 import { seededChance } from '../year/seeded-chance.js'
 import { hourMs } from '../year/simulated-time.js'
@@ -10,7 +10,7 @@ import type { VotesSeen } from './votes.js'
 
 const nodes = 4
 const choiceCount = 10
-/** Ballots leave within half a day. */
+/** How long to wait for all ballots. Clients send them within half a day. */
 const patienceHours = 24
 
 export async function voteInVillage({

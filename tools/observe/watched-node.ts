@@ -1,4 +1,7 @@
-/** rookery-node for tests of what a node learns: `watched-node FILE ARGUMENTS…` writes all that it hears to the file. */
+/**
+ * A variant of rookery-node for testing what a node learns. `watched-node FILE ARGUMENTS…` records everything that it
+ * receives in FILE.
+ */
 import { processTerminal } from '../../node/cli/process-terminal.js'
 import { run } from '../../node/cli/program.js'
 import { heedReaders } from '../../node/cli/readers.js'

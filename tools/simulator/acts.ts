@@ -1,4 +1,7 @@
-/** What befalls a world from outside: crashes, cuts, slow disks, restores, look-ups, and the healing. */
+/**
+ * Plays a scenario's external events: crashes, partitions, slow disks, restores and lookups, and finally the end of all
+ * faults.
+ */
 import type { Chance } from './chance.js'
 import type { DiskImage } from './disk-image.js'
 import { startLookUp } from './look-ups.js'
@@ -80,7 +83,10 @@ function crash(parts: ActsParts, node: MemberNode, forMs: number, chance: Chance
   })
 }
 
-/** From now on this node does not know all that it has said. */
+/**
+ * Restores a node's disk from a backup. The node then no longer knows all the votes that it has sent, so it counts as
+ * faulty.
+ */
 function restore(
   parts: ActsParts,
   node: MemberNode,

@@ -1,7 +1,7 @@
 /**
- * Byzantine members. Each is a puppet that runs the production driver, so that it is always up to date,
- * behind an overlay that lies: it drops, doubles and alters what goes out, signs second versions with the
- * member's own keys (which it never erases), and adds messages of its own.
+ * Byzantine members ("liars"). Each runs the production driver, so that it is always up to date, behind a malicious
+ * overlay. The overlay drops, duplicates and alters outgoing messages, signs conflicting versions with the member's own
+ * keys (which it never erases), and sends messages of its own.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
@@ -14,15 +14,21 @@ import { echo, sendFalseBatchNumber, sendFarVote, sendVotes } from './lying-vote
 import type { Lie } from './scenario.js'
 import type { MemberNode, Stage } from './stage.js'
 
-/** What a liar remembers for later. */
+/** The most messages that a liar keeps for replaying. */
 const rememberedMax = 150
-/** Mean time between what a liar says unasked, and how often in a world. */
+/**
+ * The mean interval between a liar's unsolicited messages. `unsolicitedMax` limits how often it sends them in one
+ * world.
+ */
 const unaskedMeanMs = 250
 const unaskedMax = 60
 
 export interface Liar {
   disguise(overlay: Overlay, node: MemberNode): Overlay
-  /** @returns whether the driver behind hears it too */
+  /**
+   * Intercepts an incoming message.
+   * @returns whether the liar's driver should receive it too
+   */
   hear(from: NodeId, message: PeerMessage): boolean
 }
 
@@ -88,9 +94,9 @@ export function createLiar(stage: Stage, index: number, lies: readonly Lie[]): L
 }
 
 /**
- * What becomes of a message that the driver behind the liar wants to send.
- * @param to undefined: everyone
- * @param tell sends it as it is
+ * Applies the liar's lies to a message that its driver wants to send.
+ * @param to The recipient, or undefined for a broadcast.
+ * @param sendUnchanged Sends the message as it is.
  */
 function twist(
   liar: LiarContext,

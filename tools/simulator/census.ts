@@ -1,12 +1,13 @@
 /**
- * Who may lie in which epoch, and whether a world still keeps the fault assumption. docs/protocol/README.md, "Quorum".
+ * Tracks which members are faulty in which epoch, and whether a world is still within the fault assumption. See
+ * docs/protocol/README.md, "Quorum".
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import type { CertifiedManifest, Manifest, ManifestChain } from '../../proto/members/manifest.js'
 
-/** A set of members of one epoch, one bit each: worlds have at most 30. */
+/** A set of members of one epoch, as a bit mask. Worlds have at most 30 members. */
 export type MemberSet = number
 
 export function sizeOf(set: MemberSet): number {
@@ -17,25 +18,28 @@ export function sizeOf(set: MemberSet): number {
 }
 
 export interface Census {
-  /** All manifests that were decided. */
+  /** All manifests that have been decided. */
   readonly chain: ManifestChain
   readonly newest: Manifest
   manifest(epoch: number): Manifest | undefined
-  /** @returns false when another manifest was decided for this epoch */
+  /**
+   * Records a decided manifest.
+   * @returns false if a different manifest was already decided for this epoch
+   */
   decided(manifest: CertifiedManifest): boolean
   memberOf(epoch: number, node: Hex): number | undefined
-  /** From its first epoch with a key that it holds on, this node's word is worth nothing. */
+  /** Marks a node as faulty from `fromEpoch` on, which is the first epoch whose voting key it holds. */
   distrust(node: Hex, fromEpoch: number): void
   isDistrusted(node: Hex): boolean
-  /** A voting key was found where it should have been erased: nobody may need to trust it. */
+  /** Records that a voting key was stolen after it should have been erased. Safety must not depend on that key. */
   stole(epoch: number, member: number): void
-  /** Whoever may have signed anything in an epoch. */
+  /** Returns the members that may have signed anything in an epoch: the faulty ones, and those whose key was stolen. */
   suspects(epoch: number): MemberSet
-  /** Why this world is outside the fault assumption, if it is. */
+  /** The reason why this world is outside the fault assumption, or undefined if it is within it. */
   readonly outside: string | undefined
 }
 
-/** @param onSuspect is told of an epoch that has more suspects than before */
+/** @param onSuspect Called with an epoch whose set of suspects may have grown. */
 export function createCensus(
   genesis: CertifiedManifest,
   onSuspect: (epoch: number) => void,

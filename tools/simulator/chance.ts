@@ -1,22 +1,26 @@
-/** Everything random in a world comes from its seed, in streams that do not disturb each other. */
+/** Seeded randomness. Every random choice in a world comes from its seed, through independent streams. */
 import { exponential, type Random, seededRandom } from '../localnet/network/seeded-random.js'
 
 export interface Chance {
   happens(probability: number): boolean
-  /** A whole number in [0, count). */
+  /** Returns an integer in [0, count). */
   below(count: number): number
   between(from: number, to: number): number
-  /** Exponentially distributed. */
+  /** Returns an exponentially distributed number with the given mean. */
   around(mean: number): number
-  /** @throws RangeError when there is nothing to choose from */
+  /**
+   * Returns a random item.
+   * @throws RangeError if `items` is empty
+   */
   pick<Item>(items: readonly Item[]): Item
-  /** Up to `count` of the items, in random order. */
+  /** Returns up to `count` of the items, in random order. */
   some<Item>(items: readonly Item[], count: number): Item[]
 }
 
 /**
- * @param name of the stream: what one part of a world draws changes nothing for the others, so a scenario
- *   from which something was dropped still resembles itself
+ * Creates a random stream.
+ * @param name The stream's name. Draws from one stream do not affect the others, so a scenario still behaves similarly
+ *   after shrinking has removed part of it.
  */
 export function chanceOf(seed: number, name: string): Chance {
   return chanceFrom(seededRandom(`${name} ${seed}`))

@@ -1,6 +1,6 @@
 /**
- * Whether honest members could be exposed, or are: two statements for one turn, a CLOSE that hides a
- * precommit, evidence against them. docs/protocol/deciding.md, "Evidence".
+ * Checks that no honest member can be exposed as faulty: by two conflicting proposals or CLOSEs, by a CLOSE that hides
+ * a precommit, or by evidence against it. See docs/protocol/deciding.md, "Evidence".
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -15,15 +15,18 @@ import { simulatedSignatures } from './signatures.js'
 export interface ConductParts {
   readonly census: Census
   readonly ledger: Pick<Ledger, 'precommits'>
-  /** Told why accountability is broken. */
+  /** Called with the reason when accountability is violated. */
   readonly onBroken: (sentence: string) => void
 }
 
-/** Told of what honest members say and store. */
+/** Receives the statements that honest members send and store, and checks them. */
 export interface Conduct {
   precommitted(vote: CastVote): void
   proposed(proposal: Proposal): void
-  /** @param cover undefined when only the CLOSE is said */
+  /**
+   * Checks a member's own CLOSE.
+   * @param cover The content of the CLOSE, or undefined if the CLOSE was sent without it.
+   */
   closed(closing: Closing, cover: Cover | undefined): void
   exposes(evidence: Evidence): void
 }
@@ -32,7 +35,10 @@ export function createConduct({ census, ledger, onBroken }: ConductParts): Condu
   const closings = new Map<string, { readonly closing: Closing; readonly cover: Cover }>()
   const proposals = new Map<string, Hex>()
 
-  /** An honest CLOSE has, for each slot that its member precommitted, a certificate or the lock. */
+  /**
+   * Checks that an epoch is closed only once, and that the CLOSE has a certificate or lock for each slot that the
+   * member precommitted.
+   */
   function closed(closing: Closing, cover: Cover | undefined): void {
     const { epoch, member } = closing
     const key = `${epoch} ${member}`

@@ -1,4 +1,7 @@
-/** What anyone could certify, put together or not: one value for a slot, and a valid one. docs/protocol/README.md. */
+/**
+ * Checks agreement and validity for every value that could be certified, whether or not the certificate has been
+ * assembled: each slot has at most one such value, and it is valid. See docs/protocol/README.md.
+ */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
@@ -17,13 +20,13 @@ export interface DecisionsParts {
   readonly quarantineMs: number
   readonly manifestOf: (epoch: number) => Manifest | undefined
   readonly vouching: Vouching
-  /** Of the world, which no clock tells. */
+  /** Returns the world's true time, as opposed to any member's clock. */
   readonly nowMs: () => number
   readonly onBroken: (promise: 'agreement' | 'validity', sentence: string) => void
   readonly onDecided: (slot: Hex, round: number, epoch: number) => void
 }
 
-/** Whether a claim brings a name back to whoever had it last. */
+/** Whether a claim returns a name to its most recent owner. */
 export function isComingBack(
   { previous, ownerKey }: Registration,
   registry: Pick<Registry, 'claim'>,
@@ -32,13 +35,13 @@ export function isComingBack(
   return before?.kind === 'registration' && equalBytes(before.registration.ownerKey, ownerKey)
 }
 
-/** Members' clocks run at most so much faster than the world. */
+/** The highest rate of a member's clock, relative to the world's true time. */
 const clockRateMax = 1.03
 
 export class Decisions {
   readonly #parts: DecisionsParts
   readonly #bySlot = new Map<Hex, Decision>()
-  /** By number of a voucher, and epoch. */
+  /** The decided registration for each voucher number and epoch. */
   readonly #vouchedFor = new Map<string, Hex>()
 
   constructor(parts: DecisionsParts) {
@@ -78,7 +81,10 @@ export class Decisions {
     onDecided(slot, round, epoch)
   }
 
-  /** A name that was given up goes to nobody else before its quarantine is over, which no later policy shortens. */
+  /**
+   * Checks that a retired name does not go to a different owner before its quarantine is over. No later policy shortens
+   * the quarantine.
+   */
   #expectQuarantine(slot: Hex, value: Hex): void {
     const { registry, quarantineMs, nowMs, onBroken } = this.#parts
     const claim = registry.claim(value)
@@ -90,17 +96,18 @@ export class Decisions {
     const retired = registry.claim(retirement)
     if (retired?.kind !== 'registration') return
     if (equalBytes(retired.registration.ownerKey, ownerKey)) return
-    // Members count from the turn in which it was decided, which a slow disk may end much later.
+    // Measure from when the retirement was created. Members count from the turn that decided it, which on a slow disk
+    // may finish much later.
     const passedMs = nowMs() - registry.madeAtMs(retirement)
-    // Their clocks show whole milliseconds.
+    // Allow one millisecond for rounding, since members' clocks show whole milliseconds.
     if (passedMs >= (quarantineMs - 1) / clockRateMax) return
     const after = `${Math.round(passedMs)} of ${quarantineMs} ms after it was given up`
     onBroken('validity', `Slot ${slot.slice(0, 6)}: ${name} goes to somebody else ${after}.`)
   }
 
   /**
-   * If names were by invitation in every epoch that could vote on it, a member has vouched for whoever gets a name for the
-   * first time. Within an epoch, no number gives two names.
+   * Checks that an owner's first registration of a name has a member's voucher, if names were by invitation in every
+   * epoch that could vote on it. Also checks that no voucher number yields two names within one epoch.
    */
   #expectVoucher(value: Hex, epoch: number): void {
     const { registry, manifestOf, vouching, onBroken } = this.#parts
@@ -116,7 +123,8 @@ export class Decisions {
       onBroken('validity', `${what}: it has no valid voucher.`)
       return
     }
-    // An earlier epoch may have locked it, whose members did not know the other one.
+    // Skip a registration of an earlier epoch: members may have locked it there without knowing of the other use of the
+    // number.
     if (claim.registration.epoch !== epoch) return
     const key = `${number} in epoch ${epoch}`
     const before = this.#vouchedFor.get(key)
@@ -124,7 +132,10 @@ export class Decisions {
     else onBroken('validity', `${what} by number ${key}, as ${before.slice(0, 6)} is.`)
   }
 
-  /** With q keys of an epoch anything that was claimed under it or before can be certified. */
+  /**
+   * Handles an epoch of which q voting keys are compromised. Any claim of that epoch or an earlier one can then be
+   * certified.
+   */
   onLostEpoch(epoch: number): void {
     const { registry } = this.#parts
     for (const slot of registry.slots()) {

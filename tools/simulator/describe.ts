@@ -1,4 +1,4 @@
-/** One line for what is said and done in a world: for traces, in short ids. */
+/** Formats the messages and answers of a world as single lines for traces, with shortened ids. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Answer, Known } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'

@@ -1,4 +1,4 @@
-/** What is on a member's disk at one moment. */
+/** A snapshot of a member's disk, and how writes change it. */
 import type { BatchNumber, CoveredClosing, StoredCertificate, Writes } from '../../cluster/ports.js'
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
@@ -13,15 +13,15 @@ export interface DiskImage {
   manifests: readonly CertifiedManifest[]
   readonly slots: Map<Hex, Slot>
   readonly closings: Map<number, CoveredClosing[]>
-  /** Written ahead of a CLOSE: names by epoch and member. */
+  /** The pages of certified slots that are written ahead of a CLOSE, by epoch and member. */
   readonly coverPages: Map<string, readonly CertifiedSlot[]>
   readonly batchNumbers: Map<string, BatchNumber>
   readonly evidence: Evidence[]
   readonly vouchers: Voucher[]
   settled: number
-  /** Of `certificates`, by rising slot; undefined when it must be sorted anew. */
+  /** A cache of `certificates` in ascending slot order. Undefined if it must be rebuilt. */
   sorted: readonly CertifiedSlot[] | undefined
-  /** The same as ranges; undefined when it must be made anew. */
+  /** A cache of the same slots as a range set. Undefined if it must be rebuilt. */
   ranges: RangeSet | undefined
 }
 
@@ -58,8 +58,8 @@ export function copyOf(image: DiskImage): DiskImage {
 }
 
 /**
- * All of it or nothing.
- * @param nodeKey whose disk it is: of votes and proposals only its own are kept
+ * Applies a transaction to the image atomically.
+ * @param nodeKey The node that owns the disk. Only its own votes and proposals are stored.
  * @throws Error for a manifest out of order, or a second value for a certified slot
  */
 export function apply(image: DiskImage, writes: Writes, nodeKey: Uint8Array): void {
@@ -118,7 +118,10 @@ export function batchKey(epoch: number, member: number): string {
   return `${epoch}/${member}`
 }
 
-/** Index of a node among the members of an epoch; undefined when it is none, or the epoch is unknown. */
+/**
+ * Returns a node's index among the members of an epoch. Returns undefined if it is not a member or the epoch is
+ * unknown.
+ */
 export function memberIndex(
   manifests: readonly CertifiedManifest[],
   epoch: number,
@@ -139,7 +142,7 @@ function asStored(slot: Slot, image: DiskImage, nodeKey: Uint8Array): Slot {
   }
 }
 
-/** Of two times for one decision the earlier counts. */
+/** Whether `one` is the same decision as `other` with an earlier storage time. The disk keeps the earlier time. */
 function isEarlier(one: StoredCertificate, other: StoredCertificate): boolean {
   const same = equalBytes(one.certificate.registration.id, other.certificate.registration.id)
   return same && one.storedAtMs < other.storedAtMs

@@ -1,6 +1,6 @@
 /**
- * A member's store in memory, with what a disk does to it: a commit is durable only after a while, and a
- * crash before that keeps or loses it.
+ * An in-memory member store that behaves like a disk: a commit becomes durable only after a delay, and a crash before
+ * that may keep or lose it.
  */
 import type { MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
 import { type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
@@ -12,23 +12,26 @@ import { apply, batchKey, copyOf, type DiskImage, newImage } from './disk-image.
 
 export interface DiskParts {
   readonly nodeKey: Uint8Array
-  /** Undefined: nothing is on it, and the genesis is the first that is written. */
+  /** The genesis to start with. If undefined, the disk starts empty and the genesis is the first manifest written. */
   readonly genesis: CertifiedManifest | undefined
-  /** Until the next commit is durable, ms; undefined: at once, before `commit` returns. */
+  /** Returns the delay in ms until the next commit is durable. Undefined makes it durable before `commit` returns. */
   readonly syncMs: () => number | undefined
   readonly after: (ms: number, run: () => void) => () => void
-  /** Told of all that becomes durable, before the driver is. */
+  /** Called for each commit that becomes durable, before the driver is notified. */
   readonly onDurable: (writes: Writes) => void
 }
 
 export interface Disk extends MemberStore {
-  /** What would be found after a loss of power. */
+  /** The state that would survive a power failure. */
   readonly durable: DiskImage
-  /** Commits that are not durable yet. */
+  /** The number of commits that are not durable yet. */
   readonly unsynced: number
-  /** By rising slot. */
+  /** Returns the certified slots in ascending order. */
   certifiedSlots(): readonly CertifiedSlot[]
-  /** @param kept how many of the unsynced commits have reached the disk all the same */
+  /**
+   * Simulates a crash.
+   * @param kept The number of unsynced commits that reach the disk anyway.
+   */
   crash(kept: number): void
   backUp(): DiskImage
   restore(image: DiskImage): void
@@ -36,7 +39,9 @@ export interface Disk extends MemberStore {
 
 interface Pending {
   readonly writes: Writes
-  /** Undefined for what may be lost: it is written with the next that may not. */
+  /**
+   * Undefined for a commit that may be lost. Such a commit is synced together with the next one that must be durable.
+   */
   readonly onDurable: (() => void) | undefined
 }
 
@@ -58,7 +63,7 @@ export function createDisk(parts: DiskParts): Disk {
     if (callOffSync === undefined) startSync()
   }
 
-  /** One commit after the other reaches the disk. */
+  /** Starts the next sync. Commits become durable one at a time, in order. */
   function startSync(): void {
     const ms = parts.syncMs()
     if (ms !== undefined) {
@@ -108,7 +113,7 @@ export function createDisk(parts: DiskParts): Disk {
   }
 }
 
-/** What a member and its world read, of the image as it is at the moment. */
+/** Returns the store's read methods, which always read the current image. */
 function readsOf(
   image: () => DiskImage,
 ): Omit<MemberStore, 'commit'> & Pick<Disk, 'certifiedSlots'> {

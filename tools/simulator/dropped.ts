@@ -1,11 +1,11 @@
-/** A network that loses just what hurts: some kinds of messages, on their way to some nodes. */
+/** Targeted message loss: removes selected kinds of messages on their way to selected nodes. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { type ProvenVote, standingVotes, type Vote } from '../../proto/decisions/votes.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import { verified } from '../../proto/signatures/signatures.js'
 
-/** What a network may lose on purpose. */
+/** The kinds of messages that the network can drop selectively. */
 export type DroppedKind =
   | 'claims'
   | 'name-prevotes'
@@ -17,7 +17,10 @@ export type DroppedKind =
   | 'ranges'
   | 'voucher'
 
-/** @returns what is left of a message; undefined: nothing */
+/**
+ * Removes the dropped kinds from a message.
+ * @returns the rest of the message, or undefined if nothing remains
+ */
 export function withoutDropped(
   message: PeerMessage,
   dropped: ReadonlySet<DroppedKind>,
@@ -58,7 +61,7 @@ function votesLeft(
   return left.length === 0 ? undefined : { kind: 'votes', votes: left }
 }
 
-/** The slots of manifests in the last world, by the epoch that decides them. */
+/** A cache of the manifest slots of the most recent world, by the epoch that decides them. */
 let known: { readonly federationId: Uint8Array; readonly slots: Uint8Array[] } | undefined
 
 function kindOfVote({ federationId, epoch, slot, phase }: Vote): DroppedKind {

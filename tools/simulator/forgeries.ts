@@ -1,4 +1,4 @@
-/** Messages that hold nothing: wrong signatures, wrong roots, proofs of something else. */
+/** Forges invalid messages, with wrong signatures, wrong roots, or proofs of something else. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
@@ -53,7 +53,7 @@ function voteFor(
   return { federationId, epoch, slot, round: 0, phase: 'prevote', value: id }
 }
 
-/** One signature of the liar's own in everybody's name. */
+/** Returns a fake quorum, in which the liar's own signature is attributed to each member. */
 function quorumOfOne(stage: Stage, node: MemberNode, vote: Vote): VoteProof[] {
   const { quorum } = stage.promises.census.newest
   const signature = voteAs(stage, node, vote)?.signature ?? new Uint8Array(signatureBytes)
@@ -108,7 +108,7 @@ function proposal(
   return { kind: 'proposal' as const, offer: { proposal: signed, prevotes, claim } }
 }
 
-/** Votes of another member, signed by this one. */
+/** Forges a vote batch that names a random member but is signed by the liar. */
 function foreignVotes(
   stage: Stage,
   chance: Chance,
@@ -122,7 +122,7 @@ function foreignVotes(
   return { kind: 'batch' as const, batch: { ...batch, member } }
 }
 
-/** The next manifest, with what the liar alone can approve. */
+/** Forges a certificate for the next manifest, whose precommits are all signed by the liar. */
 function manifest(stage: Stage, chance: Chance, node: MemberNode) {
   const { registry, census } = stage.promises
   const slot = bytesToHex(manifestSlot(stage.federationId, census.newest.epoch + 1))
@@ -147,7 +147,7 @@ function manifest(stage: Stage, chance: Chance, node: MemberNode) {
   }
 }
 
-/** Against another member: two votes of which it signed none. */
+/** Forges evidence against a random member: two conflicting votes that the liar has signed instead. */
 function evidence(
   stage: Stage,
   chance: Chance,
@@ -173,7 +173,7 @@ function impostor(
   return { kind: 'claim' as const, claim: impostorClaim(stage, chance, registration) }
 }
 
-/** A CLOSE in another member's name. */
+/** Forges a CLOSE in another member's name. */
 function closing(stage: Stage, chance: Chance, node: MemberNode) {
   const { census } = stage.promises
   const epoch = Math.max(0, census.newest.epoch - chance.below(2))

@@ -1,4 +1,4 @@
-/** The first manifest of a world, signed by all its members. */
+/** Creates the first manifest of a world, approved by all its members. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { uint32Bytes } from '../../proto/basics/bytes.js'
 import {

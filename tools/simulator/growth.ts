@@ -1,7 +1,9 @@
 /**
- * What registrations cost all members together, by how many these are: production drivers with real signatures and
- * encoded messages, in one process. Each message keeps one of a few shared cores busy for a while, so a large federation
- * is slow here as it is on one machine. That time is virtual: the number of messages depends on the plan alone.
+ * Measures how the total cost of a registration grows with the number of members. It runs production drivers in one
+ * process, with real signatures and encoded messages.
+ *
+ * Each message occupies one of a few shared cores for a while, so a large federation is slow here, as it is on a single
+ * machine. That time is virtual, so the number of messages depends only on the options.
  */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { createDriver } from '../../cluster/driver.js'
@@ -28,26 +30,26 @@ import { beginningMs, nameOfNode } from './node-identity.js'
 import { createVirtualTime, type VirtualTime } from './virtual-time.js'
 
 const cores = 2
-/** For a message of a stream or of gossip, its signatures included. */
+/** The processing time of one stream or gossip message, including its signatures. */
 const messageMs = 1.2
 const linkMs = 0.3
 const eventsMax = 100_000_000
 
 export interface GrowthPlan {
   readonly members: number
-  /** One after the other, at each member in turn. */
+  /** The number of registrations. They run one after the other, each submitted to the next member. */
   readonly registrations: number
   readonly settings?: Partial<DriverSettings> | undefined
 }
 
-/** Of one registration, by all members together. */
+/** The cost of one registration, summed over all members. */
 export interface Growth {
-  /** From one member to another. */
+  /** The number of messages between members. */
   readonly messages: number
   readonly bytes: number
-  /** Without what the network itself takes. */
+  /** The processor time, excluding that of the network stack. */
   readonly processorMs: number
-  /** In virtual time, the longest. */
+  /** The longest latency of any registration, in virtual time. */
   readonly latencyMs: number
 }
 
@@ -70,7 +72,7 @@ export function measureGrowth(plan: GrowthPlan): Growth {
   }
 }
 
-/** Without a message for so long, nothing is left to do: undecided slots are sent again sooner. */
+/** The federation counts as idle after this long without a message. Undecided slots would be resent sooner. */
 const restMs = 6_000
 const registrationMsMax = 60_000
 
@@ -112,7 +114,7 @@ class Federation {
         keys: { signer: (epoch) => (epoch === 0 ? voting : undefined), erase: () => undefined },
         signatures: nodeSignatures,
         nodeKey: node.publicKey,
-        // Comparisons of all names belong to no registration.
+        // Disable periodic reconciliation, whose cost does not belong to any registration.
         settings: { ...defaultSettings.deciding, reconcileMs: 1e9, ...settings },
         onFault: (fault) => {
           throw fault
@@ -123,7 +125,10 @@ class Federation {
     this.rest()
   }
 
-  /** A new name, at this member's door. @returns how long it took, ms */
+  /**
+   * Registers a new name through the given member.
+   * @returns the latency in ms
+   */
   register(door: number): number {
     const startedMs = this.#time.nowMs
     const claim = { kind: 'registration', registration: this.#newRegistration() } as const
@@ -168,7 +173,10 @@ class Federation {
     )
   }
 
-  /** Certificates are published to those who follow: there are none. */
+  /**
+   * Sends a message to all other members. Certificates are skipped: they are published only to followers, and there are
+   * none.
+   */
   #broadcast(from: number, message: PeerMessage): void {
     const topic = topicOf(message)
     if (topic === 'certificates') return
@@ -189,7 +197,7 @@ class Federation {
     this.#drivers[to]?.receive(this.#ids[from] ?? '', isDirect ? { ...message, isDirect } : message)
   }
 
-  /** On the core that is free first. */
+  /** Runs `run` after occupying the core that is free first for `messageMs`. */
   #work(run: () => void): void {
     const freeAtMs = Math.min(...this.#freeAtMs)
     const doneAtMs = Math.max(this.#time.nowMs, freeAtMs) + messageMs

@@ -1,7 +1,7 @@
 /**
- * Every vote that an honest member has cast, whether anybody noticed or not. Whoever may lie is taken to
- * have voted for everything: so it knows each certificate that anyone could put together, also those
- * that nobody has. docs/protocol/README.md, "Promises".
+ * Records every vote that an honest member has cast, whether or not any node received it. Members that may lie are
+ * assumed to have voted for everything. So the ledger knows every certificate that could be assembled, including those
+ * that no node holds. See docs/protocol/README.md, "Promises".
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import type { Phase } from '../../proto/decisions/votes.js'
@@ -12,38 +12,38 @@ export interface CastVote {
   readonly epoch: number
   readonly round: number
   readonly phase: Phase
-  /** Undefined: nil. */
+  /** The value voted for, or undefined for nil. */
   readonly value: Hex | undefined
-  /** An honest one, by its index in the epoch. */
+  /** The honest voter's index among the members of the epoch. */
   readonly member: number
 }
 
 export interface LedgerParts {
   readonly census: Census
-  /** Told once of every (slot, value) that can be certified. */
+  /** Called for each slot and value that can be certified, possibly more than once. */
   readonly onCertifiable: (slot: Hex, value: Hex, epoch: number, round: number) => void
-  /** An honest member has cast two votes where it has one. */
+  /** Called when an honest member has cast two different votes in the same round and phase. */
   readonly onTwoVotes: (vote: CastVote, earlier: Hex | undefined) => void
-  /** Members of an epoch whose keys are with liars and thieves suffice for anything. */
+  /** Called when liars and thieves hold enough voting keys of an epoch to certify anything. */
   readonly onLostEpoch: (epoch: number) => void
 }
 
 export interface Ledger {
   cast(vote: CastVote): void
-  /** The vote, or what it led to, is on its member's disk. */
+  /** Records that the vote, or a lock or certificate that contains it, is on its member's disk. */
   durable(vote: CastVote): void
   /**
-   * Who would still be bound to a value of one round if all lost their power now. A precommit for it in a later round binds
-   * too: a member forgets its votes of old rounds.
+   * Returns the members that would still be bound to this round's value if all lost power now. A precommit for the
+   * value in a later round counts too, because members forget their votes of old rounds.
    */
   survivors(slot: Hex, epoch: number, round: number, value: Hex): MemberSet
-  /** An epoch has more suspects than before. */
+  /** Counts an epoch's votes again, after its set of suspects has grown. */
   recount(epoch: number): void
-  /** The highest non-nil precommit of a member by slot in an epoch. */
+  /** Returns, for each slot, the highest round of the epoch in which the member precommitted a value. */
   precommits(epoch: number, member: number): ReadonlyMap<Hex, number>
 }
 
-/** Precommits for one value in one round of a slot. */
+/** The precommits for one value in one round of a slot. */
 interface Count {
   readonly slot: Hex
   readonly value: Hex

@@ -1,4 +1,4 @@
-/** What every lie needs: whom to tell, in whose name, and what else could be said. */
+/** Helpers that all lies share: choosing recipients, signing as the liar, and finding conflicting values. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
@@ -13,28 +13,28 @@ export interface LiarContext {
   readonly stage: Stage
   readonly chance: Chance
   readonly lies: readonly Lie[]
-  /** Undefined until its node has started once. */
+  /** The liar's node. Undefined until it has started for the first time. */
   readonly self: MemberNode | undefined
   has(lie: Lie): boolean
-  /** Counts a lie that is told now. */
+  /** Counts one use of a lie in the statistics. */
   lied(lie: Lie): void
   send(message: PeerMessage, to: readonly NodeId[]): void
   others(): NodeId[]
-  /** Some half of the others. */
+  /** Returns a random half of the other nodes. */
   half(): NodeId[]
-  /** Index of the liar among the members of an epoch. */
+  /** Returns the liar's index among the members of an epoch, or undefined if it is not a member. */
   memberIn(epoch: number): number | undefined
-  /** Another value of the same slot, or nil. */
+  /** Returns a rival value for the same slot, or undefined for nil. */
   otherValue(vote: Pick<Vote, 'slot' | 'value'>): Uint8Array | undefined
-  /** Undefined without a key of that epoch. */
+  /** Signs a vote as the liar. Returns undefined if it has no voting key for that epoch. */
   sign(vote: Vote): VoteBatch | undefined
-  /** Speaks as this node from now on. */
+  /** Sets the node as which the liar signs, and the overlay through which it sends. */
   become(node: MemberNode, overlay: Overlay): void
 }
 
 export function createLiarContext(stage: Stage, index: number, lies: readonly Lie[]): LiarContext {
   const chance = streamOf(stage, `liar ${index}`)
-  // Liars are in league with all rivals: they know every claim.
+  // Liars collude with all claimants, so they know every claim.
   const { census, registry } = stage.promises
   let out: Overlay | undefined
   let self: MemberNode | undefined

@@ -1,6 +1,7 @@
 /**
- * Clients that look a name up with `--assurance quorum`: q different members of the newest manifest, all
- * settled in that epoch. Whatever any client had seen before must show. docs/protocol/names.md, "Asking a quorum".
+ * Simulates clients that look up a name with `--assurance quorum`. They ask q different members of the newest manifest,
+ * all settled in that epoch. The answers must show everything that any client has seen before. See
+ * docs/protocol/names.md, "Asking a quorum".
  */
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -11,16 +12,19 @@ import type { MemberNode } from './stage.js'
 import { type Stage, streamOf } from './stage.js'
 
 const mixnetMeanMs = 80
-/** A client gives up on a member after this, and with the lookup when too few are left. */
+/**
+ * The number of manifests that a client tries. It starts again when a member reports a newer epoch, and gives up after
+ * this many.
+ */
 const manifestsTried = 3
 
 interface LookUp {
   readonly name: string
-  /** The highest sequence that anyone had seen when it began; undefined: none. */
+  /** The highest sequence number of the name that any client had seen when the lookup began, or undefined if none. */
   readonly seen: number | undefined
 }
 
-/** Of members of one epoch that are settled in it. */
+/** The combined answers of those members of one epoch that have settled in it. */
 interface Gathered {
   answers: number
   sequence: number | undefined
@@ -50,7 +54,10 @@ function ask(stage: Stage, chance: Chance, lookUp: LookUp, tries: number): void 
   }
 }
 
-/** @returns 'newer' when the member names a later epoch: its manifest must be fetched first */
+/**
+ * Adds one member's answer to `answers`.
+ * @returns 'newer' if the member is in a later epoch, whose manifest the client must fetch first
+ */
 function answer(
   stage: Stage,
   { index, driver, liar }: MemberNode,

@@ -1,4 +1,4 @@
-/** What a liar makes of its own CLOSE. docs/protocol/epochs.md, "CLOSE". */
+/** The ways in which a liar falsifies its own CLOSE. See docs/protocol/epochs.md, "CLOSE". */
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
@@ -14,7 +14,7 @@ import type { LiarContext } from './liar-context.js'
 
 type ClosingMessage = PeerMessage & { kind: 'closing' }
 
-/** The versions to send, each with its audience. */
+/** Returns the versions of the liar's CLOSE to send, each with its audience. */
 export function lyingClosings(
   { chance, self, lies, lied }: LiarContext,
   message: ClosingMessage,
@@ -22,7 +22,7 @@ export function lyingClosings(
   const signer = self?.keys.signer(message.closing.epoch)
   if (signer === undefined) return [[message, 'all']]
   const { closing } = message
-  // What an honest member would serve later, the liar's own version brings along.
+  // An honest member serves the content on request. The liar's version includes it in the message.
   const cover =
     message.cover ??
     self?.disk.closings(closing.epoch).find((one) => one.closing.member === closing.member)?.cover
@@ -52,7 +52,7 @@ function signedAgain(closing: Closing, cover: Cover, signer: Signer): ClosingMes
   return { kind: 'closing', closing: signClosing(content, signer), cover }
 }
 
-/** Names a certificate that does not exist. */
+/** Adds a certified slot that does not exist to the content of a CLOSE. */
 function withPhantom({ certified, locks }: Cover, chance: Chance): Cover {
   const slot = sha256(uint32Bytes(chance.below(1_000_000)))
   const phantom = { slot, id: sha256(slot) }

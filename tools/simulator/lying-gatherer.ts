@@ -1,6 +1,6 @@
 /**
- * What a liar does where one member gathers the votes of a slot: as that member, which others send their votes alone, and
- * as one of these others. docs/protocol/deciding.md, "The first quorum".
+ * Lies for the case in which one member gathers the votes of a slot. The liar may be the gatherer, to which the others
+ * send their votes exclusively, or one of those others. See docs/protocol/deciding.md, "The first quorum".
  */
 import type { MessageOf, PeerMessage } from '../../cluster/messages.js'
 import type { NodeId } from '../../cluster/ports.js'
@@ -11,15 +11,23 @@ import type { LiarContext } from './liar-context.js'
 import { voteAs } from './own-votes.js'
 
 export interface LyingGatherer {
-  /** Of a message that its driver sends to one member. @returns whether it lies instead */
+  /**
+   * Intercepts a message that the liar's driver sends to one member.
+   * @returns true if a lie has replaced it
+   */
   tell(message: PeerMessage, to: NodeId): boolean
-  /** @returns whether its driver hears it too */
+  /**
+   * Intercepts an incoming message.
+   * @returns whether the liar's driver should receive it too
+   */
   hear(message: PeerMessage): boolean
 }
 
 export function createLyingGatherer(liar: LiarContext): LyingGatherer {
   const { chance, has, lied } = liar
-  /** By slot that it has divided: the value that its driver knows of. */
+  /**
+   * The slots in which the liar has sent rival claims to different members, each with the value that its driver knows.
+   */
   const divided = new Map<string, string>()
   const quorums = new CollectedVotes(liar)
 
@@ -48,7 +56,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
     return true
   }
 
-  /** Two for one turn, where nobody else sees them. */
+  /** Sends two conflicting votes for the same round and phase to the gatherer, where no other member sees them. */
   function tellVotes(message: MessageOf<'batch'>, to: NodeId): boolean {
     if (!has('two-votes-for-one') || chance.happens(0.4)) return false
     lied('two-votes-for-one')
@@ -72,7 +80,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
       for (const { vote, proof } of standingVotes(verified(message.batch))) {
         if (divided.has(bytesToHex(vote.slot))) quorums.add(vote, proof)
       }
-      // It would tell everyone of the rival.
+      // Hide votes for other values from the liar's driver, which would broadcast the rival claim.
       return votes.every(({ slot, value }) => {
         const known = divided.get(bytesToHex(slot))
         return known === undefined || (value !== undefined && known === bytesToHex(value))
@@ -81,7 +89,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
   }
 }
 
-/** q prevotes that are none: for another value or round, or one of them twice. */
+/** Returns an invalid polka: its prevotes are for another value or round, or one of them appears twice. */
 function falsified(liar: LiarContext, message: MessageOf<'polka'>): MessageOf<'polka'> {
   const { chance } = liar
   const [first, ...others] = message.prevotes
@@ -91,7 +99,7 @@ function falsified(liar: LiarContext, message: MessageOf<'polka'>): MessageOf<'p
   return { ...message, prevotes: [first, ...others.slice(0, -1), first] }
 }
 
-/** Votes for every value of a divided slot. All liars are in league and vote for each. */
+/** Collects the votes for every value of a divided slot. All liars collude and vote for each value. */
 class CollectedVotes {
   readonly #liar: LiarContext
   readonly #proofs = new Map<string, Map<number, VoteProof>>()
@@ -123,7 +131,7 @@ class CollectedVotes {
     return new Map(proofs.map((proof) => [proof.member, proof]))
   }
 
-  /** To some half of the others, whatever these have voted for. */
+  /** Sends a polka or certificate to a random half of the other nodes, regardless of how they have voted. */
   #show({ slot, epoch, round, phase }: Vote, value: Uint8Array, proofs: VoteProof[]): void {
     const liar = this.#liar
     if (phase === 'prevote') {

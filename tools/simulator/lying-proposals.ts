@@ -1,4 +1,4 @@
-/** Proposals of a liar: two for one turn, or always against what the others vote for. */
+/** A liar's proposals: two for the same round, or always against the value that the others vote for. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -6,7 +6,10 @@ import { signProposal } from '../../proto/decisions/proposal.js'
 import type { Vote } from '../../proto/decisions/votes.js'
 import type { LiarContext } from './liar-context.js'
 
-/** Instead of its own proposal. @returns whether there was another to make */
+/**
+ * Sends a rival proposal to some or all other nodes, and the driver's own proposal to the rest.
+ * @returns false if no rival proposal is possible, in which case nothing is sent
+ */
 export function sendProposal(
   liar: LiarContext,
   message: PeerMessage & { readonly kind: 'proposal' },
@@ -30,8 +33,8 @@ export function sendProposal(
 }
 
 /**
- * Proposes against a vote whenever it is the liar's turn, also in a slot that it knows to be decided.
- * @param proposed turns in which it has done so
+ * Proposes a rival of the vote's value if the liar is the proposer, even in a slot that it knows to be decided.
+ * @param proposed The rounds in which it has already done so.
  */
 export function contradict(liar: LiarContext, vote: Vote, proposed: Set<string>): void {
   const { slot, epoch, round, phase } = vote

@@ -1,4 +1,4 @@
-/** What a liar does with votes, its own and others'. */
+/** The ways in which a liar misuses its own votes and those of others. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId } from '../../cluster/ports.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
@@ -7,7 +7,9 @@ import type { LiarContext } from './liar-context.js'
 
 type BatchMessage = PeerMessage & { readonly kind: 'batch' }
 
-/** Instead of telling everyone its votes. */
+/**
+ * Replaces the broadcast of the liar's votes: withholds them, sends them to one node only, or sends conflicting ones.
+ */
 export function sendVotes(liar: LiarContext, message: BatchMessage): void {
   const { chance } = liar
   if (liar.has('withheld-votes') && chance.happens(0.6)) {
@@ -29,7 +31,7 @@ export function sendVotes(liar: LiarContext, message: BatchMessage): void {
   } else liar.send(message, liar.others())
 }
 
-/** The same turns with other values. */
+/** Sends votes for the same rounds and phases, but with other values. */
 function sendOther(liar: LiarContext, { batch }: BatchMessage, to: readonly NodeId[]): void {
   for (const vote of batch.votes) {
     const other = liar.sign({ ...vote, value: liar.otherValue(vote) })
@@ -37,7 +39,7 @@ function sendOther(liar: LiarContext, { batch }: BatchMessage, to: readonly Node
   }
 }
 
-/** Supports whatever somebody votes for, to that member or to a few. */
+/** Votes for whatever another member has voted for, and sends that vote to that member or to half of the nodes. */
 export function echo(liar: LiarContext, vote: Vote, from: NodeId): void {
   const { chance } = liar
   if (liar.self === undefined || vote.value === undefined || !chance.happens(0.5)) return
@@ -51,7 +53,7 @@ export function echo(liar: LiarContext, vote: Vote, from: NodeId): void {
   }
 }
 
-/** A vote in a round, or an epoch, where nobody is. */
+/** Sends a vote for an arbitrary round, possibly far ahead, of the current or the previous epoch. */
 export function sendFarVote(liar: LiarContext): void {
   const { chance, stage } = liar
   const { registry, census } = stage.promises
@@ -69,7 +71,7 @@ export function sendFarVote(liar: LiarContext): void {
   liar.send({ kind: 'batch', batch }, liar.half())
 }
 
-/** "You have voted more than you know": with a proof that is none, or without. */
+/** Tells a restarted member that it has sent more vote batches than it knows of, with a forged proof or none. */
 export function sendFalseBatchNumber(
   liar: LiarContext,
   { epoch, member }: PeerMessage & { readonly kind: 'want-batch-number' },

@@ -1,4 +1,7 @@
-/** `npm run simulate`: plays seeds and says which promises were kept. Exit code 1 when one was broken. */
+/**
+ * `npm run simulate`: plays a range of seeds and reports whether the protocol's promises held. The exit code is 1 if
+ * one was broken.
+ */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
@@ -59,7 +62,7 @@ const options = await yargs(hideBin(process.argv))
 const { seeds, from, members, family, plant, trace } = options
 const startedAt = performance.now()
 let saidAt = startedAt
-/** Polls have worlds of their own, and rules. */
+/** Whether only polls are simulated. They have their own worlds and rules. */
 const isAboutPolls = family === 'polls' || isPollFault(plant)
 const isAboutAll = family === undefined && plant === undefined
 if (options.growth) sayGrowth()
@@ -71,7 +74,10 @@ else {
   process.exitCode = isKept.every(Boolean) ? 0 : 1
 }
 
-/** All members together, without their network. */
+/**
+ * Prints the cost of a registration for several federation sizes, summed over all members and excluding the network
+ * stack.
+ */
 function sayGrowth(): void {
   console.log('members  messages  bytes    processor ms')
   for (const count of [4, 16, 31]) {
@@ -87,7 +93,10 @@ function sayGrowth(): void {
   }
 }
 
-/** @returns whether all promises were kept */
+/**
+ * Simulates the worlds in which members decide names.
+ * @returns whether all promises were kept
+ */
 async function simulateNames(): Promise<boolean> {
   const wish: Wish = {
     members,
@@ -120,7 +129,10 @@ async function simulateNames(): Promise<boolean> {
   return failures.length === 0
 }
 
-/** @returns whether all promises were kept */
+/**
+ * Simulates the worlds of polls.
+ * @returns whether all promises were kept
+ */
 function simulatePolls(): boolean {
   const planted = isPollFault(plant) ? plant : undefined
   const { failures, lines } = runPolls(from, seeds, { members, planted })
@@ -169,7 +181,7 @@ function report({ seed, family: failed, members: count, broken }: Failure): void
   console.log(`  npm run simulate -- ${options.join(' ')} --trace`)
 }
 
-/** The world of a seed; of a failing one what is left after shrinking. */
+/** Prints a seed's scenario. For a failure, the caller passes the shrunk one. */
 function tell(scenario: { readonly seed: number }, failure: unknown): void {
   console.log(`\nThe scenario of seed ${scenario.seed}${failure ? ', shrunk' : ''}:`)
   console.log(JSON.stringify(scenario, undefined, 2))

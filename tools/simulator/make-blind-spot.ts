@@ -1,6 +1,6 @@
 /**
- * The networks that break agreement where a rule is missing: locks without decisions because precommits are
- * lost, and members that miss what the others decide until the epoch is over.
+ * Generates "blind spots": patterns of message loss that break agreement if a rule is missing. Either precommits are
+ * lost, so that members lock without deciding, or some members miss the others' decisions until the epoch is over.
  */
 import type { Chance } from './chance.js'
 import type { DroppedKind } from './dropped.js'
@@ -8,19 +8,22 @@ import type { Act } from './scenario.js'
 
 export interface BlindSpot {
   readonly acts: readonly Act[]
-  /** Nodes between which something is lost: rivals ask on different sides. */
+  /** The groups of nodes between which messages are lost. Rival owners submit their claims to different groups. */
   readonly sides: readonly (readonly number[])[]
-  /** Claims come before this. */
+  /** The latest time at which the claims for a name begin. */
   readonly claimsUntilMs: number
   readonly untilMs: number
-  /** The first claim is voted for before there is another. */
+  /** Whether rival claims are delayed, so that the first claim is voted on before there is another. */
   readonly rivalsLater: boolean
 }
 
 const decisions: readonly DroppedKind[] = ['name-precommits', 'certificate', 'ranges']
 const everything: readonly DroppedKind[] = [...decisions, 'name-prevotes', 'proposal', 'claims']
 
-/** @param changeMs when a membership change is submitted; undefined: there is none */
+/**
+ * Generates a blind spot, or returns undefined if the scenario has none.
+ * @param changeMs The time at which a membership change is submitted, or undefined if there is none.
+ */
 export function makeBlindSpot(
   chance: Chance,
   members: number,
@@ -46,18 +49,18 @@ export function makeBlindSpot(
     share,
   })
   if (chance.happens(changeMs === undefined ? 0.5 : 0.3)) {
-    // One member's precommits, or everyone's: rounds go by over a lock.
+    // Drop the precommits of one member or of all, so that rounds pass while a value is locked.
     const from = chance.happens(0.7) ? chance.some(all.slice(0, members), 1) : all
     const acts = [drop(decisions, from, all)]
     return { acts, sides: [all], claimsUntilMs, untilMs: forMs, rivalsLater: chance.happens(0.8) }
   }
   if (chance.happens(0.2)) {
-    // Only node 0, which changes often remove, sees what the others prevote: it holds the only lock.
+    // Only node 0, which membership changes often remove, sees the others' prevotes. So it holds the only lock.
     const what: readonly DroppedKind[] = [...decisions, 'name-prevotes', 'proposal']
     const acts = [drop(what, all, all.slice(1))]
     return { acts, sides: [all], claimsUntilMs, untilMs: forMs, rivalsLater: true }
   }
-  // The last of the members and all newcomers know nothing of what the first ones decide.
+  // The last few members and all joining nodes learn nothing of what the other members decide.
   const blind = 1 + chance.below(Math.ceil(members / 3))
   const informed = all.slice(0, members - blind)
   const uninformed = all.slice(members - blind)

@@ -1,18 +1,21 @@
-/** Membership changes in the middle of everything: docs/protocol/epochs.md, and the cases that broke drafts. */
+/**
+ * Generates membership changes that happen during other activity. They cover docs/protocol/epochs.md, and the cases
+ * that broke earlier drafts of the protocol.
+ */
 import type { Chance } from './chance.js'
 import type { Act, Change, ChangePlan } from './scenario.js'
 
 export interface Plan {
   readonly label: string
   readonly members: number
-  /** All that take part at any time. */
+  /** The number of nodes that take part at any time. */
   readonly nodes: number
   readonly changes: readonly ChangePlan[]
   readonly acts: readonly Act[]
   readonly untilMs: number
-  /** When the first change is submitted. */
+  /** The time at which the first change is submitted. */
   readonly firstMs: number
-  /** Nodes that must not lie, so that every epoch keeps the fault assumption. */
+  /** The nodes that must not lie, so that every epoch stays within the fault assumption. */
   readonly keepsHonest: readonly number[]
 }
 
@@ -21,7 +24,7 @@ interface Sketch {
   readonly members: number
   readonly nodes: number
   readonly steps: readonly Change[]
-  /** No member may lie: f falls to 0 on the way. */
+  /** Whether all members must be honest, because f drops to 0 during the changes. */
   readonly honest?: boolean
 }
 
@@ -61,7 +64,7 @@ const sketches: readonly Sketch[] = [
   { label: '3, policy', members: 3, nodes: 3, steps: [{ kind: 'grammar' }, { kind: 'grammar' }] },
 ]
 
-/** Undefined unless membership is what the scenario is about. */
+/** Plans a scenario's membership changes. Returns undefined unless the scenario is about them (`wanted`). */
 export function planChanges(
   chance: Chance,
   wanted: boolean,
@@ -99,7 +102,10 @@ function repeated(members: number): Sketch {
   return { label: `${members} through two epochs`, members, nodes: members, steps: [none, none] }
 }
 
-/** Somebody is away while others go on: a member through all epochs, or one side of a cut at a change. */
+/**
+ * Makes one node miss what the others do: it is down through all epochs, or partitioned off around a change, or
+ * neither.
+ */
 function sleepers(chance: Chance, sketch: Sketch, firstMs: number, untilMs: number): Act[] {
   const node = chance.below(sketch.nodes)
   const others = Array.from({ length: sketch.nodes }, (_, i) => i).filter((i) => i !== node)

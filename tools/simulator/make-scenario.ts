@@ -1,4 +1,4 @@
-/** Makes a scenario from a seed: who takes part, what is asked for, and what goes wrong. */
+/** Generates a scenario from a seed: the nodes, the requests of owners and operators, and the faults. */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { type Chance, chanceOf } from './chance.js'
 import { type BlindSpot, makeBlindSpot } from './make-blind-spot.js'
@@ -17,7 +17,7 @@ import {
   type Scenario,
 } from './scenario.js'
 
-/** What a scenario is about. */
+/** The kinds of scenarios. */
 export const families = [
   'contest',
   'calm-contest',
@@ -31,13 +31,13 @@ export const families = [
 export type Family = (typeof families)[number]
 
 export interface Wish {
-  /** In the genesis. */
+  /** The number of members in the genesis. */
   readonly members?: number | undefined
   readonly family?: Family | undefined
 }
 
 const sizes = [1, 3, 3, 3, 4, 4, 4, 4, 4, 5, 7, 7, 10]
-/** Of federations in which votes are gathered. */
+/** The sizes of federations that are large enough for one member to gather the votes. */
 const largeSizes = [5, 6, 7, 8, 10, 13]
 const names = ['ann', 'bert', 'carla'] as const
 
@@ -56,14 +56,15 @@ export function makeScenario(seed: number, wish: Wish = {}): Scenario {
     chooseLiars(chance, family, members, plan?.keepsHonest ?? [], hostile),
     chanceOf(seed, 'gathering'),
   )
-  // Whatever else goes wrong hides what a blind spot is for.
+  // Usually leave out other faults, because they would mask the bugs that a blind spot is meant to expose.
   const quiet = blind !== undefined && chance.happens(0.65)
   const shape: Shape = { chance, family, members, nodeCount, stormMs, calm, liars, blind }
   const restored = family === 'restore' ? restore(shape) : undefined
   const regrets = chanceOf(seed, 'regrets')
   const nodes = nodePlans(shape, chanceOf(seed, 'versions'))
   const quality = linkQuality(calm || quiet, chance)
-  // Even: a policy with an odd one could say something else (proto/members/policy.ts).
+  // The quarantine must be even, because the encoding of a policy gives odd values another meaning
+  // (proto/members/policy.ts).
   const quarantineMs = 2 * Math.floor(chance.between(300, 900) / 2)
   const owners = ownerPlans(shape).map((plan) => withRegret(plan, regrets))
   const invited = chanceOf(seed, 'invitations')
@@ -97,7 +98,7 @@ interface Shape {
   readonly members: number
   readonly nodeCount: number
   readonly stormMs: number
-  /** Nothing is lost, cut or down. */
+  /** Whether the world has no message loss, partitions or crashes. */
   readonly calm: boolean
   readonly liars: ReadonlyMap<number, readonly Lie[]>
   readonly blind: BlindSpot | undefined
@@ -112,13 +113,16 @@ function familyOf(chance: Chance): Family {
   return 'outside'
 }
 
-/** At most f of them, less when a member is restored, more in worlds outside the assumption. */
+/**
+ * Chooses the liars and their lies. There are at most f liars, fewer if a member is restored from a backup, and f + 1
+ * in worlds outside the fault assumption.
+ */
 function chooseLiars(
   chance: Chance,
   family: Family,
   members: number,
   keepsHonest: readonly number[],
-  /** How likely liars are many, and contrarian. */
+  /** The probability of choosing the maximum number of liars. */
   hostile: number,
 ): ReadonlyMap<number, readonly Lie[]> {
   const tolerated = faultsTolerated(members)
@@ -141,7 +145,7 @@ function chooseLiars(
   )
 }
 
-/** Against whatever the others agree on, and with whoever does not. */
+/** The lies of a member that opposes whatever the others agree on, and supports any member that dissents. */
 const contrarian: readonly Lie[] = [
   'contrary-proposals',
   'contrary-votes',
@@ -149,7 +153,7 @@ const contrarian: readonly Lie[] = [
   'hidden-certificates',
 ]
 
-/** Most liars also lie about the votes that they gather. */
+/** Gives most liars additional lies about gathered votes. */
 function withGatheringLies(
   liars: ReadonlyMap<number, readonly Lie[]>,
   chance: Chance,
@@ -162,13 +166,13 @@ function withGatheringLies(
   )
 }
 
-/** Many who give a name up want it back. */
+/** Makes most owners who retire a name claim it again. */
 function withRegret(plan: OwnerPlan, chance: Chance): OwnerPlan {
   if (plan.steps.at(-1) !== 'retire' || chance.happens(0.3)) return plan
   return { ...plan, steps: [...plan.steps, 'claim', 'update'] }
 }
 
-/** In a third of all worlds names are by invitation, from the start or from some change on. */
+/** Makes names require an invitation in about a third of all worlds, from the start or from a policy change on. */
 function invitationPlan(chance: Chance, owners: readonly OwnerPlan[]): InvitationPlan | undefined {
   if (!chance.happens(0.35)) return undefined
   return {
@@ -178,7 +182,7 @@ function invitationPlan(chance: Chance, owners: readonly OwnerPlan[]): Invitatio
   }
 }
 
-/** Vouchers that do not come with their claims, or to some members only. */
+/** Drops vouchers on their way to some or all nodes, so that claims arrive without them. */
 function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: Shape): Act[] {
   if (calm || chance.happens(0.5)) return []
   const all = Array.from({ length: nodeCount }, (_, node) => node)
@@ -187,7 +191,7 @@ function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: Shape): Act[
   return [{ kind: 'drop', atMs: 0, forMs, what: ['voucher'], from: all, to, share: 1 }]
 }
 
-/** Some changes that leave the members as they are open the door, or close it. */
+/** In some worlds, replaces the changes that keep the same members with ones that switch invitations on or off. */
 function withOtherDoor(changes: readonly ChangePlan[], chance: Chance): readonly ChangePlan[] {
   const isOther = chance.happens(0.4)
   return changes.map((plan) => {
@@ -196,12 +200,15 @@ function withOtherDoor(changes: readonly ChangePlan[], chance: Chance): readonly
   })
 }
 
-/** Names are by invitation only where no member is of an earlier version. */
+/** Makes a node run the current version. Names can be by invitation only if no member runs an older one. */
 function ofThisVersion(plan: NodePlan): NodePlan {
   return { ...plan, isOfEarlierVersion: false }
 }
 
-/** @param versions in a third of all worlds, some members run an earlier one */
+/**
+ * Plans each node's lies, clock, disk and version.
+ * @param versions The random stream for versions. In about a third of all worlds, some members run an older one.
+ */
 function nodePlans({ chance, nodeCount, liars, calm }: Shape, versions: Chance): NodePlan[] {
   const isMixed = versions.happens(0.35)
   return Array.from({ length: nodeCount }, (_, index) => ({
@@ -237,15 +244,17 @@ function rivalCount({ chance, family, blind }: Shape): number {
   return blind === undefined ? 1 + chance.below(3) : 2 + chance.below(2)
 }
 
-/** Rivals for one name, and for a name that will be retired those who wait for it. */
+/**
+ * Plans the rival owners of one name. If the name may be retired, also plans owners who wait to claim it afterwards.
+ */
 function ownersOf(shape: Shape, name: string): OwnerPlan[] {
   const { chance, family, stormMs, nodeCount, blind } = shape
   const rivals = rivalCount(shape)
   const startMs = chance.between(20, blind?.claimsUntilMs ?? stormMs * 0.7)
-  /** Rivals ask on both sides of a blind spot. */
+  /** The sides of the blind spot, over which the rivals spread their claims. */
   const sides = blind?.sides ?? []
   const everyone = Array.from({ length: nodeCount }, (_, node) => node)
-  // Whoever gathers votes may lie.
+  // Often submit to a liar, because the member that receives a claim gathers its votes.
   const doors = family === 'gathering' && chance.happens(0.7) ? [...shape.liars.keys()] : everyone
   const lives = family === 'life' || chance.happens(0.15)
   const owners = Array.from(
@@ -311,7 +320,7 @@ function storm(shape: Shape): Act[] {
   return acts
 }
 
-/** A member comes back with an old disk, and in many worlds re-joins under a new key. */
+/** Plans the restore of a member from an old backup. In many worlds it then rejoins under a new key. */
 function restore({ chance, members, stormMs, liars }: Shape): Pick<Scenario, 'acts' | 'changes'> {
   const honest = Array.from({ length: members }, (_, i) => i).filter((i) => !liars.has(i))
   const node = chance.pick(honest)

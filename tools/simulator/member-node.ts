@@ -1,4 +1,4 @@
-/** One node of a world: the production driver on simulated ports, which can crash and start again. */
+/** One node of a world: the production driver with a simulated disk, network and clock. It can crash and restart. */
 import { createDriver } from '../../cluster/driver.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Driver, DriverSettings, NodeId, Overlay, Timers } from '../../cluster/ports.js'
@@ -14,9 +14,12 @@ import { simulatedSignatures } from './signatures.js'
 import { type MemberNode, type Stage, streamOf } from './stage.js'
 import { createVotingKeyRing, type VotingKeyRing } from './voting-keys.js'
 
-/** A turn that goes through names at the change of an epoch, which in a world are few. */
+/**
+ * The mean duration of one driver turn that iterates over names during an epoch change. A world has few names, so the
+ * delay is simulated.
+ */
 const namesMs = 40
-/** A disk that is slow for a while. */
+/** The mean sync time while a disk is slow. */
 const slowSyncMs = 600
 
 export interface MemberNodeParts {
@@ -26,11 +29,11 @@ export interface MemberNodeParts {
   readonly genesis: CertifiedManifest
   readonly settings: DriverSettings
   readonly planted: PlantedFault | undefined
-  /** Its honest way to the others. */
+  /** The node's unmodified connection to the others. */
   readonly overlay: Overlay
-  /** Puts a liar between driver and overlay. */
+  /** Wraps the overlay of a liar, so that it can tamper with its driver's messages. */
   readonly disguise: (overlay: Overlay, node: MemberNode) => Overlay
-  /** A CLOSE is on the disk. */
+  /** Called when a CLOSE has become durable. */
   readonly onClosing: (node: MemberNode) => void
 }
 
@@ -40,7 +43,7 @@ export function createMemberNode(parts: MemberNodeParts): MemberNode {
 
 class SimulatedNode implements MemberNode {
   readonly #parts: MemberNodeParts
-  /** How long its disk takes, and its turns at the change of an epoch. */
+  /** The random streams for the duration of disk syncs and of the turns during an epoch change. */
   readonly #chance: Chance
   readonly #pace: Chance
   readonly index: number
@@ -52,9 +55,9 @@ class SimulatedNode implements MemberNode {
   restored = false
   slowDisk = false
   #driver: Driver | undefined
-  /** What an earlier life has left behind does nothing. */
+  /** Incremented at each start and crash. Callbacks from an earlier incarnation do nothing. */
   #life = 0
-  /** What the driver of this life has put off. */
+  /** The number of deferred calls that the current driver has pending. */
   #deferred = 0
 
   constructor(parts: MemberNodeParts) {

@@ -1,4 +1,4 @@
-/** `npm run simulate:mutants`: plants each fault and searches a world that notices. */
+/** `npm run simulate:mutants`: plants each fault in the rules, and searches for a world that detects it. */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-faults.js'
@@ -27,7 +27,7 @@ for (const planted of pollFaults) {
 }
 process.exitCode = missed > 0 ? 1 : 0
 
-/** The lowest seed that fails. No hints: the same worlds as everyone's. */
+/** Returns the failure with the lowest seed. The search is not guided: it uses the same worlds as a normal run. */
 async function search(planted: PlantedFault): Promise<Verdict | undefined> {
   let lowest: Verdict | undefined
   await runSeeds({
@@ -39,7 +39,7 @@ async function search(planted: PlantedFault): Promise<Verdict | undefined> {
     onVerdicts(verdicts) {
       for (const one of verdicts.filter(breaksPromise)) {
         if (lowest !== undefined && one.seed > lowest.seed) continue
-        // A world that fails without the fault has not found the fault.
+        // A world that also fails without the planted fault has not detected it.
         if (!isFailure(verdictOf(one.seed, {}))) lowest = one
       }
       return lowest === undefined

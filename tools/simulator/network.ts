@@ -1,4 +1,6 @@
-/** Links between nodes: they delay, lose, repeat, reorder, and can be cut in one direction. */
+/**
+ * The simulated links between nodes. They delay, lose, duplicate and reorder messages, and can be cut in one direction.
+ */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Chance } from './chance.js'
 import { type DroppedKind, withoutDropped } from './dropped.js'
@@ -7,7 +9,7 @@ import type { VirtualTime } from './virtual-time.js'
 
 export interface LinkQuality {
   readonly delayMinMs: number
-  /** Mean of the exponential part. */
+  /** The mean of the exponentially distributed delay that is added to `delayMinMs`. */
   readonly delayMeanMs: number
   readonly loss: number
   readonly repetition: number
@@ -18,7 +20,7 @@ export interface NetworkParts {
   readonly chance: Chance
   readonly tally: Tally
   readonly nodes: number
-  /** Whether a node runs. */
+  /** Whether a node is running. */
   readonly isUp: (node: number) => boolean
   readonly deliver: (from: number, to: number, message: PeerMessage) => void
 }
@@ -27,7 +29,7 @@ interface Drop {
   readonly what: readonly DroppedKind[]
   readonly from: readonly number[]
   readonly to: readonly number[]
-  /** Of such messages, in [0, 1]. */
+  /** The fraction of matching messages to drop, in [0, 1]. */
   readonly share: number
 }
 
@@ -42,16 +44,22 @@ export interface Network {
   quality: LinkQuality
   send(from: number, to: number, message: PeerMessage): void
   reaches(from: number, to: number): boolean
-  /** Cuts one direction. @returns how to mend it */
+  /**
+   * Cuts a link in one direction.
+   * @returns a function that restores it
+   */
   cut(from: number, to: number): () => void
-  /** Loses a share of some messages to some nodes. @returns how to end it */
+  /**
+   * Starts dropping a share of selected messages between selected nodes.
+   * @returns a function that stops it
+   */
   drop(one: Drop): () => void
   mendAll(): void
 }
 
 export function createNetwork(parts: NetworkParts, quality: LinkQuality): Network {
   const { time, chance, tally, nodes } = parts
-  /** How many cuts lie on each link. */
+  /** The number of active cuts on each link. */
   const cuts = new Uint8Array(nodes * nodes)
   const drops = new Set<ActiveDrop>()
   const network: Network = { quality, send, reaches, cut, drop, mendAll }

@@ -1,8 +1,8 @@
-/** Who the nodes of a world are, and when it begins. */
+/** The names and keys of a world's nodes, and its start time. */
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { nodeSigner } from './signatures.js'
 
-/** 21 November 2026, as members' clocks tell it when a world begins. */
+/** The Unix time at which every world begins, on 21 November 2026. Members' clocks are offset from it. */
 export const beginningMs = 1_795_228_759_123
 
 export function nameOfNode(index: number): string {

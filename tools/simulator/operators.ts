@@ -1,4 +1,4 @@
-/** The operators of a world's members: they approve and submit the manifests of its plan, one by one. */
+/** Simulates the members' operators, who approve and submit the scenario's manifests one by one. */
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
@@ -17,7 +17,7 @@ import { type Actor, type Stage, streamOf, submit } from './stage.js'
 
 const patienceMs = 900
 const afterwardsMs = 150
-/** Names of three characters are claimed in worlds where this comes into force meanwhile. */
+/** A stricter grammar. Worlds claim three-character names while a policy change puts it into force. */
 const narrowGrammar = { ...defaultNameGrammar, lengthMin: 4 }
 
 export function startOperators(stage: Stage): Actor {
@@ -41,7 +41,10 @@ export function startOperators(stage: Stage): Actor {
     ask(claims, base.epoch + 1)
   }
 
-  /** Asks nodes until somebody has decided: an operator sees it on its own node. */
+  /**
+   * Resubmits the manifests to random nodes until the epoch is decided. No answer is needed, since an operator sees the
+   * decision on their own node.
+   */
   function ask(claims: readonly ApprovedManifest[], epoch: number): void {
     if (promises.census.newest.epoch >= epoch) {
       sinceMs = undefined
@@ -79,7 +82,7 @@ export function startOperators(stage: Stage): Actor {
   }
 }
 
-/** The next manifest with the approvals of q operators; undefined when the change makes no sense by now. */
+/** Returns the next manifest with the approvals of q operators, or undefined if the change no longer applies. */
 function manifestFor(
   stage: Stage,
   base: Manifest,
@@ -118,7 +121,7 @@ function changedMembers(
   const newcomer = nodes[joining]
   if (joining !== -1 && (newcomer === undefined || has(joining))) return undefined
   if (leaving !== -1 && !has(leaving)) return undefined
-  // A node that runs on an old disk does not come back under its old key.
+  // A node that was restored from an old backup must not rejoin under its old key.
   if (newcomer !== undefined && promises.census.isDistrusted(newcomer.id) && !newcomer.liar) {
     return undefined
   }

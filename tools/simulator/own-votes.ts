@@ -1,11 +1,11 @@
-/** Votes that a liar signs beside those of its driver. */
+/** Signs extra votes for a liar, in addition to those of its driver. */
 import { signBatch, type Vote, type VoteBatch } from '../../proto/decisions/votes.js'
 import type { MemberNode, Stage } from './stage.js'
 
-/** Liars number their second versions from here, so that they look new. */
+/** The first batch number of a liar's extra votes. It is high, so that they look new. */
 const firstNumber = 1_000
 
-/** Undefined when this node has no key to vote with in that epoch. */
+/** Signs a vote as the given node. Returns undefined if the node has no voting key for that epoch. */
 export function voteAs(stage: Stage, node: MemberNode, vote: Vote): VoteBatch | undefined {
   const member = stage.promises.census.memberOf(vote.epoch, node.id)
   const signer = node.keys.signer(vote.epoch)

@@ -1,4 +1,7 @@
-/** Owners and their clients: they claim, change, retire, and repeat the same bytes at other nodes. */
+/**
+ * Simulates name owners and their clients. They claim, update and retire names, and retry the same bytes at other
+ * nodes.
+ */
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { Answer } from '../../cluster/ports.js'
 import { asciiBytes, bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -13,12 +16,12 @@ import { ownerSigner } from './signatures.js'
 import { type Actor, type Stage, streamOf, submit } from './stage.js'
 
 const issuedAtMs = 1_795_228_759_123
-/** Before a client asks again after a refusal that may pass. */
+/** The delay before a client retries after a temporary refusal. */
 const againMs = 250
 const quarantineRetryMaxMs = 1_200
 const watchMs = 200
 
-/** What an owner asks for now: one statement, or two that contradict each other. */
+/** An owner's current request: one registration, or two that conflict. */
 interface Request {
   readonly step: OwnerStep
   statements: readonly Registration[]
@@ -35,11 +38,11 @@ class Owner implements Actor {
   readonly #plan: OwnerPlan
   readonly #chance: Chance
   #isDone = false
-  /** Of the steps in its plan. */
+  /** The index of the next step in the owner's plan. */
   #next = 0
   #keyNumber = 0
   #statementNumber = 0
-  /** Its newest registration that was certified. */
+  /** The newest certified registration that the owner's next one builds on. */
   #before: Registration | undefined
   #request: Request | undefined
 
@@ -51,7 +54,7 @@ class Owner implements Actor {
   }
 
   get finished(): boolean {
-    // Where nobody may take a rival's place, whoever is not invited waits for it in vain.
+    // An uninvited owner counts as finished, because while names are by invitation it would wait for ever.
     return this.#isDone || !this.#isInvited || (this.#plan.follows && this.#before === undefined)
   }
 
@@ -67,7 +70,7 @@ class Owner implements Actor {
     return this.#stage.scenario.invitations?.uninvited.includes(this.#plan.label) !== true
   }
 
-  /** A name that was one's own needs none. */
+  /** Returns the voucher to submit with a registration, if any. An owner needs none to reclaim its own name. */
   #voucherFor(statement: Registration): Voucher | undefined {
     const { vouching, promises, scenario } = this.#stage
     const manifest = promises.census.manifest(statement.epoch)
@@ -78,9 +81,9 @@ class Owner implements Actor {
     return vouching.voucherFor(statement, manifest)
   }
 
-  // ---------------------------------------------------------------- what it asks for
+  // ---------------------------------------------------------------- requests
 
-  /** Waits until somebody has given the name up. */
+  /** Waits until the name has been retired, then claims it. */
   #watch(): void {
     const retired = retirementOf(this.#stage, this.#plan.name)
     if (retired === undefined) {
@@ -135,7 +138,10 @@ class Owner implements Actor {
     return signRegistration(content, signer, 0, rotates ? this.#key(this.#keyNumber) : undefined)
   }
 
-  /** @param first where to ask; undefined: anywhere */
+  /**
+   * Submits the request, and again after each timeout.
+   * @param first The node to ask, or undefined for a random one.
+   */
   #ask(asked: Request, first?: number): void {
     const [stage, chance] = [this.#stage, this.#chance]
     asked.callOff()
@@ -148,14 +154,14 @@ class Owner implements Actor {
     asked.callOff = stage.time.after(this.#plan.patienceMs, () => this.#ask(asked))
   }
 
-  /** A refusal is an answer: until it asks again, this owner waits for nobody. */
+  /** Retries after a delay. A refusal is an answer, so the owner does not count as waiting meanwhile. */
   #askAfter(asked: Request, ms: number): void {
     asked.callOff()
     asked.sinceMs = undefined
     asked.callOff = this.#stage.time.after(ms, () => this.#ask(asked))
   }
 
-  // ---------------------------------------------------------------- what it is answered
+  // ---------------------------------------------------------------- answers
 
   #hear(asked: Request, answer: Answer): void {
     if (this.#request !== asked) return
@@ -181,7 +187,10 @@ class Owner implements Actor {
     this.#stage.time.after(this.#plan.pauseMs, () => this.#begin())
   }
 
-  /** A statement that was signed for an earlier epoch may have won after all. */
+  /**
+   * Whether the winning registration has this owner's key. One that it signed for an earlier epoch may have won after
+   * all.
+   */
   #isOwn(winner: Registration): boolean {
     const number = winner.action === 'rotate' ? this.#keyNumber + 1 : this.#keyNumber
     return equalBytes(winner.ownerKey, this.#key(number).publicKey)
@@ -189,7 +198,7 @@ class Owner implements Actor {
 
   #onRefused(asked: Request, code: RefusalCode, retryAfterMs: number): void {
     switch (code) {
-      // Another voucher is for another registration.
+      // Sign new registrations, because a new voucher needs a new registration.
       case 'not-invited':
       case 'old-epoch':
         asked.statements = asked.statements.map(() => this.#make(asked.step))
@@ -225,7 +234,7 @@ function claimOf(registration: Registration): Claim {
   return { kind: 'registration', registration }
 }
 
-/** A claim of somebody who wants a name that it may not have: signed by its own key alone. */
+/** Returns an unauthorized claim on another owner's name, signed only with the impostor's key. */
 export function impostorClaim(stage: Stage, chance: Chance, superseded: Registration): Claim {
   const thief = ownerSigner(`thief ${chance.below(3)}`)
   const content = {

@@ -1,4 +1,4 @@
-/** The nodes of a world and the network between them. */
+/** Creates the nodes of a world and the network between them. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { DriverSettings, NodeId, Overlay } from '../../cluster/ports.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
@@ -25,27 +25,27 @@ const settings: DriverSettings = {
 }
 
 /**
- * A world has few names. In two of three worlds a turn goes through fewer at the change of an epoch, so that it takes
- * several, and whatever happens there happens between them.
+ * Returns the driver settings for a seed. A world has few names, so two worlds in three lower the number of names per
+ * turn. An epoch change then takes several turns, and other events can happen between them.
  */
 function settingsOf(seed: number): DriverSettings {
   const namesOfTurn = seed % 3
   return namesOfTurn === 0 ? settings : { ...settings, namesOfTurn, namesOfPage: 2 }
 }
 
-/** Until two nodes that reach each other know of it. */
+/** The delay until two nodes that can reach each other are notified of the connection. */
 const greetingMs = 5
 
 export interface Population {
   readonly network: Network
   start(node: MemberNode): void
-  /** Two nodes may have begun to reach each other. */
+  /** Notifies two nodes that they are connected, in each direction that works. */
   introduce(one: MemberNode, other: MemberNode): void
 }
 
 export interface PopulationParts {
   readonly stage: Stage
-  /** Filled with all nodes: the stage's own. */
+  /** The array behind the world's `nodes`, to which the created nodes are added. */
   readonly nodes: MemberNode[]
   readonly genesis: CertifiedManifest
   readonly witness: Witness
@@ -99,7 +99,8 @@ export function populate(parts: PopulationParts): Population {
       overlay: overlayOf({ network, ids, tally }, index),
       disguise: (overlay, self) => liar?.disguise(overlay, self) ?? overlay,
       onClosing: (closer) => {
-        // Whoever is made to vote on needs its key: that fault is to be found by its votes.
+        // With this planted fault the member keeps its key to go on voting. The fault must be detected by those votes,
+        // not by theft.
         if (parts.planted !== 'votes-after-close') stealLater(stage, closer)
       },
     })
@@ -114,13 +115,13 @@ export function populate(parts: PopulationParts): Population {
     start(node) {
       node.start()
       for (const other of nodes) introduce(node, other)
-      // Whoever died between its CLOSE and the erasure of its key makes up for it when it starts.
+      // A node that crashed between its CLOSE and erasing its key must erase the key when it restarts.
       if (parts.planted !== 'votes-after-close') stealLater(stage, node)
     },
   }
 }
 
-/** One node's way to the others. */
+/** Returns one node's overlay: its connection to the others. */
 function overlayOf(
   { network, ids, tally }: { network: Network; ids: readonly NodeId[]; tally: Tally },
   index: number,

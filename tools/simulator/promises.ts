@@ -1,6 +1,6 @@
 /**
- * The promises of docs/protocol/README.md, and that of names.md about lookups, checked whenever something
- * is said, becomes durable or is answered. What happens only in the end is in `settled-world.ts`.
+ * Checks the promises of docs/protocol/README.md, and that of names.md about lookups, whenever a message is sent, a
+ * write becomes durable, or a client gets an answer. The final state is checked in `final-state.ts`.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Writes } from '../../cluster/ports.js'
@@ -24,7 +24,7 @@ export type PromiseName =
   | 'durability'
   | 'accountability'
   | 'lookup'
-  /** The driver threw or gave up: no promise, and still a failure. */
+  /** The driver threw an error or gave up. That breaks no promise of the protocol, but is still a failure. */
   | 'no fault'
 
 export interface BrokenPromise {
@@ -35,7 +35,7 @@ export interface BrokenPromise {
 export interface PromiseParts {
   readonly genesis: CertifiedManifest
   readonly vouching: Vouching
-  /** Of the world, which no clock tells. */
+  /** Returns the world's true time, as opposed to any member's clock. */
   readonly nowMs: () => number
   readonly onBroken: (broken: BrokenPromise) => void
   readonly onDecided: (slot: Hex, round: number, epoch: number) => void
@@ -45,18 +45,18 @@ export interface PromiseParts {
 export interface Promises {
   readonly census: Census
   readonly registry: Registry
-  /** The value that can be certified for a slot, by anyone. */
+  /** Returns the value that can be certified for a slot, whether or not a node has assembled the certificate. */
   decided(slot: Hex): Hex | undefined
-  /** All that was decided, with the round it took. */
+  /** All decisions by slot, each with its round. */
   readonly decisions: ReadonlyMap<Hex, Decision>
-  /** Of names: the highest sequence of which a client has seen a certificate. */
+  /** Returns the highest sequence number of a name for which a client has seen a certificate. */
   seenSequence(name: string): number | undefined
-  /** Certificates that clients have seen. */
+  /** The values of the certificates that clients have seen, by slot. */
   readonly seen: ReadonlyMap<Hex, Hex>
   broken(promise: PromiseName, sentence: string): void
-  /** An honest member says something. */
+  /** Checks a message that an honest member sends. */
   said(member: Hex, message: PeerMessage): void
-  /** Something is on an honest member's disk. */
+  /** Checks writes that have become durable on an honest member's disk. */
   stored(member: Hex, writes: Writes): void
   clientSaw(certificate: Certificate): void
 }
@@ -74,7 +74,7 @@ class WatchedPromises implements Promises {
   readonly #decisions: Decisions
   readonly #ledger: Ledger
   readonly #conduct: Conduct
-  /** By slot: who has its certificate on disk. */
+  /** The nodes that have each slot's certificate on disk. */
   readonly #holders = new Map<Hex, Set<Hex>>()
   readonly #inspected = new Set<object>()
 
@@ -124,7 +124,7 @@ class WatchedPromises implements Promises {
     return this.#sequences.get(name)
   }
 
-  // ---------------------------------------------------------------- what honest members say
+  // ---------------------------------------------------------------- messages of honest members
 
   said(node: Hex, message: PeerMessage): void {
     if (this.#inspected.has(message)) return
@@ -178,7 +178,7 @@ class WatchedPromises implements Promises {
     if (isOwn) this.#conduct.closed(closing, cover)
   }
 
-  // ---------------------------------------------------------------- what they write
+  // ---------------------------------------------------------------- durable writes
 
   stored(node: Hex, writes: Writes): void {
     for (const manifest of writes.manifests) this.#learn(node, manifest)
@@ -209,7 +209,10 @@ class WatchedPromises implements Promises {
     if (isNew) this.#parts.onEpoch(manifest)
   }
 
-  /** A member's own precommit may be in no slot: cast in the turn that decided. */
+  /**
+   * Records a stored certificate. It may be the only record of the member's own precommit, if that was cast in the turn
+   * that decided the slot.
+   */
   #storedCertificate(node: Hex, certificate: Certificate): void {
     const { epoch, round, registration, precommits } = certificate
     const key = bytesToHex(registration.slot)
@@ -226,14 +229,15 @@ class WatchedPromises implements Promises {
     for (const { member, round, phase, value } of votes) {
       if (member === self) this.#ledger.durable({ slot: key, epoch, round, phase, value, member })
     }
-    // A member that precommits and skips two rounds in one turn writes only the lock.
+    // A member that precommits and then skips two rounds in one turn writes only the lock, so the lock counts as the
+    // precommit.
     if (locked?.epoch === epoch) {
       const { round, value } = locked
       this.#ledger.durable({ slot: key, epoch, round, phase: 'precommit', value, member: self })
     }
   }
 
-  // ---------------------------------------------------------------- what clients see
+  // ---------------------------------------------------------------- answers to clients
 
   clientSaw(certificate: Certificate): void {
     this.#expectDecided(certificate)

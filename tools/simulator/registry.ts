@@ -1,6 +1,6 @@
 /**
- * Every claim that an owner or the operators of a world have really made, and whether one may follow
- * another. Written apart from the production rules, which it checks. docs/protocol/names.md, "What members check".
+ * Records every claim that the owners and operators of a world have made, and checks whether one may follow another. It
+ * is written independently of the production rules, which it checks. See docs/protocol/names.md, "What members check".
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -10,14 +10,14 @@ import { nameSlot, type Registration } from '../../proto/names/registration.js'
 export interface Registry {
   add(claim: Claim): void
   claim(value: Hex): Claim | undefined
-  /** When it was first made, by the world's time. */
+  /** Returns the world's time at which the claim was first made. */
   madeAtMs(value: Hex): number
-  /** What was claimed for a slot. */
+  /** Returns the values of all claims for a slot. */
   rivals(slot: Hex): readonly Hex[]
   slots(): Iterable<Hex>
   /**
-   * Why nobody may certify this value, or undefined.
-   * @param decided the value that is certified for a slot
+   * Returns the reason why this value must not be certified, or undefined if it is valid.
+   * @param decided Returns the value that is certified for a slot.
    */
   fault(slot: Hex, value: Hex, decided: (slot: Hex) => Hex | undefined): string | undefined
 }

@@ -1,23 +1,26 @@
-/** How many rounds decisions take once everything is healed. */
+/** Measures how many rounds decisions take after all faults have healed. */
 import type { Hex } from '../../cluster/rules/slot.js'
 import type { RoundId } from '../../proto/decisions/rounds.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { MemberNode } from './stage.js'
 
 export interface RoundWatch {
-  /** The most that any decision took after the healing. */
+  /** The most rounds that any decision took after healing. */
   readonly most: number
   healed(nodes: readonly MemberNode[]): void
   /**
-   * A member that lies has vouched for several registrations under one number. None of them passes from then on, so the rounds
-   * that were spent on them are lost: those of their slots are counted anew. No rule limits how often it does that.
+   * Restarts the count for these slots, because a liar has vouched for several registrations under one number. None of
+   * those can pass any more, so the rounds spent on them are lost, and no rule limits how often a liar does that.
    */
   numberUsedTwice(nodes: readonly MemberNode[], slots: readonly Hex[]): void
   decided(slot: Hex, at: RoundId): void
 }
 
 export function createRoundWatch(): RoundWatch {
-  /** By slot: the highest round that an honest member was in when all was healed, or a number was used twice. */
+  /**
+   * The round from which each slot is counted: the highest that an honest member had reached at healing, or when a
+   * voucher number was reused.
+   */
   const before = new Map<Hex, RoundId>()
   let isHealed = false
   let most = 0

@@ -1,13 +1,16 @@
-/** Many seeds on several threads. What comes out does not depend on how many there are. */
+/** Plays many seeds on worker threads. The results do not depend on the number of threads. */
 import { Worker } from 'node:worker_threads'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { Wish } from './make-scenario.js'
 import type { Task, Verdict } from './verdict.js'
 
-/** Seeds of one message to a thread: some hundred milliseconds of work. */
+/** The number of seeds in one task for a worker, which is a few hundred milliseconds of work. */
 const taskSeeds = 20
 
-/** A world's objects die with it. With this much room, few live long enough to be copied. */
+/**
+ * A world's objects all die when it ends. With a young generation this large, few survive long enough for the garbage
+ * collector to copy them.
+ */
 const resourceLimits = { maxYoungGenerationSizeMb: 192 }
 
 export interface RunOptions {
@@ -16,11 +19,14 @@ export interface RunOptions {
   readonly wish: Wish
   readonly threads: number
   readonly planted?: PlantedFault | undefined
-  /** Told of each task's verdicts, in no particular order. @returns whether to go on */
+  /**
+   * Receives the verdicts of each task, in no particular order.
+   * @returns whether to continue
+   */
   readonly onVerdicts: (verdicts: readonly Verdict[]) => boolean
 }
 
-/** Resolves when all seeds are played, or `onVerdicts` has had enough. */
+/** Resolves when all seeds have been played, or `onVerdicts` has returned false and the running tasks have ended. */
 export async function runSeeds(options: RunOptions): Promise<void> {
   const { wish, planted, onVerdicts } = options
   const end = options.from + options.seeds

@@ -1,11 +1,11 @@
 /**
- * What will happen in a world, as plain data: made from a seed by `make-scenario.ts`, played by `world.ts`.
- * Whatever is in a list can be dropped and the rest still makes sense, so a failing world can be shrunk.
+ * The scenario of a world, as plain data. `make-scenario.ts` generates it from a seed, and `world.ts` plays it. It
+ * stays valid when any list entry is removed, so a failing scenario can be shrunk.
  */
 import type { DroppedKind } from './dropped.js'
 import type { LinkQuality } from './network.js'
 
-/** How a Byzantine member lies; it may have several ways. */
+/** The lies of Byzantine members. A member may use several. */
 export const lies = [
   'two-faced-votes',
   'contrary-votes',
@@ -25,7 +25,7 @@ export const lies = [
   'false-batch-numbers',
 ] as const
 
-/** How it lies beside these where one member gathers the votes of a slot. */
+/** Additional lies for the case in which one member gathers the votes of a slot. */
 export const gatheringLies = [
   'withheld-prevotes',
   'divided-members',
@@ -36,15 +36,16 @@ export const gatheringLies = [
 export type Lie = (typeof lies)[number] | (typeof gatheringLies)[number]
 
 export interface NodePlan {
-  /** Undefined: honest. */
+  /** The node's lies, or undefined if it is honest. */
   readonly lies: readonly Lie[] | undefined
-  /** Of its clock against the world's. */
+  /** The offset of the node's clock from the world's true time. */
   readonly clockOffsetMs: number
   readonly clockRate: number
-  /** Mean time to make a commit durable; undefined: at once. */
+  /** The mean time to make a commit durable, or undefined if commits are durable at once. */
   readonly syncMs: number | undefined
   /**
-   * During the quarantine nobody gets a retired name from it, not even its former owner. It hands out no prevotes.
+   * Whether the node behaves like an older version: it refuses a retired name during the quarantine even to its former
+   * owner, and does not gather and distribute prevotes.
    */
   readonly isOfEarlierVersion: boolean
 }
@@ -55,16 +56,19 @@ export interface OwnerPlan {
   readonly name: string
   readonly label: string
   readonly atMs: number
-  /** Where it asks first. */
+  /** The node to which the owner submits first. */
   readonly node: number
   readonly steps: readonly OwnerStep[]
-  /** Between a step that was certified and the next. */
+  /** The pause between the certification of one step and the next step. */
   readonly pauseMs: number
-  /** After how long without an answer it asks another node. */
+  /** How long the owner waits for an answer before asking another node. */
   readonly patienceMs: number
-  /** Makes two different statements of each later step, and asks two nodes at once. */
+  /**
+   * Whether the owner signs two conflicting registrations for each step that builds on an earlier one, and submits both
+   * at once.
+   */
   readonly torn: boolean
-  /** Waits for the name to be retired, and claims it again. */
+  /** Whether the owner waits for the name to be retired, and then claims it. */
   readonly follows: boolean
 }
 
@@ -77,9 +81,9 @@ export type Change =
 export interface ChangePlan {
   readonly atMs: number
   readonly change: Change
-  /** Another change for the same epoch, which operators have approved too. */
+  /** A competing change for the same epoch, which the operators have also approved. */
   readonly rival: Change | undefined
-  /** A member that announces no voting key for this epoch. */
+  /** A member that announces no voting key for this epoch, if any. */
   readonly keyless: number | undefined
 }
 
@@ -89,7 +93,7 @@ export type Act =
       readonly kind: 'cut'
       readonly atMs: number
       readonly forMs: number
-      /** Each one's word to any of the others is lost. */
+      /** Messages from each of these nodes to each node in `to` are lost. */
       readonly from: readonly number[]
       readonly to: readonly number[]
       readonly oneWay: boolean
@@ -109,32 +113,32 @@ export type Act =
       readonly what: readonly DroppedKind[]
       readonly from: readonly number[]
       readonly to: readonly number[]
-      /** Of such messages, in [0, 1]. */
+      /** The fraction of matching messages to drop, in [0, 1]. */
       readonly share: number
     }
   | { readonly kind: 'look-up'; readonly atMs: number; readonly name: string }
 
-/** How names are by invitation in a world. */
+/** The settings of a world in which names are by invitation. */
 export interface InvitationPlan {
-  /** Or only from a change of the policy on. */
+  /** Whether invitations are required from the genesis on, rather than only after a policy change. */
   readonly isFromStart: boolean
-  /** Labels of owners for whom nobody vouches. */
+  /** The labels of the owners for whom no member vouches. */
   readonly uninvited: readonly string[]
-  /** Liars vouch for several registrations under one number. */
+  /** Whether liars vouch for several registrations under one number. */
   readonly areNumbersShared: boolean
 }
 
 export interface Scenario {
   readonly seed: number
   readonly family: string
-  /** In the genesis: nodes 0 to members - 1. */
+  /** The number of members in the genesis, which are nodes 0 to `members` - 1. */
   readonly members: number
   readonly nodes: readonly NodePlan[]
   readonly quality: LinkQuality
-  /** When all is healed: nothing is lost, cut, slow or down any more. Liars lie on. */
+  /** The time at which all faults heal: message loss, partitions, slow disks and crashes end. Liars keep lying. */
   readonly healedAtMs: number
   readonly quarantineMs: number
-  /** Undefined: names are open. */
+  /** Undefined if names need no invitation. */
   readonly invitations: InvitationPlan | undefined
   readonly owners: readonly OwnerPlan[]
   readonly changes: readonly ChangePlan[]

@@ -1,4 +1,7 @@
-/** What must be true in the end: everything healed, everyone honest running, liars lying on. */
+/**
+ * Checks the final state of a world, in which all faults have healed, all honest nodes are running, and liars keep
+ * lying.
+ */
 
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -6,7 +9,7 @@ import { isComingBack } from './decisions.js'
 import { short } from './describe.js'
 import type { Actor, MemberNode, Stage } from './stage.js'
 
-/** Honest members of the newest epoch, those that were restored from a backup apart. */
+/** Returns the honest members of the newest epoch, excluding those that were restored from a backup. */
 export function honestMembers({ nodes, promises }: Stage): MemberNode[] {
   const { members } = promises.census.newest
   return members.flatMap(({ nodeKey }) =>
@@ -16,7 +19,10 @@ export function honestMembers({ nodes, promises }: Stage): MemberNode[] {
   )
 }
 
-/** Why a world has not come to rest yet; undefined when it has. docs/protocol/README.md, "Promises". */
+/**
+ * Describes the work that a world has not finished yet, or returns undefined if there is none. See
+ * docs/protocol/README.md, "Promises".
+ */
 export function restlessness(stage: Stage, actors: readonly Actor[]): string | undefined {
   const waiting = actors.find(({ finished }) => !finished)
   if (waiting !== undefined) return `${waiting.waitingFor} is not decided`
@@ -45,8 +51,9 @@ function memberRestlessness(
 }
 
 /**
- * A member that vouches for two registrations under one number can keep both from a quorum: each other member takes the one
- * that comes first. Then the slot waits for somebody else, or for the end of the epoch after.
+ * Whether a slot may legitimately stay undecided. A member that vouches for two registrations under one number can keep
+ * both from a quorum, because each other member accepts only the one that arrives first. The slot then waits for
+ * another claimant, or for the end of the following epoch.
  */
 function mayStayOpen({ vouching, promises }: Stage, slot: Hex): boolean {
   const { registry } = promises
@@ -60,7 +67,10 @@ function mayStayOpen({ vouching, promises }: Stage, slot: Hex): boolean {
   return rivals.some((value) => vouching.isShared(value)) && !rivals.some(hasChance)
 }
 
-/** Durability: whoever is honest and settled has what anyone was shown, and all have the same. */
+/**
+ * Checks durability: all honest members must have the same certificates, including every one that a client has seen.
+ * Describes the first that is missing, if any.
+ */
 function missingCertificate(stage: Stage): string | undefined {
   const wanted = new Map(stage.promises.seen)
   const members = honestMembers(stage)

@@ -1,10 +1,10 @@
-/** Makes a failing scenario smaller: drops whatever the failure does not need. */
+/** Shrinks a failing scenario by removing everything that the failure does not depend on. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { PromiseName } from './promises.js'
 import type { Scenario } from './scenario.js'
 import { play } from './world.js'
 
-/** Each is one world, some ten milliseconds. */
+/** The most candidates to try. Each plays one world, which takes tens of milliseconds. */
 const attemptsMax = 250
 
 export function shrink(
@@ -35,7 +35,7 @@ export function shrink(
   return smallest
 }
 
-/** Each with one thing less, the largest things first. */
+/** Yields variants of a scenario with one element removed, starting with the most significant elements. */
 function* smaller(one: Scenario): Iterable<Scenario> {
   for (const acts of without(one.acts)) yield { ...one, acts }
   for (const owners of without(one.owners)) yield { ...one, owners }

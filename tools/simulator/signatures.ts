@@ -1,7 +1,6 @@
 /**
- * Signatures for worlds: the shapes of the real ones at a fraction of their cost. They are not secret
- * (anyone could compute them) and still unforgeable, because in a world only `Signer`s make them, and each
- * actor holds its own.
+ * Fast stand-ins for signatures, with the sizes of the real ones. Any code could compute them from the public key. They
+ * are still unforgeable in a world, because only `Signer`s create them and each actor holds only its own.
  */
 
 import { asciiBytes, concatBytes, equalBytes } from '../../proto/basics/bytes.js'
@@ -9,7 +8,7 @@ import { nodeKeyBytes, ownerKeyBytes, signatureBytes } from '../../proto/limits.
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 
-/** Tells a statement by an owner from one by a node, should both keys begin alike. */
+/** Domain separators that distinguish a node's signature from an owner's, in case their keys have bytes in common. */
 const kindOfNode = 0x6e6f6465
 const kindOfOwner = 0x6f776e72
 
@@ -20,12 +19,15 @@ export const simulatedSignatures: Signatures = {
     publicKey.length === ownerKeyBytes && matches(kindOfOwner, publicKey, message, signature),
 }
 
-/** Stands for an Ed25519 key. @param label gives the same key every time */
+/**
+ * Returns a stand-in for an Ed25519 key.
+ * @param label The same label always gives the same key.
+ */
 export function nodeSigner(label: string): Signer {
   return signerOf(kindOfNode, sha256(asciiBytes(label)))
 }
 
-/** Stands for a P-256 key. */
+/** Returns a stand-in for a P-256 key. */
 export function ownerSigner(label: string): Signer {
   return signerOf(kindOfOwner, concatBytes(Uint8Array.of(2), sha256(asciiBytes(label))))
 }
@@ -57,7 +59,7 @@ function signatureOf(kind: number, publicKey: Uint8Array, message: Uint8Array): 
   return signature
 }
 
-/** 64 bits of a quick hash, not a cryptographic one. */
+/** Returns a fast, non-cryptographic 64-bit hash. */
 function tagOf(kind: number, publicKey: Uint8Array, message: Uint8Array): [number, number] {
   let low = kind
   let high = ~kind

@@ -1,4 +1,4 @@
-/** What the actors of a world (owners, operators, clients, liars) share. */
+/** The state and helpers that all actors of a world share: owners, operators, clients and liars. */
 import type { Answer, Driver, NodeId } from '../../cluster/ports.js'
 import { openClaim } from '../../cluster/slots/signature-checks.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -23,17 +23,20 @@ export interface MemberNode {
   readonly keys: VotingKeyRing
   readonly disk: Disk
   readonly liar: boolean
-  /** Runs on an older disk than it had: as good as a liar until it re-joins under a new key. */
+  /** Whether the node was restored from an old backup. It then counts as faulty until it rejoins under a new key. */
   restored: boolean
   slowDisk: boolean
-  /** Counts starts and crashes. */
+  /** The number of starts and crashes so far. */
   readonly life: number
-  /** Undefined while it is down. */
+  /** The node's driver, or undefined while the node is down. */
   readonly driver: Driver | undefined
-  /** Whether its driver goes on in a moment: what it has taken is perhaps not written yet. */
+  /** Whether the driver has deferred work pending, so that input which it has accepted may not be written yet. */
   readonly isBusy: boolean
   start(): void
-  /** @param kept unsynced commits that have reached the disk all the same */
+  /**
+   * Crashes the node.
+   * @param kept The number of unsynced commits that reach the disk anyway.
+   */
   crash(kept: number): void
 }
 
@@ -48,10 +51,10 @@ export interface Stage {
   readonly trace: (what: () => string) => void
 }
 
-/** An actor whose work must come to an end. */
+/** An actor whose work must finish for the world to terminate. */
 export interface Actor {
   readonly finished: boolean
-  /** Since when it waits for a decision, if it does. */
+  /** The time since which the actor has been waiting for a decision, or undefined if it is not waiting. */
   readonly waitingSinceMs: number | undefined
   readonly waitingFor: string
 }
@@ -60,17 +63,17 @@ export function streamOf(stage: Stage, name: string): Chance {
   return chanceOf(stage.scenario.seed, name)
 }
 
-/** Nodes that run, by index. */
+/** Returns the running nodes, in order of their index. */
 export function runningNodes({ nodes }: Stage): MemberNode[] {
   return nodes.filter(({ driver }) => driver !== undefined)
 }
 
-/** How long a request or an answer is on its way through the mixnet of this world, ms. */
+/** The mean time that a request or answer takes through the simulated mixnet, in ms. */
 const mixnetMeanMs = 60
 
 /**
- * Brings a claim to a node's door, and its answer back. There is none from a node that is down, or goes
- * down before it answers.
+ * Submits a claim to a node, and returns the answer through `onAnswer`. There is no answer if the node is down, or
+ * crashes before it answers.
  */
 export function submit(
   stage: Stage,
@@ -98,7 +101,7 @@ export function submit(
   })
 }
 
-/** As the door of a node does it: a claim that is not valid gets no further. */
+/** Validates a claim as a real node's request handler does, and passes it to the driver only if it is valid. */
 function atDoor(
   node: MemberNode,
   claim: Claim,

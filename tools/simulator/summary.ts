@@ -1,11 +1,14 @@
-/** What many worlds had in common. */
+/** Aggregates the verdicts of many worlds into statistics. */
 import { isFailure, type Verdict } from './verdict.js'
 
 export interface Summary {
   add(verdicts: readonly Verdict[]): void
   readonly failures: readonly Verdict[]
   readonly worlds: number
-  /** @param seconds that the worlds took */
+  /**
+   * Formats the statistics.
+   * @param seconds The real time that the worlds took.
+   */
   lines(seconds: number): string[]
 }
 
@@ -71,7 +74,7 @@ export function createSummary(): Summary {
   }
 }
 
-/** Rounds count from 0: a decision without contest takes round 0. */
+/** Returns a percentile of the deciding rounds. Rounds count from 0, and an uncontested slot is decided in round 0. */
 function percentile(counts: ReadonlyMap<number, number>, share: number): number {
   const sorted = [...counts].sort(([a], [b]) => a - b)
   const total = sorted.reduce((sum, [, count]) => sum + count, 0)

@@ -1,13 +1,13 @@
-/** What happened in a world, counted. */
+/** Counters for the events of one world. */
 
 export interface Tally {
   readonly faults: ReadonlyMap<string, number>
-  /** Rounds in which slots were decided, one entry for each slot. */
+  /** The round in which each slot was decided, with one entry per slot. */
   readonly rounds: readonly number[]
-  /** Epochs that were decided after the genesis. */
+  /** The number of epochs that were decided after the genesis. */
   readonly epochs: number
   readonly lookUps: number
-  /** Claims that a node told one of the first q members before everyone. */
+  /** The number of claims that a node sent directly to a member of the first quorum, before broadcasting them. */
   readonly toldFirst: number
   fault(kind: string): void
   decided(round: number): void

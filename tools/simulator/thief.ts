@@ -1,15 +1,17 @@
-/** Takes every voting key that lies around longer than docs/protocol/epochs.md, "CLOSE", allows. */
+/** Steals every voting key that a node keeps for longer than docs/protocol/epochs.md, "CLOSE", allows. */
 import type { MemberNode, Stage } from './stage.js'
 
-/** An erasure that belongs to a CLOSE, or to a start, has happened by then. */
+/** The time within which a node must have erased the key after a CLOSE or a restart. */
 const graceMs = 1
 
-/** To be asked for whenever a CLOSE has become durable on a node, and when it has started. */
+/**
+ * Schedules a theft attempt. Call it whenever a CLOSE has become durable on a node, and whenever a node has started.
+ */
 export function stealLater(stage: Stage, node: MemberNode): void {
   stage.time.after(graceMs, () => steal(stage, node))
 }
 
-/** A key that is still there after its CLOSE is durable, on a node that runs. */
+/** Steals the keys that a running, honest node still holds although its CLOSE of their epoch is durable. */
 function steal({ promises, trace }: Stage, node: MemberNode): void {
   if (node.driver === undefined || node.liar) return
   for (const epoch of node.keys.held()) {

@@ -1,4 +1,4 @@
-/** How a seed's world ended, as plain data that a worker thread can send. */
+/** The outcome of one seed's world, as plain data that a worker thread can send. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { makeScenario, type Wish } from './make-scenario.js'
 import type { BrokenPromise } from './promises.js'
@@ -15,9 +15,9 @@ export interface Verdict {
   readonly seed: number
   readonly family: string
   readonly members: number
-  /** Undefined: all promises were kept. */
+  /** The promise that was broken, or undefined if all were kept. */
   readonly broken: BrokenPromise | undefined
-  /** Why the world was outside the fault assumption: then a broken promise is no failure. */
+  /** The reason why the world was outside the fault assumption, if it was. A broken promise is then not a failure. */
   readonly outside: string | undefined
   readonly rounds: readonly number[]
   readonly contested: number
@@ -59,7 +59,10 @@ export function isFailure({ broken, outside }: Verdict): boolean {
   return broken !== undefined && outside === undefined
 }
 
-/** A driver that stumbles over the fault itself has not shown what it leads to. */
+/**
+ * Whether a world broke a promise of the protocol. A driver that merely throws on a planted fault does not count,
+ * because that does not show the fault's consequences.
+ */
 export function breaksPromise(one: Verdict): boolean {
   return isFailure(one) && one.broken?.promise !== 'no fault'
 }

@@ -1,28 +1,34 @@
-/** A clock that moves from event to event: nothing in a world waits. */
+/** A virtual clock that jumps from event to event, so that a world never waits in real time. */
 
 interface Scheduled {
   readonly atMs: number
-  /** Orders events of one moment as they were scheduled. */
+  /** A sequence number that keeps events of the same time in the order in which they were scheduled. */
   readonly turn: number
-  /** Undefined once called off. */
+  /** The callback, or undefined once the event is cancelled. */
   run: (() => void) | undefined
 }
 
 export interface VirtualTime {
   readonly nowMs: number
-  /** Events that have run. */
+  /** The number of events that have run. */
   readonly events: number
-  /** Of the next event, which may have been called off; undefined: there is none. */
+  /** The time of the next event, which may be a cancelled one. Undefined if there is none. */
   readonly nextAtMs: number | undefined
-  /** @returns how to call it off */
+  /**
+   * Schedules `run` after a delay.
+   * @returns a function that cancels it
+   */
   after(ms: number, run: () => void): () => void
-  /** Runs all events up to and including a moment, unless it is halted. */
+  /** Runs all events up to and including `atMs`, unless the clock is halted. */
   runUntil(atMs: number): void
-  /** Ends this world's time: nothing runs after the present event. */
+  /** Stops the clock. No event runs after the current one. */
   halt(): void
 }
 
-/** @param eventsMax after so many it throws, because a world that has no end is a failure too */
+/**
+ * Creates a virtual clock.
+ * @param eventsMax The clock throws after this many events, because a world that never ends is also a failure.
+ */
 export function createVirtualTime(eventsMax: number): VirtualTime {
   const scheduled = new EventHeap()
   let nowMs = 0
@@ -67,7 +73,7 @@ export function createVirtualTime(eventsMax: number): VirtualTime {
   }
 }
 
-/** A binary heap, the earliest event first. */
+/** A binary min-heap of events, ordered by time. */
 class EventHeap {
   readonly #events: Scheduled[] = []
 

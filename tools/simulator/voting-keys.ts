@@ -1,21 +1,24 @@
-/** The voting keys of one member, and what a thief would find. docs/protocol/epochs.md, "CLOSE". */
+/** One member's voting keys, including which of them a thief would find. See docs/protocol/epochs.md, "CLOSE". */
 import type { VotingKeys } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { nodeSigner } from './signatures.js'
 
 export interface VotingKeyRing extends VotingKeys {
-  /** The member's key for an epoch, made now unless it was: what its presence announces. */
+  /** Returns the public key that the member's presence announces for an epoch, creating the key if necessary. */
   announce(epoch: number): Uint8Array
-  /** Epochs whose keys could be stolen now. */
+  /** Returns the epochs whose keys the member still holds, and which could therefore be stolen. */
   held(): readonly number[]
 }
 
-/** @param member its name in this world */
+/**
+ * Returns a member's voting key for an epoch.
+ * @param member The member's name in this world.
+ */
 export function votingSigner(member: string, epoch: number): Signer {
   return nodeSigner(`${member} votes in epoch ${epoch}`)
 }
 
-/** @param erases a liar keeps what it should erase */
+/** @param erases Whether `erase` works. It is false for liars, which keep their keys. */
 export function createVotingKeyRing(member: string, erases: boolean): VotingKeyRing {
   const signers = new Map<number, Signer>()
   const erased = new Set<number>()

@@ -1,6 +1,6 @@
 /**
- * Where names are by invitation, members vouch for owners: once for each registration, and some liars for several under one
- * number. docs/protocol/names.md, "Vouchers".
+ * Issues vouchers in worlds where names are by invitation. Members vouch once for each registration, but some liars
+ * vouch for several under one number. See docs/protocol/names.md, "Vouchers".
  */
 
 import type { Hex } from '../../cluster/rules/slot.js'
@@ -15,24 +15,39 @@ import { beginningMs, keyOfNode } from './node-identity.js'
 import type { Scenario } from './scenario.js'
 
 export interface Vouching {
-  /** @param manifest of the epoch that the registration names. Once more gives the same voucher */
+  /**
+   * Returns a valid voucher, which is always the same for one registration.
+   * @param manifest The manifest of the epoch that the registration names.
+   */
   voucherFor(registration: Registration, manifest: Manifest): Voucher
-  /** For whoever is not invited: none, one that has expired, or one by a node that is not a member of that epoch. */
+  /**
+   * Returns what an uninvited owner submits: no voucher, an expired one, or one from a node that is not a member of
+   * that epoch.
+   */
   invalidFor(registration: Registration, manifest: Manifest): Voucher | undefined
-  /** Whose number a registration has; undefined: it has no valid voucher. */
+  /**
+   * Returns a key that identifies the issuer, day and number of a registration's voucher, or undefined if it has no
+   * valid one.
+   */
   numberOf(value: Hex): string | undefined
-  /** Whether another registration has the same number: then nobody promises that either is decided. */
+  /**
+   * Whether another registration has the same voucher number. The protocol then does not promise that either is
+   * decided.
+   */
   isShared(value: Hex): boolean
 }
 
-/** Days from today on which vouchers are signed: all of them pass. */
+/** The days on which vouchers are signed, relative to today. Members accept all of them. */
 const days = [0, 0, 0, 0, -6, -1, 1]
-/** Owners give up on a member that spoils voucher after voucher. Nobody promises them a name while they ask it. */
+/**
+ * The most voucher numbers that a liar reuses. Real owners would give up on a member that keeps spoiling vouchers, and
+ * the protocol promises them no name while they use it.
+ */
 const sharedNumbersMax = 8
-/** The first day that no member takes any more, whatever its clock. */
+/** The most recent day, relative to today, whose vouchers have expired on every member's clock. */
 const expiredDay = -9
 
-/** @param onNumberUsedTwice told of the slots of all registrations that have one number now */
+/** @param onNumberUsedTwice Called with the slots of all registrations that share a number, whenever it is reused. */
 export function createVouching(
   scenario: Scenario,
   onNumberUsedTwice: (slots: readonly Hex[]) => void,
@@ -41,9 +56,9 @@ export function createVouching(
   const keys = scenario.nodes.map((_, index) => keyOfNode(index))
   const vouchers = new Map<Hex, Voucher>()
   const numbers = new Map<Hex, string>()
-  /** By number: the slot of each registration that has it. */
+  /** The slots of the registrations that have each voucher number. */
   const slots = new Map<string, readonly Hex[]>()
-  /** The last number of each node, with its day. */
+  /** The last voucher number that each node issued, with its day. */
   const last = new Map<number, { readonly day: number; readonly number: number }>()
   let invalidCount = 0
 
@@ -91,7 +106,7 @@ export function createVouching(
       const isMember = members.some((one) => equalBytes(one.nodeKey, nodeKey))
       if (isMember && chance.happens(0.6)) return undefined
       const day = dayOf(beginningMs) + (isMember ? expiredDay : 0)
-      // From the last number down, so that it spoils no valid voucher.
+      // Count down from the highest number, so that this never collides with a valid voucher.
       const number = vouchersOfDayMax - (invalidCount++ % (vouchersOfDayMax / 2))
       return signVoucher({ federationId, nodeKey, day, number, registrationId: id }, signer)
     },

@@ -1,7 +1,9 @@
 /**
- * Who has been given two votes for one turn, and must have exposed the voter in the end.
- * docs/protocol/deciding.md, "Evidence". It asks no more than docs/protocol/deciding.md, "Bounds", allows: both votes
- * came while the member still kept votes of their round, and it was not busy with anything else.
+ * Checks that a node which has received two conflicting votes eventually holds evidence against the voter. See
+ * docs/protocol/deciding.md, "Evidence".
+ *
+ * The check demands no more than "Bounds" on that page allows: both votes must have arrived while the node still kept
+ * the votes of their round, and while it had no other work.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Hex } from '../../cluster/rules/slot.js'
@@ -14,25 +16,28 @@ import { simulatedSignatures } from './signatures.js'
 import type { MemberNode, Stage } from './stage.js'
 
 /**
- * After this a vote that was heard is in the slot, if the slot is still open and the member has nothing left to do.
- * While it has, its disk may show a slot that is decided already, and a crash may cost it the evidence that it has
- * found.
+ * After this delay, a received vote is in its slot, provided that the slot is still open and the node is idle. While
+ * the node is busy, its disk may still show a slot that is already decided, and a crash may lose the evidence that it
+ * has found.
  */
 const takenMs = 1
 
 export interface Witness {
-  /** An honest node receives a message. */
+  /** Records a message that an honest node receives. */
   heard(node: MemberNode, message: PeerMessage): void
-  /** Who was caught and is not exposed, where all is at rest. */
+  /**
+   * Describes a double vote that a node received but has no evidence for, if there is one. Call it once the world is
+   * idle.
+   */
   unexposed(): string | undefined
 }
 
 export function createWitness(stage: Stage): Witness {
   const rounds = new HeardRounds()
   const hasLiars = stage.scenario.nodes.some(({ lies }) => lies !== undefined)
-  /** By node and turn: the value of the first vote. */
+  /** The value of the first vote that each node received, by slot, epoch, round, phase and voter. */
   const first = new Map<string, Hex | undefined>()
-  /** By node: members that it must have exposed. */
+  /** The members against which each node must hold evidence. */
   const caught = new Map<MemberNode, Set<string>>()
 
   function keeps(node: MemberNode, { slot, epoch, round }: Vote): boolean {
@@ -86,14 +91,18 @@ export function createWitness(stage: Stage): Witness {
 }
 
 /**
- * The newest round of each slot in which a node has heard any vote. It is in that round or the next, for only votes
- * move it on, and so it keeps the votes of that round. Its disk does not tell: a round is written with the next vote
- * in it, and the node may be two rounds further, where it has forgotten these votes.
+ * Tracks the highest round of each slot in which a node has received any vote. Only votes advance a node, so it is in
+ * that round or the next, and still keeps that round's votes.
+ *
+ * The node's disk cannot tell this: a round is written only with the node's next vote in it, so the node may be two
+ * rounds further and have forgotten these votes.
  */
 class HeardRounds {
-  /** By slot, then by epoch and node. */
+  /** The highest rounds by slot, then by epoch and node. */
   readonly #newest = new Map<Hex, number[][]>()
-  /** The same, by the very bytes of a slot: most votes are heard many times. */
+  /**
+   * The same arrays by the object identity of a slot's bytes. This is faster, since most votes are received many times.
+   */
   readonly #byBytes = new Map<Uint8Array, number[][]>()
 
   newest({ index }: MemberNode, slot: Hex, epoch: number): number | undefined {
@@ -149,7 +158,7 @@ function isByLiar(stage: Stage, batch: VoteBatch): boolean {
   }
 }
 
-/** epoch/member */
+/** Returns the member that the evidence exposes, as "epoch/member". */
 function exposedBy(evidence: Evidence): string {
   switch (evidence.kind) {
     case 'votes': {

@@ -1,4 +1,4 @@
-/** Plays the seeds that it is sent, one task after the other. */
+/** The worker thread, which plays the seeds of each task that it receives. */
 import { parentPort } from 'node:worker_threads'
 import '../../node/keys/sha256.js'
 import { type Task, verdictsOf } from './verdict.js'

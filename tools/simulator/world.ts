@@ -1,4 +1,4 @@
-/** Plays one scenario with the production rules and driver, and says how it ended. */
+/** Plays one scenario with the production rules and driver, and reports the outcome. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { playActs } from './acts.js'
 import { genesisOf } from './genesis.js'
@@ -15,28 +15,28 @@ import { createVirtualTime } from './virtual-time.js'
 import { createVouching } from './vouching.js'
 import { createWitness } from './witness.js'
 
-/** How long a decision may take once nothing is in its way, ms. */
+/** How long a decision may take once all faults have healed, in ms. */
 const patienceMs = 30_000
-/** Ends a world that loops. The liveliest of a million worlds needs little more than 100,000. */
+/** Stops a world that loops. The busiest of a million worlds needs little more than 100,000 events. */
 const eventsMax = 500_000
 const watchMs = 200
 
 export interface Ending {
   readonly scenario: Scenario
   readonly broken: BrokenPromise | undefined
-  /** Why the fault assumption did not hold, if it did not: then promises may break. */
+  /** The reason why the fault assumption did not hold, if it did not. Promises may then be broken. */
   readonly outside: string | undefined
   readonly tally: Tally
-  /** Decided slots for which there was more than one claim. */
+  /** The number of decided slots that had more than one claim. */
   readonly contested: number
-  /** The most rounds that a decision took after everything was healed. */
+  /** The most rounds that a decision took after all faults had healed. */
   readonly roundsAfterHealing: number
   readonly events: number
 }
 
 export interface PlayOptions {
   readonly planted?: PlantedFault | undefined
-  /** Told of everything that happens, in order. */
+  /** Receives a line for everything that happens, in order. */
   readonly trace?: ((line: string) => void) | undefined
 }
 
@@ -102,7 +102,7 @@ export function play(scenario: Scenario, { planted, trace }: PlayOptions = {}): 
   }
 }
 
-/** Lets time pass until everything asked for is answered, or nothing has been decided for too long. */
+/** Advances time until all requests are answered, or until nothing has been decided for too long. */
 function comeToRest(stage: Stage, actors: readonly Actor[], isBroken: () => boolean): void {
   const { time, promises } = stage
   let decidedAtMs = time.nowMs

@@ -1,4 +1,4 @@
-/** `npm run soak`: 10,000 messages among 50 users, and every one of them exactly once. */
+/** `npm run soak`: 50 users exchange 10,000 messages, and each must arrive exactly once. */
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
@@ -25,7 +25,7 @@ const options = await runOptions(
       describe: 'Number of users who use the chat page, in Chromium',
     })
     .check(({ browsers, users }) => {
-      // The first users make and change groups.
+      // The first users create and change groups, so two users must run the library rather than the page.
       const most = Number(users) - 2
       if (Number.isInteger(browsers) && browsers >= 0 && browsers <= most) return true
       throw new Error(
@@ -36,7 +36,7 @@ const options = await runOptions(
 ).parseAsync()
 
 const patienceMs = 240_000
-/** Of warnings, and of faults. */
+/** The most warnings to print, and the most faults. */
 const linesShown = 20
 const mebibyte = 2 ** 20
 

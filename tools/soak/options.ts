@@ -1,4 +1,4 @@
-/** What can be said of a run on the command line. */
+/** The command-line options that `npm run soak` and `npm run observe` share. */
 import type { Argv } from 'yargs'
 import { withMeanDelay } from '../start/mean-delay-option.js'
 

@@ -1,4 +1,7 @@
-/** One user of a soak who writes on the chat page, in a browser of her own: resident.ts, by what is on the screen. */
+/**
+ * A simulated user who uses the chat page in a separate browser. It does the same as `simulated-user.ts`, but relies
+ * only on what is on the screen.
+ */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
@@ -7,25 +10,27 @@ import type { PlannedGroup, PlannedText } from './plan.js'
 import type { ResidentOptions } from './resident.js'
 import type { UserReport } from './verdict.js'
 
-/** A message as the page shows it. */
+/** A message as the page displays it. */
 interface Shown {
-  /** Of its row. */
+  /** The DOM id of the message's row. */
   readonly id: string
   readonly isOwn: boolean
   readonly text: string
-  /** Of an own one. */
+  /** The delivery state, for the user's own messages. */
   readonly state: string
 }
 
-/** A machine that is busy with many users may be slow. */
+/** The timeout for page actions. It is long, because a machine that runs many users may be slow. */
 const screenMsMax = 240_000
-/** Somebody who has nothing to say looks into one chat after the other. */
+/** The pause between a user's steps. With nothing to send, the user opens one chat after the other. */
 const lookEachMs = 500
-/** Where texts of hers are on their way, she stays longer: the page asks what became of them in the open chat only. */
+/**
+ * How long the user stays in a chat with undelivered messages. The page polls delivery status only for the open chat.
+ */
 const stayMsMax = 5_000
-/** So many texts of hers may be on their way. */
+/** The most messages that the user may have sent but not yet seen delivered. */
 const underwayMax = 3
-/** After her first text, and then after one in so many, she closes the tab at once and opens another. */
+/** After the first message, and then after one in this many, the user immediately closes the tab and opens another. */
 const closesEach = 10
 
 export class PageResident {
@@ -33,19 +38,22 @@ export class PageResident {
   readonly warnings: string[] = []
   readonly #context: BrowserContext
   #page: Page
-  /** Still to be said. */
+  /** The messages that remain to be sent. */
   readonly #texts: PlannedText[]
   readonly #shown = new Map<string, Shown>()
-  /** Who else is in each group, by its title. */
+  /** The other members of each group, by its title. */
   readonly #groups = new Map<string, readonly string[]>()
-  /** What she was asked to do, one after the other. */
+  /** The tail of the queue of page actions, which run one at a time. */
   #work: Promise<unknown> = Promise.resolve()
   #looked = 0
   #said = 0
   #isSending = false
   #isClosing = false
 
-  /** @param page address of the chat page */
+  /**
+   * Starts a browser and registers the user's name.
+   * @param page The URL of the chat page.
+   */
   static async open(
     { user, folder }: Pick<ResidentOptions, 'user' | 'folder'>,
     page: string,
@@ -91,7 +99,7 @@ export class PageResident {
     return tab
   }
 
-  /** Her name has home nodes when the page shows it. */
+  /** Always true, because the name already has home nodes when the page shows it. */
   get isLive(): boolean {
     return true
   }
@@ -108,13 +116,16 @@ export class PageResident {
     return this.#ownTexts(({ state }) => state === 'delivered')
   }
 
-  /** A text has another row once it is saved. */
+  /**
+   * Counts the user's own messages that match. It counts distinct texts, because a message gets a new row once it is
+   * saved.
+   */
   #ownTexts(isMeant: (shown: Shown) => boolean): number {
     const own = [...this.#shown.values()].filter((one) => one.isOwn && isMeant(one))
     return new Set(own.map(({ text }) => text)).size
   }
 
-  /** Only one thing at a time happens on a screen. */
+  /** Queues a page action, since only one at a time can use the screen. */
   #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     const done = this.#work.then(work)
     this.#work = done.catch(() => {})
@@ -144,7 +155,7 @@ export class PageResident {
     }
   }
 
-  /** Until the texts in the open chat have arrived, or she has seen enough of it. */
+  /** Waits until the messages in the open chat are delivered, or for `stayMsMax`, and then reads the chat. */
   async #stay(): Promise<void> {
     const underWay = this.#page.locator('.message.out .state:is(.sent, .queued, .stored)').first()
     await underWay.waitFor({ state: 'detached', timeout: stayMsMax }).catch(() => {})
@@ -160,17 +171,17 @@ export class PageResident {
     await field.fill(text)
     await field.press('Enter')
     if (this.#said++ % closesEach === 0) await this.#changeTab()
-    // `17 by user-3:` is in no other text.
+    // The prefix, such as `17 by user-3:`, is unique to this message.
     const [begin = text] = text.split(':')
     const said = this.#page.locator('.message.out .text').filter({ hasText: `${begin}:` })
     await said.first().waitFor()
     await this.#read()
   }
 
-  /** What she wrote in the one, the other has to send. */
+  /** Replaces the tab with a new one, which then has to send what was written in the old one. */
   async #changeTab(): Promise<void> {
     const chat = this.#page.url()
-    // A browser without any tab may end.
+    // Open the new tab first, because a browser without any tab may exit.
     const next = this.#followed(await this.#context.newPage())
     await this.#page.close()
     this.#page = next
@@ -186,10 +197,10 @@ export class PageResident {
     return this.#rows().filter({ has: exact }).first()
   }
 
-  /** Opens a chat, takes up what a stranger began, and reads. */
+  /** Opens a chat, accepts it if it is a request from a stranger, and reads it. */
   async #look(row: Locator): Promise<void> {
     const title = (await row.locator('.title').textContent()) ?? ''
-    // By its title: another row may stand in its place by now.
+    // Find the row again by its title, because the list may have been reordered.
     await this.#rowOf(title).click()
     const head = this.#page.locator('main.conversation > header')
     await head.getByRole('heading', { name: title, exact: true }).waitFor()
@@ -235,7 +246,7 @@ export class PageResident {
     return this.#groups.get(title)?.includes(name) ?? false
   }
 
-  /** The first group is made and changed by the first user, who has a program. */
+  /** Not supported. Only the first user removes a member, from the first group, and that user does not use the page. */
   async remove(): Promise<void> {
     throw new Error('A page removes nobody in a soak.')
   }
@@ -244,10 +255,10 @@ export class PageResident {
     this.#isSending = true
   }
 
-  /** The page does it by itself. */
+  /** Does nothing, because the page fetches by itself. */
   async fetch(): Promise<void> {}
 
-  /** By what all of her chats show, from their beginning. */
+  /** Reports the messages that all of the user's chats show, from their beginning. */
   report(): Promise<UserReport> {
     return this.#inTurn(async () => {
       this.#shown.clear()
@@ -259,7 +270,7 @@ export class PageResident {
         while (await earlier.isVisible()) {
           const oldest = await this.#page.locator('.log li.message').first().getAttribute('id')
           await earlier.click()
-          // Where there are none, the button goes.
+          // Wait until older messages appear, or until the button disappears because there are none.
           const answer = `.log:not(:has(.earlier)), li.message ~ [id="${oldest}"]`
           await this.#page.locator(answer).first().waitFor()
         }

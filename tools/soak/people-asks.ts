@@ -1,20 +1,23 @@
-/** What the soak asks a process of people, and what it answers. */
+/** The requests that the soak test sends to a process of simulated users, and their responses. */
 import type { Surroundings } from '../people/person.js'
 import type { PlannedGroup, PlannedUser } from './plan.js'
 import type { UserReport } from './verdict.js'
 
-/** A user, and where she lives. */
+/** The configuration of one simulated user. */
 export interface Home {
   readonly user: PlannedUser
   readonly folder: string
   readonly gateway: number
-  /** Keys of her home nodes, hex. */
+  /** The keys of the user's home nodes, in hexadecimal. */
   readonly homeNodes: readonly string[]
   readonly surroundings: Surroundings
   readonly isCareless: boolean
-  /** Whether she reacts to some texts, and sends and fetches pictures; an earlier process may have begun it. */
+  /**
+   * Whether the user also reacts to some messages, and sends and downloads pictures. An earlier process may have
+   * started that work.
+   */
   readonly isLively: boolean
-  /** Address of the chat page, where she writes there; undefined: she has a program. */
+  /** The URL of the chat page, if the user uses it. Undefined if the user runs the library. */
   readonly page?: string | undefined
 }
 
@@ -27,7 +30,7 @@ export interface PeopleStatus {
   readonly rssBytes: number
 }
 
-/** Somebody who has to leave a group. */
+/** The removal of a member from a group. */
 export interface Removal {
   readonly group: PlannedGroup
   readonly name: string
@@ -36,14 +39,14 @@ export interface Removal {
 export interface PeopleAsks {
   open: { readonly ask: { readonly homes: readonly Home[] }; readonly answer: null }
   makeGroups: { readonly ask: { readonly groups: readonly PlannedGroup[] }; readonly answer: null }
-  /** How many of the groups' members here are not in them yet. */
+  /** Counts the planned members of these groups in this process that have not joined them yet. */
   outsiders: {
     readonly ask: { readonly groups: readonly PlannedGroup[] }
     readonly answer: number
   }
-  /** By the group's maker, if she is here. */
+  /** Makes the group's creator remove the member, if the creator is in this process. */
   remove: { readonly ask: Removal; readonly answer: null }
-  /** How many of the other members here still have somebody in the group who was removed. */
+  /** Counts the other members in this process that still list the removed member in the group. */
   unaware: { readonly ask: Removal; readonly answer: number }
   send: { readonly ask: object; readonly answer: null }
   fetch: { readonly ask: object; readonly answer: null }

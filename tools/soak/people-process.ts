@@ -1,4 +1,4 @@
-/** A process in which some users of a soak live, until it is killed or told to close. */
+/** The child process that runs some of the simulated users, until it is killed or told to close. */
 import { constants, setPriority } from 'node:os'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
@@ -6,19 +6,23 @@ import { PageResident } from './page-resident.js'
 import type { PeopleAsk, PeopleAsks } from './people-asks.js'
 import { Resident } from './resident.js'
 
-/** Homes opened at once: each compiles a Nym client first, and a thread that is kept waiting gives up. */
+/**
+ * The most users to open at once. Each first compiles a Nym client, and a thread that is starved for too long gives up.
+ */
 const openingMax = 2
 const attemptsMax = 3
 
-// Their machines are one here, and that of the mixnet and the nodes as well. Where it is too slow for all, these wait:
-// a mixnet that gets a thirtieth of it falls behind what they send, and nothing comes through in time any more.
+// All users share one machine with the mixnet and the nodes. If it is overloaded, the users should be the ones to wait.
+// A mixnet that gets a thirtieth of the processor falls behind their traffic, and then nothing arrives in time.
 setPriority(constants.priority.PRIORITY_LOW)
 
 type Anybody = Resident | PageResident
 const residents: Anybody[] = []
 const closing = new AbortController()
 
-/** A machine that is busy may be silent for longer than a call waits: then a user tries again. */
+/**
+ * Runs `work`, and retries after a timeout as a user would. A busy machine may take longer to answer than a call waits.
+ */
 async function patiently<Result>(work: () => Promise<Result>): Promise<Result> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -125,6 +129,6 @@ async function answer<A extends PeopleAsk>({ ask, content }: Asked<A>): Promise<
 process.on('message', (asked: Asked) => {
   answer(asked).then((answered) => process.send?.({ id: asked.id, ...answered }))
 })
-// Nobody is left who could ask.
+// The parent process is gone, so no more requests can come.
 process.on('disconnect', () => process.exit(1))
 process.send?.({ ready: true })

@@ -1,4 +1,7 @@
-/** Processes of people, as the soak holds them: each can be killed, and opened again with the same homes. */
+/**
+ * The soak test's handle on a child process of simulated users. It can be killed, and reopened with the same data
+ * directories.
+ */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import process from 'node:process'
@@ -17,7 +20,7 @@ export class People {
     this.homes = homes
   }
 
-  /** Resolves when all of them are connected and have their names. */
+  /** Starts the process, and resolves when all its users are connected and have registered their names. */
   async open(): Promise<void> {
     const child = fork(program, { serialization: 'advanced' })
     this.#child = child
@@ -57,7 +60,7 @@ export class People {
     return (await answered) as PeopleAsks[A]['answer']
   }
 
-  /** SIGKILL: whatever they were about to do is not done. */
+  /** Kills the process with SIGKILL, so that its users cannot finish any pending work. */
   async kill(): Promise<void> {
     const child = this.#child
     if (child === undefined) return

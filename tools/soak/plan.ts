@@ -1,4 +1,7 @@
-/** Who says what to whom: drawn from a seed, so that whoever receives knows what must have come. Pure. */
+/**
+ * Plans who sends which message to whom. The plan is derived from a seed, so the messages that each user must receive
+ * are known. All functions are pure.
+ */
 import { createHash } from 'node:crypto'
 
 export interface SoakWishes {
@@ -6,29 +9,29 @@ export interface SoakWishes {
   readonly messages: number
   readonly seed: string
   readonly nodes: number
-  /** Whether some texts have a picture with them; none when absent. */
+  /** Whether some messages have a picture attached. Default: false. */
   readonly hasPictures?: boolean
 }
 
 export interface PlannedText {
-  /** Of a pair the other's name, of a group its title. */
+  /** The recipient's name for a direct message, or the group's title. */
   readonly to: string
   readonly kind: 'pair' | 'group'
-  /** Unlike every other text of the run. */
+  /** The message body, which is unique within the run. */
   readonly text: string
   readonly hasPicture?: boolean
 }
 
 export interface PlannedUser {
   readonly name: string
-  /** Indices of home nodes, best first. */
+  /** The indexes of the user's home nodes, in order of preference. */
   readonly homes: readonly number[]
   readonly texts: readonly PlannedText[]
 }
 
 export interface PlannedGroup {
   readonly title: string
-  /** The first one makes it. */
+  /** The members' names. The first creates the group. */
   readonly members: readonly string[]
 }
 
@@ -38,14 +41,14 @@ export interface SoakPlan {
 }
 
 const groupSize = 4
-/** One text in so many is said in a group. */
+/** One message in this many goes to a group. */
 const groupEach = 5
-/** One text in so many is a long one, of several mixnet packets. */
+/** One message in this many is long enough to need several mixnet packets. */
 const longEach = 20
 const longCharacters = 3_000
-/** One text in so many has a picture, where there are any. */
+/** One message in this many has a picture, if pictures are enabled. */
 const pictureEach = 20
-/** With how many others everybody talks. */
+/** The number of contacts to which each user writes directly. */
 const peersEach = 4
 
 export function userNames(count: number): string[] {
@@ -60,7 +63,7 @@ export function makePlan({
   hasPictures = false,
 }: SoakWishes): SoakPlan {
   const draw = drawFrom(seed)
-  // Apart, so that the same texts are said with and without.
+  // Pictures use a separate random stream, so that the messages are the same with and without them.
   const drawPicture = drawFrom(`${seed} pictures`)
   const names = userNames(count)
   const groups = makeGroups(names)
@@ -82,14 +85,17 @@ export function makePlan({
     groups,
     users: names.map((name, i) => ({
       name,
-      // Every other one has a second home node, which takes over.
+      // Every second user has a second home node as a fallback.
       homes: i % 2 === 0 ? [i % nodes] : [i % nodes, (i + 1) % nodes],
       texts: texts.get(name) ?? [],
     })),
   }
 }
 
-/** Neighbours on the ring, on both sides: with them conversations of both directions come about. */
+/**
+ * Picks a recipient among the user's neighbours on a ring of all names. It picks from both sides, so that conversations
+ * go in both directions.
+ */
 function peerOf(names: readonly string[], at: number, draw: (below: number) => number): string {
   const reach = Math.min(Math.ceil(peersEach / 2), Math.floor((names.length - 1) / 2) || 1)
   const distance = 1 + draw(reach)
@@ -111,7 +117,10 @@ function textOf(name: string, number: number, draw: (below: number) => number): 
   return draw(longEach) === 0 ? text.padEnd(longCharacters, ' la') : text
 }
 
-/** What somebody must have in the end, by sender: a pair's texts for her, and those of her groups. */
+/**
+ * Returns the message bodies that a user must have received in the end: direct messages, and those of other members in
+ * the user's groups.
+ */
 export function textsFor(plan: SoakPlan, name: string): ReadonlySet<string> {
   const titles = new Set(
     plan.groups.filter(({ members }) => members.includes(name)).map(({ title }) => title),
@@ -126,7 +135,10 @@ export function textsFor(plan: SoakPlan, name: string): ReadonlySet<string> {
   return due
 }
 
-/** Deterministic draws: SHA-256 in counter mode. @returns a whole number from 0 to below the bound */
+/**
+ * Creates a deterministic random generator from SHA-256 in counter mode.
+ * @returns a function that gives an integer from 0 to below its bound
+ */
 export function drawFrom(seed: string): (below: number) => number {
   let count = 0
   return (below) => {

@@ -1,4 +1,7 @@
-/** One user of a soak: says her planned texts, takes what comes, and knows how far both are. */
+/**
+ * A simulated user who runs the library. It sends its planned messages, accepts all incoming ones, and tracks the
+ * progress of both.
+ */
 
 import { randomBytes } from 'node:crypto'
 import { ClientError } from '../../client/core/errors.js'
@@ -17,7 +20,9 @@ export interface ResidentOptions extends Home {
   readonly signal: AbortSignal
 }
 
-/** Shorter than a user's: a run should end, and a restarted node be found again, in minutes. */
+/**
+ * Timings that are shorter than the defaults, so that a run ends, and a restarted node is found again, within minutes.
+ */
 const timings: Partial<Timings> = {
   callTimeoutMs: 60_000,
   receiptDelayMs: 1_000,
@@ -28,12 +33,12 @@ const timings: Partial<Timings> = {
   contactCheckMs: 600_000,
   turnMs: 5_000,
 }
-/** So many texts of hers may be on their way. */
+/** The most messages that the user may have sent but not yet seen delivered. */
 const underwayMax = 3
 const pageMax = 200
-/** Where people are lively, they react to each text with such a number. */
+/** With `isLively`, users react to each message whose number is a multiple of this. */
 const reactionEach = 5
-/** It goes in one piece. */
+/** The size of a picture, which fits into one chunk. */
 const pictureBytes = 20_000
 
 export class Resident {
@@ -42,16 +47,16 @@ export class Resident {
   readonly #texts: readonly PlannedText[]
   readonly #person: Person
   readonly #messenger: Messenger
-  /** Texts of others by message key, and own ones with their states. */
+  /** The bodies of received messages by message key. `#sent` holds the user's own messages with their states. */
   readonly #received = new Map<string, string>()
   readonly #sent = new Map<string, { text: string; state: string }>()
-  /** Undefined: she writes texts only. */
+  /** Undefined if the user sends no pictures or reactions. */
   #files: FileTransfers | undefined
   #wake: () => void = () => {}
   #isClosing = false
   #sending: Promise<void> = Promise.resolve()
 
-  /** Takes up where an earlier process left off, however that ended. */
+  /** Opens the user's data directory, and resumes where an earlier process stopped, however it ended. */
   static async open(options: ResidentOptions): Promise<Resident> {
     const { user, homeNodes } = options
     const person = await openPerson({ ...options, name: user.name })
@@ -160,7 +165,7 @@ export class Resident {
     })
   }
 
-  /** Whoever writes to her is welcome. */
+  /** Accepts a conversation if it is a pending request. The user accepts every sender. */
   #welcome(conversation: string): void {
     if (this.#isClosing) return
     if (this.#messenger.conversation(conversation)?.standing !== 'request') return
@@ -169,7 +174,7 @@ export class Resident {
     })
   }
 
-  /** Once it resolves, everybody is in it; an earlier process may have made it already. */
+  /** Creates a group, unless an earlier process already has. Resolves once all members have been added. */
   async makeGroup({ title, members }: PlannedGroup): Promise<void> {
     if (this.#group(title) !== undefined) return
     await this.#messenger.createGroup(
@@ -195,7 +200,7 @@ export class Resident {
     return this.#messenger.conversations().find((one) => one.title === title)
   }
 
-  /** Says what the history does not have yet, without waiting for its end. */
+  /** Starts sending the planned messages that are not in the history yet, and returns at once. */
   startSending(): void {
     this.#sending = this.#sendAll().catch((error: unknown) => {
       if (!this.#isClosing) this.warnings.push(`${this.name}: sending: ${String(error)}`)
@@ -215,10 +220,10 @@ export class Resident {
     }
   }
 
-  /** Where it cannot be prepared, the text leaves without it. */
+  /** Prepares a picture attachment. If that fails, the message is sent without it. */
   async #picture(conversation: string): Promise<WriteOptions> {
     const content = new Uint8Array(randomBytes(pictureBytes))
-    // By this it is one.
+    // The JPEG magic bytes, by which clients recognize a picture.
     content.set([0xff, 0xd8, 0xff])
     try {
       const prepared = await this.#files?.prepare(conversation, { content, name: 'picture.jpg' })
@@ -236,12 +241,12 @@ export class Resident {
     })
   }
 
-  /** Looks into the mailbox now, as a user does who expects something. */
+  /** Fetches the mailbox now, as a user who expects a message would. */
   async fetch(): Promise<void> {
     await this.#messenger.fetch().catch(() => 0)
   }
 
-  /** By the history alone. */
+  /** Reports the sent and received messages, based only on the stored history. */
   async report(): Promise<UserReport> {
     const all = await this.#history()
     return {

@@ -1,14 +1,15 @@
-/** Where a run keeps what it forgets: in memory where the system offers that. */
+/** Chooses the directory for a run's temporary files, in memory if the system offers that. */
 import { accessSync, constants, statfsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 
 const inMemory = '/dev/shm'
-/** Containers are often given 64 MiB. */
+/** The free space that /dev/shm must have. Containers often give it only 64 MiB. */
 const bytesMin = 2 ** 30
 
 /**
- * Each step of each messenger is synced to its disk. Fifty users are on fifty disks; here they would share one, and
- * measure little but that. What a killed process has written stays, on either.
+ * Returns the directory for temporary files, preferably a RAM disk. Each messenger syncs every step to disk. Fifty real
+ * users would have fifty disks, but here they would share one, and the run would measure little else. Writes of a
+ * killed process survive in either place.
  */
 export function scratchFolder(): string {
   if (process.env.TMPDIR !== undefined) return tmpdir()

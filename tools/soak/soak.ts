@@ -1,6 +1,6 @@
 /**
- * The soak: many users write to each other over four nodes and a mixnet that loses packets, while a node and some
- * of the users are killed and come back. In the end every text is exactly once wherever it should be.
+ * The soak test. Many users exchange messages over four nodes and a lossy mixnet, while a node and some of the users
+ * are killed and restarted. In the end, every message must have reached each of its recipients exactly once.
  */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -15,23 +15,25 @@ export interface SoakOptions {
   readonly directory: string
   readonly users: number
   readonly messages: number
-  /** Part of all packets that the mixnet loses on their way, 0 to below 1. */
+  /** The fraction of packets that the mixnet loses from end to end, from 0 to below 1. */
   readonly loss: number
   readonly seed: string
   readonly meanDelayMs: number
   readonly signal: AbortSignal
   readonly tell: (line: string) => void
-  /** A folder for all that the nodes hear; undefined: nothing is kept. */
+  /** A directory in which the nodes record everything that they receive. If undefined, nothing is recorded. */
   readonly recordsIn?: string
-  /** Called when all is said, and everything runs still. */
+  /** Called after all messages have been exchanged, while the cluster is still running. */
   readonly beforeEnd?: (cluster: Cluster) => Promise<void>
-  /** So many of the first users ask for their contacts through the Nym client that logs in. */
+  /**
+   * The number of users, counted from the first, who look up their contacts through the same Nym client that logs in.
+   */
   readonly careless?: number
-  /** They also react to some texts, and send and fetch pictures. Not in browsers. */
+  /** Whether users also react to some messages, and send and download pictures. Browser users do not. */
   readonly isLively?: boolean
-  /** So many of the last users write on the chat page, each in a browser; none when absent. */
+  /** The number of users, counted from the last, who use the chat page, each in a separate browser. Default: 0. */
   readonly browsers?: number
-  /** Without any progress for so long it is over, and what is missing is told. */
+  /** After this long without progress, the run stops and reports what is missing. */
   readonly patienceMs: number
 }
 
@@ -39,35 +41,35 @@ export interface SoakResult {
   readonly plan: SoakPlan
   readonly faults: readonly Fault[]
   readonly warnings: readonly string[]
-  /** Texts times their recipients. */
+  /** The number of expected deliveries: each message counts once per recipient. */
   readonly due: number
   readonly figures: {
-    /** Until all are connected and registered, and in their groups. */
+    /** The time until all users are connected, registered and in their groups. */
     readonly openedMs: number
-    /** From the first text to the last receipt. */
+    /** The time from the first message to the last receipt. */
     readonly talkedMs: number
     readonly nodeAwayMs: number
-    /** Of all processes of people together, at most. */
+    /** The peak memory (RSS) of all user processes together. */
     readonly peopleBytesMax: number
     readonly killedUsers: number
   }
 }
 
 const members = 4
-/** A route through the mixnet has three links, and each loses alike. */
+/** The number of lossy links on a route through the mixnet. Each has the same loss rate. */
 const links = 3
-/** Users of a process are killed together; its main thread does the work of their messengers. */
+/** The number of users in one process. They are killed together, and their messengers share its main thread. */
 const usersPerProcess = 8
 const pollMs = 1_000
-/** On a machine that has too much to do. */
+/** The timeout for fetching the mixnet's counters, which allows for an overloaded machine. */
 const answerMsMax = 10_000
-/** What part of the texts has been sent when the users of a process are killed, and a node. */
+/** The fractions of all messages after which one user process is killed, and then one node. */
 const killUsersAt = 0.25
 const killNodeAt = 0.4
-/** What has been sent more, or how long it took, when the node comes back. */
+/** The killed node restarts after this further fraction of the messages has been sent, or after `nodeDownMsMax`. */
 const nodeMissesPart = 0.15
 const nodeAwayMsMax = 20_000
-/** How often those who wait for something look into their mailboxes. */
+/** The interval at which users fetch their mailboxes while messages are outstanding. */
 const fetchEachMs = 30_000
 
 export async function soak(options: SoakOptions): Promise<SoakResult> {
@@ -106,7 +108,10 @@ export async function soak(options: SoakOptions): Promise<SoakResult> {
   }
 }
 
-/** @param page address of the chat page, if somebody writes there */
+/**
+ * Distributes the users over processes.
+ * @param page The URL of the chat page, if any user needs it.
+ */
 function peopleOf(
   plan: SoakPlan,
   cluster: Cluster,
@@ -143,7 +148,7 @@ function peopleOf(
 class Run {
   figures = { talkedMs: 0, nodeAwayMs: 0, peopleBytesMax: 0, killedUsers: 0 }
   readonly #due: number
-  /** Last known of each process; of one that is away, as it was. */
+  /** The last known status of each process. It is not updated while the process is down. */
   readonly #statuses = new Map<People, PeopleStatus>()
   readonly #away = new Set<People>()
 
@@ -165,7 +170,7 @@ class Run {
       const { live } = await this.#total()
       return live === plan.users.length ? true : `${live} of ${plan.users.length}`
     })
-    // Then others find their key packages.
+    // After this fetch, the users' key packages are available to the others.
     await Promise.all(town.map((one) => one.ask('fetch', {})))
     const groups = { groups: plan.groups }
     tell(`${plan.groups.length} groups are made`)
@@ -176,7 +181,7 @@ class Run {
     })
   }
 
-  /** Until everything is delivered, or nothing moves any more. */
+  /** Lets the users send their messages, until all are delivered or progress stalls. */
   async talk(): Promise<void> {
     const { tell } = this.options
     const { messages } = this.options
@@ -184,7 +189,7 @@ class Run {
     tell(`${messages} texts, ${this.#due} to arrive`)
     await Promise.all(this.town.map((one) => one.ask('send', {})))
     const disturbing = this.#disturb()
-    // Thrown below, when the talk has ended.
+    // Only log the error here. It is thrown below, when sending has ended.
     disturbing.catch((error: unknown) => tell(`What was gone does not come back: ${String(error)}`))
     const fetching = this.#keepFetching()
     try {
@@ -205,7 +210,9 @@ class Run {
     this.figures.talkedMs = performance.now() - startedMs
   }
 
-  /** All is said: somebody is taken out of a group, and the others see it. */
+  /**
+   * Removes a member from the first group, and waits until the other members have seen that. Runs after all messages.
+   */
   async removeMember(): Promise<void> {
     const [group] = this.plan.groups
     const name = group?.members.at(-1)
@@ -219,13 +226,13 @@ class Run {
     })
   }
 
-  /** Over all processes. */
+  /** Sums the answers of all processes. */
   async #count(ask: (one: People) => Promise<number>): Promise<number> {
     const counts = await Promise.all(this.town.map(ask))
     return counts.reduce((sum, one) => sum + one, 0)
   }
 
-  /** For whoever looks for the reason why nothing moves. */
+  /** Describes the state of the nodes, the processes and the mixnet, for diagnosing a stall. */
   async #whereItStands(): Promise<string> {
     const { nodes, mixnet } = this.cluster
     const counters = await fetch(mixnet.countersUrl, { signal: AbortSignal.timeout(answerMsMax) })
@@ -240,7 +247,7 @@ class Run {
     return JSON.stringify({ states, processes, counters })
   }
 
-  /** First the users of a process, then a node: both without warning. */
+  /** Kills and restarts first one user process and then one node, both without warning. */
   async #disturb(): Promise<void> {
     const { options, cluster, town } = this
     const sentPart = async () => (await this.#total()).sent / options.messages
@@ -289,7 +296,7 @@ class Run {
         try {
           this.#statuses.set(one, await one.ask('status', {}))
         } catch (error) {
-          // It may have been killed while it was asked.
+          // The process may have been killed during the request.
           if (!this.#away.has(one)) throw error
         }
       }),
@@ -308,7 +315,11 @@ class Run {
     }
   }
 
-  /** @param isSo true, or how far it is: whatever changes counts as progress. @throws StuckError */
+  /**
+   * Polls until a condition holds.
+   * @param check Returns true, or a description of the progress. Any change in the description counts as progress.
+   * @throws StuckError if there is no progress for too long
+   */
   async #until(what: string, isSo: () => Promise<true | string>): Promise<void> {
     const { signal, patienceMs, tell } = this.options
     let last = ''

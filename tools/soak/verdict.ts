@@ -1,12 +1,15 @@
-/** Whether every text is exactly once where it should be, by what the histories say. Pure. */
+/**
+ * Checks from the users' histories that every message has reached each of its recipients exactly once. All functions
+ * are pure.
+ */
 import { type SoakPlan, textsFor } from './plan.js'
 
-/** What one user's history holds in the end. */
+/** The content of one user's history at the end of a run. */
 export interface UserReport {
   readonly name: string
-  /** Texts of others, each as often as it is there. */
+  /** The bodies of the received messages, including duplicates. */
   readonly received: readonly string[]
-  /** Own texts, with the state of each. */
+  /** The user's own messages, each with its delivery state. */
   readonly sent: readonly { readonly text: string; readonly state: string }[]
 }
 
@@ -14,7 +17,7 @@ export interface Fault {
   readonly kind: 'missing' | 'repeated' | 'foreign' | 'unsent' | 'sent twice' | 'not delivered'
   readonly user: string
   readonly text: string
-  /** Of the sender's text, where it is known. */
+  /** The message's state at its sender, if it is known. */
   readonly state?: string
 }
 
@@ -73,7 +76,7 @@ function countEach(texts: readonly string[]): Map<string, number> {
   return counts
 }
 
-/** One line for people. */
+/** Formats a fault as one human-readable line. */
 export function showFault({ kind, user, text, state }: Fault): string {
   const short = text.length > 60 ? `${text.slice(0, 57)}...` : text
   return `${kind} at ${user}: '${short}'${state === undefined ? '' : `, which is '${state}' at its sender`}`

@@ -18,25 +18,34 @@ import { type ReachedBy, reachedBy } from './reached-by.js'
 
 export interface ApiParts {
   view(reached: ReachedBy): NetworkView
-  /** Base URLs of the nym-api of this network, where it is elsewhere: whoever asks here gets its answer. */
+  /**
+   * Base URLs of this network's nym-api, if another program provides it. Requests for its documents are then proxied
+   * there.
+   */
   readonly elsewhere: readonly string[] | undefined
-  /** The address that nodes tell that nym-api, if they listen on all. Whoever asks here gets the one that he asked at. */
+  /**
+   * The IP address that the nodes announce to that external nym-api, if they listen on all interfaces. In proxied
+   * responses it is replaced by the address at which the caller reached this server.
+   */
   readonly announced: string | undefined
-  /** How long a document of nym-api takes. */
+  /** The simulated latency of each request for a nym-api document. */
   readonly delayMs: number
-  /** The document behind /counters. */
+  /** Returns the document that is served at /counters. */
   counters(): unknown
   /**
-   * While nym-api is away, whoever asks for it is cut off. The port stays open, so that it can come back there and
-   * be told to.
+   * Whether nym-api is simulated as down, in which case requests for it have their connection closed. The port stays
+   * open, so that the request to restart nym-api can arrive and it comes back at the same port.
    */
   isAway(): boolean
-  /** Does what was posted to /faults, and answers. */
+  /** Handles a request to /faults: injects the fault and sends the response. */
   provoke(request: IncomingMessage, response: ServerResponse): void
   readonly limits: GuardLimits
 }
 
-/** The documents of nym-api below /api, the counters of the nodes at /counters, and the way to provoke faults. */
+/**
+ * Creates the HTTP server that serves the nym-api documents under /api, the nodes' counters at /counters, and fault
+ * injection at /faults.
+ */
 export function createApi(parts: ApiParts): DocumentServer {
   return createDocumentServer({
     limits: parts.limits,
@@ -58,7 +67,7 @@ async function serve(
 ): Promise<void> {
   const document = documents.get(path)
   const isPost = request.method === 'POST' && document?.method === 'POST'
-  // Nothing else takes a body; one that comes anyway is thrown away, within the request's time limit.
+  // No other request takes a body. If one is sent anyway, it is discarded, within the request's time limit.
   if (!isPost) request.resume()
   if (request.method === 'OPTIONS') {
     response.writeHead(204, crossOriginHeaders).end()
@@ -89,7 +98,10 @@ async function serve(
   }
 }
 
-/** Outside of a container, its own address may lead nowhere. Nodes are found by their ports. */
+/**
+ * Rewrites a proxied response so that nodes appear at the address by which the caller reached this server. The address
+ * that a container announces may be unreachable from outside it. Nodes are identified by port, so any address works.
+ */
 function movedTo(
   { ip, hostname }: ReachedBy,
   announced: string | undefined,
@@ -102,7 +114,7 @@ function movedTo(
   })
 }
 
-/** Refusals too are the answer. */
+/** Reads the upstream response for proxying. Error responses are passed on too. */
 const relayed = async (response: Response) => ({
   status: response.status,
   answer: (await response.json()) as unknown,

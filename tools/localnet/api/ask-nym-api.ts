@@ -1,16 +1,18 @@
 const answerMsMax = 5_000
 
-/** What is asked, and how. */
+/** An HTTP request to nym-api. */
 export interface Question {
-  /** Below the base URL. */
+  /** The path, relative to the base URL. */
   readonly path: string
   readonly method?: string
   readonly body?: unknown
-  /** Whoever asks gives up. */
+  /** Aborts the request. */
   readonly ending?: AbortSignal
 }
 
-/** What the first nym-api says whose answer can be read; undefined: none does. */
+/**
+ * Tries each nym-api URL in order, and returns the first response that `read` accepts. Returns undefined if all fail.
+ */
 export async function askNymApi<Answer>(
   apiUrls: readonly string[],
   { path, method = 'GET', body, ending }: Question,
@@ -26,7 +28,7 @@ export async function askNymApi<Answer>(
       })
       return await read(response)
     } catch {
-      // The next one may be up.
+      // Try the next URL, which may be reachable.
     }
   }
   return undefined

@@ -13,12 +13,12 @@ export interface DocumentServer {
 
 export interface DocumentServerParts {
   readonly limits: GuardLimits
-  /** Whether whoever asks for this path is cut off, as by a machine that is down. */
+  /** Whether requests for this path have their connection closed without a response, as if the machine were down. */
   isAway(path: string): boolean
   answer(request: IncomingMessage, response: ServerResponse, path: string): void
 }
 
-/** Answers over HTTP for as long as nobody takes too long to ask. */
+/** Creates an HTTP server that drops clients which take too long to send their request. */
 export function createDocumentServer({
   limits,
   isAway,
@@ -33,7 +33,7 @@ export function createDocumentServer({
         request.socket.destroy()
         return
       }
-      // From here on the server's own timeouts watch the connection.
+      // From here on, the HTTP server's own timeouts apply to the connection.
       guard.admit(request.socket as Socket)
       answer(request, response, path)
     },
@@ -70,7 +70,10 @@ export function sendJson(
 
 const bodyBytesMax = 4_096
 
-/** @throws RangeError unless the body is a JSON object of a usual size */
+/**
+ * Reads the request body as a JSON object.
+ * @throws RangeError if the body is longer than `bodyBytesMax` or is not a JSON object
+ */
 export async function readFields(
   request: IncomingMessage,
 ): Promise<Readonly<Record<string, unknown>>> {
@@ -85,7 +88,7 @@ export async function readFields(
     const value: unknown = JSON.parse(Buffer.concat(chunks).toString('utf8'))
     if (typeof value === 'object' && value !== null) return value as Record<string, unknown>
   } catch {
-    // Answered like any other value that is no object.
+    // Invalid JSON gets the same error as any other value that is not an object.
   }
   throw new RangeError('the request is not a JSON object')
 }

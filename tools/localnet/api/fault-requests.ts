@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { LocalnetFaults } from '../faults.js'
 import { readFields, sendJson } from './document-server.js'
 
-/** What can be done to a network from outside. */
+/** The operations on a running network that are available over HTTP. */
 export interface Controls {
   readonly faults: LocalnetFaults
   stopGateway(gateway: number): Promise<void>
@@ -12,7 +12,7 @@ export interface Controls {
 type Fields = Readonly<Record<string, unknown>>
 type Action = (faults: LocalnetFaults, fields: Fields, controls: Controls) => unknown
 
-/** By the names that the command line has for them. */
+/** The fault actions, keyed by their names on the command line. */
 const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(null), {
   'end-bandwidth': (faults, fields) => faults.endBandwidth(gatewayOf(fields)),
   charge: (faults, fields) => faults.charge(gatewayOf(fields), isOn(fields)),
@@ -38,9 +38,11 @@ const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(nu
 } satisfies Record<string, Action>)
 
 /**
- * `POST /faults` with `{ "fault": "rotate-keys", … }`. Any program may do that, but no web page: a browser adds the
- * page's origin to everything that a page posts. A page whose own host name was made to lead here (DNS rebinding)
- * is told by the dot in that name.
+ * Handles `POST /faults` with a body such as `{ "fault": "rotate-keys", … }`.
+ *
+ * Any program may inject faults, but no web page may. Browsers are recognized by the `Origin` header, which they add to
+ * every POST. A page whose own host name was pointed at this server (DNS rebinding) is recognized by the dot in that
+ * name.
  */
 export async function answerFaultRequest(
   request: IncomingMessage,
@@ -71,7 +73,10 @@ export async function answerFaultRequest(
   }
 }
 
-/** @throws RangeError for what cannot be, and what the fault throws */
+/**
+ * Runs the fault action that the request names, and returns extra fields for the response.
+ * @throws RangeError for an unknown fault or invalid arguments; also any error of the action itself
+ */
 async function act(fields: Fields, controls: Controls): Promise<object> {
   const action = actions[String(fields.fault)]
   if (action === undefined) {
@@ -89,14 +94,20 @@ function gatewayOf(fields: Fields): number {
   return numberOf(fields, 'gateway')
 }
 
-/** @throws RangeError */
+/**
+ * Returns a numeric field of the request.
+ * @throws RangeError if it is missing or not a number
+ */
 function numberOf(fields: Fields, name: string): number {
   const value = fields[name]
   if (typeof value === 'number') return value
   throw new RangeError(`${name} must be a number`)
 }
 
-/** Whatever is provoked without saying so is switched on. @throws RangeError */
+/**
+ * Returns the request's `on` field, which defaults to true.
+ * @throws RangeError if it is not a boolean
+ */
 function isOn({ on = true }: Fields): boolean {
   if (typeof on === 'boolean') return on
   throw new RangeError('on must be true or false')

@@ -1,4 +1,4 @@
-/** What a nym-node tells of itself over HTTP. docs/protocol/nym.md, "What nym-nodes tell". */
+/** The HTTP API through which a nym-node describes itself. See docs/protocol/nym.md, "What nym-nodes tell". */
 import { base58 } from '@scure/base'
 import type { Epoch } from '../../../proto/nym-api/epochs.js'
 import type { GuardLimits } from '../network/connection-guard.js'
@@ -8,11 +8,11 @@ import type { RunningNode } from '../running-node.js'
 import { createDocumentServer, type DocumentServer, sendJson } from './document-server.js'
 
 export interface NodeInformationParts {
-  /** Undefined: it is down, and answers nobody. */
+  /** Returns the node, or undefined while it is down and must not respond. */
   readonly node: () => RunningNode | undefined
-  /** Where packets reach it. */
+  /** The address at which packets reach the node. */
   readonly host: string
-  /** Of the certificate, if there is one. */
+  /** The host name of the TLS certificate, if there is one. */
   readonly hostname: string | undefined
   readonly epoch: () => Epoch
   readonly limits: GuardLimits
@@ -45,7 +45,10 @@ export function createNodeInformation(parts: NodeInformationParts): DocumentServ
   })
 }
 
-/** The signature covers the data as it travels. A key is announced one epoch ahead of its rotation. */
+/**
+ * Builds the `host-information` document. The signature covers `data` exactly as it is serialized. A new key is
+ * announced one epoch before its rotation begins.
+ */
 function hostInformation(
   { state: { signing }, keys }: RunningNode,
   { host, hostname, epoch }: NodeInformationParts,

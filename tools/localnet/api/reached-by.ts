@@ -1,10 +1,10 @@
 import { isIP, isIPv4, isIPv6 } from 'node:net'
 
-/** How a client reached the API, and so how it reaches the gateways. */
+/** The address by which a client reached the API. The client can reach the gateways at the same address. */
 export interface ReachedBy {
-  /** An IP literal without brackets: what packets name. */
+  /** The IP address that goes into packets, as a literal without brackets. */
   readonly ip: string
-  /** What the gateway's websocket URL is made of, or null to use `ip`. */
+  /** The host name for the gateway's websocket URL, or null to use `ip`. */
   readonly hostname: string | null
 }
 
@@ -12,13 +12,15 @@ const hostNameBytesMax = 253
 const label = /^(?!-)[a-z0-9_-]{1,63}(?<!-)$/
 
 /**
- * One network may be reached as 127.0.0.1 by a browser, as localhost by a program, and by a service name from
- * containers, so the answer repeats the host of the question. A name goes into `hostname`, from which clients
- * build the websocket URL; packets need an IP address, and there the address that the connection came in at
- * serves, because nodes are found by their mix port alone.
- * @param host the Host header
- * @param localAddress of the connection's socket
- * @returns undefined when the header is missing or no `name[:port]` or `address[:port]`
+ * Derives the address to advertise to a client from its request.
+ *
+ * A browser may reach the same network as 127.0.0.1, a program as localhost, and a container by a service name, so the
+ * response repeats the host of the request. A name goes into `hostname`, from which clients build the websocket URL.
+ * Packets need an IP address, and the local address of the connection will do, because nodes are identified by their
+ * mix port alone.
+ * @param host The Host header.
+ * @param localAddress The local address of the connection's socket.
+ * @returns undefined if the header is missing, or is neither `name[:port]` nor `address[:port]`
  */
 export function reachedBy(
   host: string | undefined,
@@ -28,7 +30,8 @@ export function reachedBy(
   if (name === undefined) return undefined
   if (isIPv4(name)) return { ip: name, hostname: null }
   const inner = name.startsWith('[') && name.endsWith(']') ? name.slice(1, -1) : ''
-  // Clients put the bare address behind "ws://", which works only with the brackets that a host name brings.
+  // Clients append the bare address to "ws://", but IPv6 needs brackets there. So the bracketed form is passed as the
+  // host name.
   if (isIPv6(inner)) return inner.includes('%') ? undefined : { ip: inner, hostname: name }
   if (!isHostName(name)) return undefined
   return { ip: plainAddress(localAddress), hostname: name }
@@ -40,7 +43,10 @@ function hostWithoutPort(host: string): string | undefined {
   return match[1]?.toLowerCase()
 }
 
-/** Letters, digits, hyphens, and underscores (container services have them); never all digits and dots. */
+/**
+ * Whether `name` is a host name: labels of letters, digits, hyphens and underscores (which container services use), and
+ * not only digits and dots.
+ */
 function isHostName(name: string): boolean {
   if (name.length > hostNameBytesMax || /^[0-9.]+$/.test(name)) return false
   return name

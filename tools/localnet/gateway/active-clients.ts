@@ -1,18 +1,18 @@
 import type { Connection } from './connection.js'
 import { alreadyConnected, refusedAuthentication } from './refusal.js'
 
-/** A client that proved who it is. */
+/** A connected client that has authenticated or registered. */
 export interface ActiveClient {
-  /** Its identity key in hexadecimal. */
+  /** The client's identity key, in hexadecimal. */
   readonly id: string
-  /** Of its frames. */
+  /** The shared key that encrypts the client's frames. */
   readonly key: Buffer
-  /** As the client signed it, or when it registered. */
+  /** The timestamp that the client signed in its authentication, or the time of its registration. */
   readonly startedAtMs: number
   readonly connection: Connection
 }
 
-/** Who is connected to a gateway. Each client has one connection. */
+/** The clients that are connected to a gateway. Each client has at most one connection. */
 export class ActiveClients {
   readonly #clients = new Map<string, ActiveClient>()
 
@@ -29,7 +29,10 @@ export class ActiveClients {
     return this.#clients.values()
   }
 
-  /** @returns false when another connection of the client was faster */
+  /**
+   * Adds a client.
+   * @returns false if another connection of the same client was added first
+   */
   add(client: ActiveClient): boolean {
     if (this.get(client.id) !== undefined) return false
     this.#clients.set(client.id, client)
@@ -45,7 +48,8 @@ export class ActiveClients {
   }
 
   /**
-   * Makes way for a new connection of a client. An older one stays when it answers a ping.
+   * Closes a client's older connection so that a new one can replace it. If the older connection answers a ping, it
+   * stays and the new one is refused.
    * @throws RefusedError
    */
   async replace(id: string, startsAtMs: number): Promise<void> {

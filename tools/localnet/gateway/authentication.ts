@@ -11,12 +11,12 @@ import type { Registration } from './gateway-store.js'
 import { refusedAuthentication, storageFailed } from './refusal.js'
 import { pushWaiting } from './waiting-messages.js'
 
-/** Clocks of client and gateway may differ by so much. */
+/** The maximum difference between the clocks of client and gateway. */
 const skewMsMax = 120_000
-/** The first protocol with this kind of authentication. */
+/** The first protocol version with this kind of authentication. */
 const protocolMin = 4
 
-/** Who a connection belongs to, and what it hears about that. */
+/** The result of a successful login: the client's identity and key, and the response to send to it. */
 export interface Admission {
   readonly id: string
   readonly key: Buffer
@@ -25,8 +25,8 @@ export interface Admission {
 }
 
 /**
- * Checks a registered client in the order of the real gateways, so that the same mistake gets the same answer.
- * What waits for it is pushed before it hears that it is in.
+ * Authenticates a registered client. The checks run in the same order as at real gateways, so that the same mistake
+ * gets the same error. Queued messages are pushed before the client receives the success response.
  * @throws RefusedError
  */
 export async function authenticate(
@@ -47,7 +47,10 @@ export async function authenticate(
   return { id, key, startedAtMs, answer: authenticated(protocol, bandwidth.available(id)) }
 }
 
-/** @throws RefusedError */
+/**
+ * Verifies an authentication request, and returns the client's registration.
+ * @throws RefusedError
+ */
 function verify(
   request: AuthenticationRequest,
   id: string,
@@ -84,9 +87,9 @@ function verify(
   return registration
 }
 
-/** As `2026-12-18 9:05:00.25 +00:00:00`, the way gateways write times. */
+/** Formats a time as real gateways do: `2026-12-18 9:05:00.25 +00:00:00`. */
 function timeText(ms: number): string {
-  // Times that JavaScript does not know are centuries away.
+  // Clamp to the range of `Date`. Later times are centuries away, so their exact value does not matter.
   const date = new Date(Math.min(ms, 8.64e15))
   const [day = '', time = ''] = date.toISOString().slice(0, -1).split('T')
   const [hour, ...rest] = time.split(':')

@@ -1,31 +1,34 @@
 import type { Clock } from '../network/counters.js'
 import { type Bandwidth, type GatewayStore, noBandwidth } from './gateway-store.js'
 
-/** What everybody gets who asks: 64 GiB. */
+/** The free bandwidth that each claim grants: 64 GiB. */
 const claimedBytes = 64 * 1024 ** 3
 const dayMs = 24 * 3600 * 1000
 
-/** Counts what clients send against what they claimed. */
+/** Deducts the bytes that clients send from the bandwidth that they have claimed. */
 export class BandwidthMeter {
-  /** Whether clients have to pay, with credentials that nothing here can check. */
+  /** Whether clients must pay. This gateway cannot verify paid credentials, so they then get no bandwidth. */
   isCharging = false
   readonly #store: GatewayStore
   readonly #clock: Clock
   readonly #validMs: number | undefined
 
-  /** @param validMs how long a claim holds; until midnight UTC when undefined */
+  /** @param validMs How long claimed bandwidth is valid. If undefined, it lasts until midnight UTC. */
   constructor(store: GatewayStore, clock: Clock, validMs: number | undefined) {
     this.#store = store
     this.#clock = clock
     this.#validMs = validMs
   }
 
-  /** Bytes that the client may send. */
+  /** Returns the number of bytes that the client may still send. */
   available(client: string): number {
     return this.#valid(client).bytes
   }
 
-  /** @returns the bytes that the client has now, or undefined when they have to be paid */
+  /**
+   * Grants free bandwidth.
+   * @returns the client's new balance in bytes, or undefined if bandwidth must be paid for
+   */
   claim(client: string): number | undefined {
     if (this.isCharging) return undefined
     const bytes = this.#valid(client).bytes + claimedBytes
@@ -33,7 +36,10 @@ export class BandwidthMeter {
     return bytes
   }
 
-  /** @returns whether there was enough, and what is left */
+  /**
+   * Deducts `bytes` if the client has enough bandwidth.
+   * @returns whether it had enough, and the remaining bytes
+   */
   use(client: string, bytes: number): { readonly isEnough: boolean; readonly left: number } {
     const { bytes: available, endsAtMs } = this.#valid(client)
     if (available < bytes) return { isEnough: false, left: available }
@@ -42,7 +48,7 @@ export class BandwidthMeter {
     return { isEnough: true, left }
   }
 
-  /** Nobody has any left, as at midnight. */
+  /** Expires the bandwidth of all clients, as happens at midnight. */
   endAll(): void {
     for (const client of this.#store.clients()) this.#store.setBandwidth(client, noBandwidth)
   }

@@ -4,13 +4,13 @@ import { SealError, unseal } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
 import type { SessionParts } from './gateway-parts.js'
 
-/** A client asks for what it cannot have. The message is what a gateway says about it. */
+/** A client's request cannot be granted. The message is the one that a real gateway sends. */
 export class WrongRequestError extends Error {
   override readonly name = 'WrongRequestError'
 }
 
 /**
- * What a client hears on its texts, once it is one.
+ * Handles a text request of a logged-in client, and returns the response.
  * @throws WrongRequestError
  */
 export function answerRequest(
@@ -33,7 +33,7 @@ export function answerRequest(
     case 'credential':
       throw new WrongRequestError(credentialFault(client, request.ciphertext, request.nonce))
     case 'upgradeToken':
-      // None is valid here.
+      // This gateway has no upgrade mode, so every token is invalid.
       throw new WrongRequestError(
         'provided upgrade mode JWT is invalid: failed to decode jwt metadata: Invalid input for the given encoding',
       )
@@ -58,7 +58,7 @@ function illegalMessage(type: string): string {
   return `received illegal message of type ${type} in an authenticated client`
 }
 
-/** Nothing here can check a paid credential, so that each one counts as malformed. */
+/** Returns the error message for a paid credential. This gateway cannot verify any, so it reports each as malformed. */
 function credentialFault({ key }: ActiveClient, ciphertext: Buffer, nonce: Buffer): string {
   const prefix = 'Provided binary request was malformed -'
   try {
@@ -72,7 +72,7 @@ function credentialFault({ key }: ActiveClient, ciphertext: Buffer, nonce: Buffe
 
 const sessionTypes = ['Vpn', 'Mixnet', 'Wasm', 'Native', 'Socks5', 'Unknown']
 
-/** ForgetMe and RememberMe travel inside a seal. */
+/** Handles the requests ForgetMe and RememberMe, which are sent encrypted. */
 function answerSensitive(
   { id, key }: ActiveClient,
   ciphertext: Buffer,

@@ -3,32 +3,37 @@ import type { Socket } from 'node:net'
 import type { WebSocket } from 'ws'
 
 export interface ConnectionLimits {
-  /** Bytes that a client may leave unread; beyond, nothing more is read from it. */
+  /** The most bytes that a client may leave unread. Beyond that, the gateway stops reading from it. */
   readonly bufferedBytesMax: number
-  /** Pushed messages that a client's socket has not taken yet; what comes on top is dropped. */
+  /** The most pushed messages that are not yet written to the client's socket. Further messages are dropped. */
   readonly unconfirmedMessagesMax: number
   readonly unconfirmedBytesMax: number
-  /** A client whose socket takes nothing for so long counts as gone. */
+  /** A client whose socket accepts no data for this long is considered disconnected. */
   readonly confirmMsMax: number
-  /** Time for the pong of a client that seems to be connected twice. */
+  /** How long to wait for the pong of a client that seems to be connected twice. */
   readonly pongMsMax: number
 }
 
-/** What comes in, in its order. */
+/** An incoming frame, or the timeout or end of the connection. Frames are delivered in order of arrival. */
 export type Frame =
   | { readonly type: 'text' | 'binary' | 'ping' | 'pong'; readonly data: Buffer }
-  /** Nothing came in time. */
+  /** No frame arrived before the timeout. */
   | { readonly type: 'silence' }
   | { readonly type: 'end' }
 
-/** Why a connection is not read: answers pile up, packets do, or nobody asks for the next frame. */
+/**
+ * The reason why reading from a connection is paused:
+ * - `unread`: the client does not read its responses.
+ * - `underway`: too many of its packets are in transit.
+ * - `unheard`: the gateway is not waiting for the next frame.
+ */
 export type HoldReason = 'unread' | 'underway' | 'unheard'
 
 const hangUpMsMax = 2_000
 
 /**
- * A client's websocket, as gateways use it: they read one frame after the other, write without waiting, and
- * end the TCP connection without a close frame.
+ * Wraps a client's websocket to behave like that of a real gateway: it reads frames one at a time, writes without
+ * waiting, and ends the TCP connection without a close frame.
  */
 export class Connection {
   readonly #webSocket: WebSocket
@@ -44,15 +49,15 @@ export class Connection {
   #asked: { readonly payload: Buffer; answer(isThere: boolean): void } | undefined
 
   /**
-   * @param socket the TCP connection below the websocket
-   * @param accessMs the round trip to the client. Incoming messages bear all of it, which adds up to the same for every
-   *   exchange and for every packet from client to client.
+   * @param socket The TCP connection under the websocket.
+   * @param accessMs The simulated round-trip time to the client. All of it is applied to incoming messages, which gives
+   *   the same total for each request and response, and for each packet from client to client.
    */
   constructor(webSocket: WebSocket, socket: Socket, limits: ConnectionLimits, accessMs: number) {
     this.#webSocket = webSocket
     this.#socket = socket
     this.#limits = limits
-    // Timers of the same length fire in the order in which they were set.
+    // Order is preserved, because timers of the same length fire in the order in which they were set.
     const delayed = (call: () => void): unknown =>
       accessMs > 0 ? setTimeout(call, accessMs) : call()
     webSocket.on('message', (data: Buffer, isBinary: boolean) => {
@@ -80,7 +85,7 @@ export class Connection {
     return !this.#isOver && this.#webSocket.readyState === this.#webSocket.OPEN
   }
 
-  /** The next frame, in the order in which they came. */
+  /** Resolves with the next frame in order of arrival, or with `silence` after `withinMs`. */
   next(withinMs: number): Promise<Frame> {
     this.#sendPong()
     const waiting = this.#waiting.shift()
@@ -100,7 +105,7 @@ export class Connection {
     })
   }
 
-  /** From now on `take` gets every frame at once, first those that wait. */
+  /** Passes each frame to `handler` as soon as it arrives, starting with those that are queued. */
   listen(take: (frame: Frame) => void): void {
     this.#isListening = true
     this.#sendPong()
@@ -116,7 +121,7 @@ export class Connection {
     this.#sendPong()
   }
 
-  /** Whether the client reads well enough to get another message. */
+  /** Whether the client has read enough of its pushed messages to be sent another. */
   hasRoom(): boolean {
     const { messages, bytes } = this.#unwritten
     const { unconfirmedMessagesMax, unconfirmedBytesMax } = this.#limits
@@ -136,7 +141,7 @@ export class Connection {
     })
   }
 
-  /** Resolves when the socket took all frames, with false when it ended before. */
+  /** Resolves with true once all frames are written to the socket, or with false if it closed first. */
   async write(frames: readonly Buffer[]): Promise<boolean> {
     const written = frames.map(
       (frame) =>
@@ -147,7 +152,10 @@ export class Connection {
     return (await Promise.all(written)).every((isWritten) => isWritten)
   }
 
-  /** Pings the client. Whoever asks while another does is told that it is there. */
+  /**
+   * Pings the client, and resolves with whether it answers in time. Resolves with true at once if another ping is
+   * pending.
+   */
   async answersPing(): Promise<boolean> {
     if (this.#asked !== undefined) return true
     if (!this.isOpen()) return false
@@ -165,7 +173,7 @@ export class Connection {
     return isThere
   }
 
-  /** Whether the socket has taken nothing for longer than a client may be silent. */
+  /** Whether pushed messages are pending and the socket has accepted none for longer than `confirmMsMax`. */
   isStuck(): boolean {
     const { messages, sinceMs } = this.#unwritten
     return messages > 0 && performance.now() - sinceMs > this.#limits.confirmMsMax
@@ -180,7 +188,7 @@ export class Connection {
     if (this.#holds.delete(reason) && this.#holds.size === 0) this.#webSocket.resume()
   }
 
-  /** Ends the connection once everything said is on its way. Of what still comes only the end is heard. */
+  /** Closes the connection after flushing pending writes. From then on, the handler receives only the `end` frame. */
   hangUp(): void {
     const take = this.#take
     this.#take = (frame) => {
@@ -190,7 +198,7 @@ export class Connection {
     setTimeout(() => this.cut(), hangUpMsMax).unref()
   }
 
-  /** Ends the connection at once. */
+  /** Closes the connection immediately. */
   cut(): void {
     this.#socket.destroy()
   }
@@ -201,11 +209,11 @@ export class Connection {
       return
     }
     this.#waiting.push(frame)
-    // Whoever says more than is heard waits, and does not fill our memory.
+    // Pause reading, so that a client that sends faster than its frames are handled cannot fill our memory.
     this.hold('unheard')
   }
 
-  /** Gateways answer a ping after what they have to say about it. */
+  /** Sends the pending pong, if any. Real gateways send it after their own response to the ping. */
   #sendPong(): void {
     if (this.#owedPong === undefined) return
     this.#webSocket.pong(this.#owedPong, undefined, this.#onWritten)
@@ -223,7 +231,10 @@ export class Connection {
   }
 }
 
-/** Calls back when time is up and what had come by then was read: a busy process must not decide. */
+/**
+ * Like `setTimeout`, but first lets the event loop read the data that has arrived. Otherwise a busy process could time
+ * out on a frame that came in time.
+ */
 function afterReading(ms: number, callback: () => void): NodeJS.Timeout {
   return setTimeout(() => setImmediate(callback), ms)
 }

@@ -7,39 +7,45 @@ import type { NodeCounters } from '../network/counters.js'
 import { listen } from '../network/listen.js'
 
 export interface DoorLimits extends GuardLimits {
-  /** A websocket frame; the largest packet in its frame takes 33,182. */
+  /** The maximum size of a websocket frame. The frame of the largest packet has 33,182 bytes. */
   readonly frameBytesMax: number
 }
 
 export interface DoorOptions {
   readonly host: string
-  /** Undefined: only ws is offered. */
+  /** The TLS context for wss. Undefined if only ws is offered. */
   readonly tls: SecureContext | undefined
   readonly limits: DoorLimits
   readonly counters: NodeCounters
-  /** How long a client waits for its websocket. */
+  /** The simulated time that it takes to open a websocket. */
   readonly openingMs: number
-  /** @param onAdmitted to be called when the client proved who it is */
+  /**
+   * Handles a new websocket connection.
+   * @param onAdmitted Must be called once the client has logged in.
+   */
   onConnection(webSocket: WebSocket, socket: Socket, onAdmitted: () => void): void
 }
 
-/** Where a gateway listens; 0 takes any free port. */
+/** The ports on which a gateway listens. 0 selects any free port. */
 export interface DoorPorts {
   readonly ws: number
-  /** 0 also when there is no TLS. */
+  /** The wss port, which is 0 if there is no TLS. */
   readonly wss: number
 }
 
-/** Where clients come in. */
+/** The websocket server at which clients connect to a gateway. */
 export interface Door {
   readonly ports: DoorPorts
-  /** Ends all connections; the door stays open. */
+  /** Closes all connections, but keeps listening. */
   endConnections(): void
-  /** Ends all connections, and takes no more. */
+  /** Closes all connections and stops listening. */
   close(): Promise<void>
 }
 
-/** @throws ListenError; then nothing is left open */
+/**
+ * Starts a gateway's websocket server.
+ * @throws ListenError, in which case nothing is left open
+ */
 export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<Door> {
   const { host, tls, limits, counters, openingMs, onConnection } = options
   const server = createServer({ maxHeaderSize: 8_192 }, (_request, response) => {
@@ -89,7 +95,10 @@ export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<
   return { ports: { ws, wss }, endConnections: guard.closeAll, close }
 }
 
-/** What comes in through TLS is served, and watched, like everybody else. */
+/**
+ * Creates a TLS listener that passes its connections to `server`, so that they get the same handling and limits as
+ * plain ones.
+ */
 function secureEntrance(server: Server, secureContext: SecureContext) {
   return createTcpServer((socket) => {
     const secured = new TLSSocket(socket, { isServer: true, secureContext })

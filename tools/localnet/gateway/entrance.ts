@@ -8,9 +8,11 @@ import { RefusedError } from './refusal.js'
 import { register } from './registration.js'
 
 /**
- * The start of a connection. Only a few texts are taken; after anything else the stranger hears why, and is
- * out. What an authentication or a registration is refused for is said twice.
- * @returns undefined when the connection is to end
+ * Handles a new connection until the client has registered or authenticated.
+ *
+ * Only a few text requests are allowed before login. Anything else gets an error, and the connection ends after
+ * `failuresMax` errors. As at real gateways, the error for a refused authentication or registration is sent twice.
+ * @returns undefined if the connection must be closed
  */
 export async function admit(
   connection: Connection,
@@ -48,7 +50,10 @@ type InitialRequest = Extract<
   { readonly type: 'supportedProtocol' | 'registration' | 'authentication' }
 >
 
-/** @throws RefusedError */
+/**
+ * Parses a frame that arrives before login.
+ * @throws RefusedError unless it is one of the allowed requests
+ */
 function initialRequest(frame: Frame): InitialRequest {
   if (frame.type === 'silence') {
     throw new RefusedError('timed out while waiting for initial data', 'handshake-timeout')

@@ -7,20 +7,23 @@ import type { ConnectionLimits } from './connection.js'
 import type { GatewayStore } from './gateway-store.js'
 
 export interface SessionLimits extends ConnectionLimits {
-  /** Packets of one client, and acks in them, that are under way; beyond, its socket is not read. */
+  /**
+   * The most packets of one client that may be in transit, including the acks inside them. Beyond that, its socket is
+   * not read.
+   */
   readonly underwayPacketsMax: number
   readonly underwayBytesMax: number
-  /** Errors before a connection ends: of strangers, */
+  /** The number of errors after which a connection that has not logged in is closed. */
   readonly failuresMax: number
-  /** and of clients. */
+  /** The number of errors after which a logged-in client's connection is closed. */
   readonly clientFailuresMax: number
-  /** How long a stranger may say nothing. */
+  /** How long a connection may stay silent before it has logged in. */
   readonly strangerMsMax: number
-  /** How long a client may take for its second word in a handshake. */
+  /** How long a client may take to send its second handshake message. */
   readonly handshakeMsMax: number
 }
 
-/** What a session needs of its gateway. */
+/** The parts of a gateway that a client session depends on. */
 export interface SessionParts {
   readonly identity: SigningKeyPair
   readonly store: GatewayStore
@@ -28,7 +31,7 @@ export interface SessionParts {
   readonly bandwidth: BandwidthMeter
   readonly router: Router
   readonly counters: NodeCounters
-  /** The gateway's own, which may be wrong. */
+  /** The gateway's own clock, which a fault may have set wrong. */
   readonly clock: Clock
   readonly limits: SessionLimits
 }

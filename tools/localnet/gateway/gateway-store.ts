@@ -1,4 +1,4 @@
-/** What a client may still send, and until when. */
+/** The bytes that a client may still send, and when that allowance expires. */
 export interface Bandwidth {
   readonly bytes: number
   readonly endsAtMs: number
@@ -6,45 +6,53 @@ export interface Bandwidth {
 
 export const noBandwidth: Bandwidth = { bytes: 0, endsAtMs: 0 }
 
-/** What a gateway knows about a client. */
+/** A gateway's record of a registered client. */
 export interface Registration {
-  /** The AES-256-GCM-SIV key that both share. */
+  /** The AES-256-GCM-SIV key that client and gateway share. */
   readonly key: Buffer
-  /** The time in its last authentication; 0 before the first. Each has to be later than the one before. */
+  /**
+   * The timestamp of the client's last authentication, or 0 before the first. Each must be later than the previous one.
+   */
   readonly authenticatedAtSeconds: number
   readonly bandwidth: Bandwidth
 }
 
-/** A gateway's memory: its clients, and the messages that wait for absent ones. */
+/** A gateway's store: its registered clients, and the messages queued for those that are offline. */
 export interface GatewayStore {
   registration(client: string): Registration | undefined
   clients(): readonly string[]
   clientCount(): number
   /**
-   * Resolves when the registration is durable; one again changes the key alone. When there are too many clients,
-   * the one that was not seen for longest is forgotten, if it may be.
+   * Registers a client, and resolves once that is durable. Registering again changes only the key. If there are too
+   * many clients, this evicts the least recently seen one that `mayForget` allows.
    * @throws StoreFullError
    */
   register(client: string, key: Buffer, mayForget: (client: string) => boolean): Promise<void>
-  /** The client is here: resolves when the time of its authentication is durable. */
+  /** Records that the client has logged in. Resolves once the timestamp is durable. */
   setAuthenticated(client: string, timestampSeconds: number): Promise<void>
-  /** Counts in memory at once; after a crash the last half mebibyte may be there again. */
+  /**
+   * Updates the client's bandwidth in memory immediately. A crash may lose the record of the last half MiB that it
+   * used.
+   */
   setBandwidth(client: string, bandwidth: Bandwidth): void
-  /** Drops the registration and everything that waits for the client. */
+  /** Deletes the client's registration and its queued messages. */
   forget(client: string): void
-  /** Drops everything. Resolves when that is durable. */
+  /** Deletes all clients and messages. Resolves once that is durable. */
   forgetAll(): Promise<void>
   /**
-   * Keeps a message for any address: its client may be about to register.
-   * @param durable called once the message would survive the end of this process
-   * @returns false when it does not fit; then nothing was kept
+   * Queues a message. The address need not be registered, because its client may be about to register.
+   * @param durable Called once the message would survive the end of this process.
+   * @returns false if the message does not fit, in which case it is not stored
    */
   enqueue(client: string, message: Buffer, durable: () => void): boolean
-  /** The oldest messages for a client; they stay until removed. */
+  /** Returns the oldest queued messages of a client, without removing them. */
   peek(client: string, max: number): StoredMessage[]
   removeThrough(client: string, sequence: number): void
   totals(): { readonly messages: number; readonly bytes: number }
-  /** Drops what is older than the limit. @returns how many messages */
+  /**
+   * Deletes the messages that are older than `messageAgeMsMax`.
+   * @returns the number deleted
+   */
   expire(): number
   close(): Promise<void>
 }
@@ -62,7 +70,7 @@ export interface StoreLimits {
   readonly messageAgeMsMax: number
 }
 
-/** No client may be forgotten to make room for another. */
+/** The store has too many clients, and none of them may be evicted. */
 export class StoreFullError extends Error {
   override readonly name = 'StoreFullError'
 }

@@ -1,4 +1,4 @@
-/** Publishes what the gateways of this process learn about their clients, for tests and for `npm run observe`. */
+/** Publishes what the gateways of this process observe about their clients, for tests and for `npm run observe`. */
 import { channel } from 'node:diagnostics_channel'
 
 export type GatewayEvent = {
@@ -8,7 +8,7 @@ export type GatewayEvent = {
   | { readonly kind: 'login' }
   /** The client has sent a packet. */
   | { readonly kind: 'sent'; readonly bytes: number }
-  /** An ack or a message has come for the client. `version` is that of its Sphinx packet. */
+  /** An ack or a message has arrived for the client. `version` is the version of its Sphinx packet. */
   | { readonly kind: 'received'; readonly version: number; readonly message: Uint8Array }
 )
 
@@ -18,7 +18,7 @@ export function publishGatewayEvent(event: GatewayEvent): void {
   events.publish(event)
 }
 
-/** Returns a function that ends the subscription. */
+/** Subscribes to the events of all gateways in this process. Returns a function that ends the subscription. */
 export function watchGateways(listener: (event: GatewayEvent) => void): () => void {
   const onEvent = (event: unknown): void => listener(event as GatewayEvent)
   events.subscribe(onEvent)

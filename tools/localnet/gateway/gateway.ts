@@ -28,17 +28,20 @@ export interface GatewayOptions {
   readonly clock: Clock
   readonly limits: GatewayLimits
   readonly host: string
-  /** Undefined: only ws is offered. */
+  /** The TLS context for wss. Undefined if only ws is offered. */
   readonly tls: SecureContext | undefined
-  /** How long claimed bandwidth holds; until midnight UTC when undefined. */
+  /** How long claimed bandwidth is valid. Undefined if it lasts until midnight UTC. */
   readonly bandwidthMs: number | undefined
-  /** The round trip to a client. */
+  /** The simulated round-trip time to a client. */
   readonly accessMs: number
 }
 
 const housekeepingMs = 2_000
 
-/** The door to the mixnet for clients: a websocket server, and where packets for them end. */
+/**
+ * A Nym gateway: the websocket server through which clients enter the mixnet, and the last hop of the packets addressed
+ * to them.
+ */
 export class Gateway {
   readonly traffic = new TrafficMeter()
   readonly #parts: SessionParts
@@ -67,13 +70,17 @@ export class Gateway {
     return this.#parts.clients.size()
   }
 
-  /** @returns the ports @throws ListenError */
+  /**
+   * Starts listening.
+   * @returns the actual ports
+   * @throws ListenError
+   */
   async start(ports: DoorPorts): Promise<DoorPorts> {
     if (this.#door !== undefined) throw new Error('the gateway is running')
     return this.#open(ports)
   }
 
-  /** Closes the door; what clients have not got yet is lost with their connections. */
+  /** Stops listening and closes all connections. Pushed messages that clients have not received yet are lost. */
   async stop(): Promise<void> {
     const door = this.#door
     this.#door = undefined
@@ -81,7 +88,11 @@ export class Gateway {
     await door?.close()
   }
 
-  /** Opens the door at other ports, and closes the one before. @returns the ports @throws ListenError */
+  /**
+   * Starts listening at other ports, then closes the previous server.
+   * @returns the actual ports
+   * @throws ListenError
+   */
   async move(ports: DoorPorts): Promise<DoorPorts> {
     const before = this.#door
     const actual = await this.#open(ports)
@@ -89,7 +100,7 @@ export class Gateway {
     return actual
   }
 
-  /** Nobody has bandwidth any more, as at midnight. */
+  /** Expires the bandwidth of all clients, as happens at midnight. */
   endBandwidth(): void {
     this.#parts.bandwidth.endAll()
   }
@@ -98,14 +109,17 @@ export class Gateway {
     this.#parts.bandwidth.isCharging = isOn
   }
 
-  /** Its database is gone, and with it all connections. */
+  /** Simulates the loss of the database: closes all connections, and deletes all clients and queued messages. */
   async forgetClients(): Promise<void> {
     this.#door?.endConnections()
     this.#parts.clients.clear()
     await this.#parts.store.forgetAll()
   }
 
-  /** A packet's last hop. The ack leaves as soon as the message is on its way to the client, or kept. */
+  /**
+   * Handles a packet's last hop. The ack is sent as soon as the message has been pushed to the client or queued
+   * durably.
+   */
   deliver(final: FinalHop, transit: Transit): void {
     const { clients, store, router, counters } = this.#parts
     const parsed = openFinal(final, transit, counters)

@@ -1,6 +1,6 @@
 import type { DropReason } from '../network/counters.js'
 
-/** Somebody is refused before it is a client. It hears the message, word for word as at any gateway. */
+/** A connection is refused before login. The message is sent to the client, and is exactly that of a real gateway. */
 export class RefusedError extends Error {
   override readonly name = 'RefusedError'
   constructor(
@@ -11,16 +11,16 @@ export class RefusedError extends Error {
   }
 }
 
-/** @param message why a client cannot be authenticated */
+/** Creates the error that refuses an authentication, for the reason in `message`. */
 export function refusedAuthentication(message: string): RefusedError {
   return new RefusedError(message, 'refused-authentication')
 }
 
-/** @param message why a client cannot register */
+/** Creates the error that refuses a registration, for the reason in `message`. */
 export function refusedRegistration(message: string): RefusedError {
   return new RefusedError(message, 'refused-handshake')
 }
 
 export const alreadyConnected = 'There is already an open connection to this client'
-/** The disk failed; the details are nobody's business. */
+/** The error message for a disk failure. It deliberately gives the client no details. */
 export const storageFailed = 'Internal gateway storage error'

@@ -16,8 +16,9 @@ import { pushWaiting } from './waiting-messages.js'
 const identityBytes = 32
 
 /**
- * Makes a key with a new client, or a new one with a known client, that keeps its address.
- * @param protocol the client's own number, which is repeated: it is the least that the handshake needs
+ * Runs the registration handshake, which establishes a shared key. A known client gets a new key and keeps its address.
+ * @param protocol The client's protocol version, which the responses echo. It is the lowest version that the handshake
+ *   needs.
  * @throws RefusedError
  */
 export async function register(
@@ -48,7 +49,11 @@ function failed(message: string) {
   return refusedRegistration(`Failed to perform registration handshake: ${message}`)
 }
 
-/** @returns the shared key @throws HandshakeError */
+/**
+ * Exchanges the remaining handshake messages.
+ * @returns the shared key
+ * @throws HandshakeError
+ */
 async function shakeHands(
   version: number,
   init: Buffer,
@@ -62,7 +67,10 @@ async function shakeHands(
   return pending.sharedKey
 }
 
-/** Passes over whatever does not belong to a handshake. @throws HandshakeError */
+/**
+ * Waits for the next handshake payload, skipping frames that do not belong to the handshake.
+ * @throws HandshakeError
+ */
 async function nextPayload(connection: Connection, withinMs: number): Promise<Buffer> {
   const endMs = performance.now() + withinMs
   for (;;) {

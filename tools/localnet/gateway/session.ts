@@ -12,8 +12,8 @@ import type { SessionLimits, SessionParts } from './gateway-parts.js'
 import { publishGatewayEvent } from './gateway-view.js'
 
 /**
- * One connection of a client, from its first frame to its end.
- * @param onAdmitted called when the client proved who it is
+ * Serves one client connection, from its first frame until it closes.
+ * @param onAdmitted Called once the client has logged in.
  */
 export async function serveSession(
   connection: Connection,
@@ -41,7 +41,10 @@ function serveClient(client: ActiveClient, parts: SessionParts): void {
   const { connection } = client
   const origin = createOrigin(connection, parts.limits)
   let failures = 0
-  /** Both SDKs stop listening when they hear of an error, and whoever tests one has to see that. */
+  /**
+   * Sends an error to the client. Both SDKs stop listening after an error, and tests of an SDK must be able to observe
+   * that.
+   */
   const refuse = (message: string): void => {
     connection.say(responses.error(message))
     failures++
@@ -102,7 +105,10 @@ function onText(client: ActiveClient, text: string, parts: SessionParts, refuse:
   client.connection.say(answer)
 }
 
-/** A client that sends faster than the network works is read more slowly, and nobody else is. */
+/**
+ * Creates the counter of a client's packets in transit. It applies backpressure to a client that sends faster than the
+ * network forwards, without slowing other clients.
+ */
 function createOrigin(connection: Connection, limits: SessionLimits): Origin {
   let packets = 0
   let bytes = 0

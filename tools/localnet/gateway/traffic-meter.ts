@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 
-/** What a gateway has exchanged with all its clients since its start. The bytes lack the headers of TCP and TLS. */
+/** The total traffic between a gateway and its clients since it started. Byte counts exclude TCP and TLS headers. */
 export interface GatewayTraffic {
   readonly connections: number
   readonly receivedBytes: number

@@ -3,13 +3,13 @@ import type { ActiveClient } from './active-clients.js'
 import type { SessionParts } from './gateway-parts.js'
 import { refusedAuthentication } from './refusal.js'
 
-/** So many are sealed in one go, while everybody else waits. */
+/** The number of messages that are encrypted in one batch. The event loop is blocked meanwhile. */
 const batchMessages = 32
 
 /**
- * Pushes what waits for a client. A message is deleted as soon as the socket took it: when the client is dead,
- * it is lost, and its sender believes that it arrived.
- * @throws RefusedError when the connection ends meanwhile
+ * Pushes a client's queued messages. Each is deleted as soon as it is written to the socket. So if the connection is
+ * dead, the message is lost although its sender has received an ack.
+ * @throws RefusedError if the connection closes meanwhile
  */
 export async function pushWaiting(
   { id, key, connection }: Pick<ActiveClient, 'id' | 'key' | 'connection'>,

@@ -2,18 +2,20 @@ import type { Server } from 'node:http'
 import type { Socket } from 'node:net'
 
 export interface GuardLimits {
-  /** Connections that have not proved themselves yet. */
+  /** The maximum number of connections that have not been admitted yet ("strangers"). */
   readonly strangersMax: number
-  /** How long one may take to say something. */
+  /** How long such a connection may take to send its first request. */
   readonly strangerMsMax: number
-  /** Connections in all. */
+  /** The maximum number of connections in total. */
   readonly connectionsMax: number
 }
 
 export interface ConnectionGuard {
-  /** The connection said what it should, and somebody else watches its time from now on. */
+  /**
+   * Cancels the connection's timeout, because it has sent the expected request and other code times it from here on.
+   */
   stopTimer(socket: Socket): void
-  /** The connection proved itself: it may stay, and no longer counts as a stranger. */
+  /** Admits a connection that has proved legitimate. It may stay, and no longer counts towards `strangersMax`. */
   admit(socket: Socket): void
   closeAll(): void
 }
@@ -24,8 +26,9 @@ export interface GuardEvents {
 }
 
 /**
- * Half-open connections must cost only whoever opens them. A stranger has limited time, and when there are too
- * many the oldest goes first: a proper client is through in milliseconds, so a newcomer is more likely one.
+ * Limits the number and lifetime of connections that are not admitted yet, so that half-open connections hurt only the
+ * client that opens them. When there are too many, the oldest is evicted: a legitimate client is admitted within
+ * milliseconds, so the newest is more likely to be one.
  */
 export function guardConnections(
   server: Server,
@@ -33,7 +36,7 @@ export function guardConnections(
   events: GuardEvents,
 ): ConnectionGuard {
   const all = new Set<Socket>()
-  /** In the order of arrival. */
+  /** The connections that are not admitted yet, with their timeouts, in order of arrival. */
   const strangers = new Map<Socket, NodeJS.Timeout>()
 
   const admit = (socket: Socket): void => {

@@ -1,14 +1,14 @@
-/** Milliseconds since the epoch; given, so that tests can turn it. */
+/** Returns Unix time in milliseconds. It is injected, so that tests can control the time. */
 export type Clock = () => number
 
-/** What a node did with packets. `Total` counts since start, `LastSecond` the second before the snapshot. */
+/** A node's packet counts. `…Total` counts since the start, and `…LastSecond` covers the second before the snapshot. */
 export interface NodeCounts {
   readonly receivedTotal: number
   readonly receivedLastSecond: number
   readonly sentTotal: number
   readonly sentLastSecond: number
   readonly droppedTotal: number
-  /** Packets and frames that went no further, by reason. */
+  /** The number of dropped packets and frames, by reason. */
   readonly dropped: Readonly<Record<string, number>>
 }
 
@@ -19,7 +19,7 @@ export interface NodeCounters {
   snapshot(): NodeCounts
 }
 
-/** Every reason why something goes no further. The set is closed, so counters cannot grow. */
+/** The reasons for dropping a packet or frame. The set is fixed, so the number of counters is bounded. */
 export type DropReason =
   | 'InvalidPacket'
   | 'InvalidHeader'
@@ -74,7 +74,7 @@ export function createCounters(clock: Clock): NodeCounters {
 const sliceMs = 100
 const slices = 10
 
-/** Counts in slices of a tenth of a second, so that "the last second" moves on smoothly. */
+/** Creates a counter with buckets of a tenth of a second, so that the window of `lastSecond` slides smoothly. */
 function createMeter(clock: Clock) {
   const counts = new Array<number>(slices).fill(0)
   let current = Math.floor(clock() / sliceMs)
@@ -84,7 +84,7 @@ function createMeter(clock: Clock) {
     const passed = Math.min(now - current, slices)
     for (let i = 1; i <= passed; i++) counts[(current + i) % slices] = 0
     if (passed > 0) current = now
-    // Stale slots beyond the cleared ones were zeroed because at most `slices` of them exist.
+    // There are only `slices` buckets, so the loop has cleared all stale ones even after a longer pause.
   }
   return {
     count() {

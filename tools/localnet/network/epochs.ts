@@ -6,22 +6,28 @@ export interface EpochLengths {
   readonly rotationEpochs: number
 }
 
-/** Earlier versions told rotation 1 and epoch 1000 for ever; nobody should count backwards from there. */
+/**
+ * The first rotation and epoch. Older versions always reported rotation 1 and epoch 1000, and clients must not see the
+ * ids go backwards.
+ */
 const firstRotationId = 2
 const firstEpochId = 1001
 
 /**
- * Epochs of a fixed length, so many a rotation. The network of a data directory goes on counting where it was.
- * Clients derive a rotation from an epoch by division, so that ids must fit together: see `initialEpochId`.
+ * The schedule of epochs, which have a fixed length and a fixed number per key rotation. A network with a data
+ * directory resumes its saved schedule. Clients derive the rotation from the epoch by division, so the two ids must be
+ * consistent: see `initialEpochId`.
  */
 export class Epochs {
   readonly #clock: Clock
   #origin: EpochOrigin
   #current: Epoch
-  /** Whether they are counted on as before, whatever nym-api says. */
+  /** Whether to keep the current schedule and ignore that of an external nym-api. */
   isKept = false
 
-  /** @param kept as `origin` gave it before; with other lengths a new rotation begins */
+  /**
+   * @param saved The value of `origin` in the previous run. If the lengths have changed since, a new rotation begins.
+   */
   constructor(clock: Clock, lengths: EpochLengths, kept: EpochOrigin | undefined) {
     this.#clock = clock
     this.#origin = kept ?? originOf(firstRotationId, firstEpochId, clock(), lengths)
@@ -35,7 +41,7 @@ export class Epochs {
     return this.#origin
   }
 
-  /** The same object until the next epoch begins. */
+  /** Returns the current epoch. It is the same object until the next epoch begins. */
   current(): Epoch {
     const nowMs = this.#clock()
     const { id, startMs } = this.#current
@@ -46,12 +52,12 @@ export class Epochs {
     return this.#current
   }
 
-  /** The next rotation begins now. */
+  /** Starts the next key rotation immediately. */
   rotate(): void {
     this.#begin(this.#origin)
   }
 
-  /** From now on they are counted as somebody else does. */
+  /** Adopts another schedule, such as that of an external nym-api. */
   follow(origin: EpochOrigin): void {
     this.#origin = origin
     this.#current = epochAt(origin, this.#clock())
@@ -63,7 +69,10 @@ export class Epochs {
   }
 }
 
-/** @param epochIdMin taken unless rotation 0 would have begun before the first epoch */
+/**
+ * Returns the origin of a schedule in which rotation `rotationId` begins at `startMs`.
+ * @param epochIdMin The epoch id to use. It is raised if rotation 0 would otherwise have begun before epoch 0.
+ */
 function originOf(
   rotationId: number,
   epochIdMin: number,

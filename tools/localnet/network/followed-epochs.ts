@@ -3,11 +3,11 @@ import { askNymApi } from '../api/ask-nym-api.js'
 import type { NetworkStorage } from '../store/storage.js'
 import type { Epochs } from './epochs.js'
 
-/** Until nym-api answers for the first time, and from then on. */
+/** The intervals at which nym-api is polled: short until its first response, and long afterwards. */
 const firstMs = 200
 const laterMs = 30_000
 
-/** What of `v1/epoch/key-rotation-info` tells how epochs are counted. */
+/** The fields of `v1/epoch/key-rotation-info` that determine the epoch schedule. */
 interface RotationInfo {
   readonly key_rotation_state: { readonly validity_epochs: number }
   readonly current_absolute_epoch_id: number
@@ -20,12 +20,15 @@ interface RotationInfo {
 }
 
 export interface FollowedEpochs {
-  /** False until nym-api has answered. Nym's own nodes do not start before that, for keys belong to a rotation. */
+  /**
+   * False until nym-api has responded. Nym's own nodes do not start before that, because their keys depend on the
+   * rotation.
+   */
   readonly areKnown: boolean
   close(): Promise<void>
 }
 
-/** Counts epochs as a nym-api does, like Nym's own nodes. */
+/** Polls an external nym-api and adopts its epoch schedule, as Nym's own nodes do. */
 export function followEpochs(
   apiUrls: readonly string[],
   epochs: Epochs,
@@ -41,7 +44,7 @@ export function followEpochs(
     if (origin !== undefined && !epochs.isKept && !isSame(origin, epochs.origin)) {
       epochs.follow(origin)
       storage.state.epochs = origin
-      // When the disk fails, a restart asks again.
+      // If saving fails, the schedule is fetched again after a restart.
       storage.saveState().catch(() => {})
     }
     areKnown ||= origin !== undefined
@@ -64,7 +67,7 @@ async function readOrigin(response: Response): Promise<EpochOrigin> {
   return originOf((await response.json()) as RotationInfo)
 }
 
-/** Of the current rotation. */
+/** Returns the schedule's origin at the start of the current rotation. */
 function originOf(info: RotationInfo): EpochOrigin {
   const { current_key_rotation_id: rotationId, current_rotation_starting_epoch: epochId } =
     info.progress

@@ -1,20 +1,21 @@
 import { once } from 'node:events'
 import type { AddressInfo, Server } from 'node:net'
 
-/** A server could not get the port it was told to use. */
+/** A server could not listen on the requested port. */
 export class ListenError extends Error {
   override readonly name = 'ListenError'
 
-  /** Another program has the port. */
+  /** Whether another program uses the port. */
   get isInUse(): boolean {
     return (this.cause as NodeJS.ErrnoException | undefined)?.code === 'EADDRINUSE'
   }
 }
 
 /**
- * @param port 0 takes any free one
- * @returns the port
- * @throws ListenError with a sentence that says what to change
+ * Starts a server listening.
+ * @param port The port, or 0 for any free one.
+ * @returns the actual port
+ * @throws ListenError with a message that says what to change
  */
 export async function listen(
   server: Server,

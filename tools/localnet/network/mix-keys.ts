@@ -11,12 +11,12 @@ interface ActiveKeys {
   readonly even: readonly KeyObject[]
 }
 
-/** Until this rotation the key of a node was always the same. */
+/** Up to and including this rotation, a node's key is its root key, because older versions never rotated it. */
 const lastStaticRotationId = 1
 
 /**
- * The keys with which a node opens packets: one for each rotation. A key is known to the node one epoch ahead,
- * and serves for one epoch longer. All follow from the node's own secret, so that none has to be kept.
+ * The Sphinx keys with which a node decrypts packets, one for each rotation. A key is accepted from one epoch before
+ * its rotation until one epoch after it. All are derived from the node's root key, so none has to be stored.
  */
 export class MixKeys {
   readonly #root: EncryptionKeyPair
@@ -29,7 +29,7 @@ export class MixKeys {
     this.#active = this.#keysOf(epochs.current())
   }
 
-  /** 32 bytes: what clients make packets for in that rotation. */
+  /** Returns the 32-byte public key to which clients encrypt packets in the given rotation. */
   publicKey({ rotationId }: Pick<Epoch, 'rotationId'>): Buffer {
     const { epoch, primary } = this.#current()
     const pair = epoch.rotationId === rotationId ? primary : this.#keyOf(rotationId)
@@ -37,8 +37,9 @@ export class MixKeys {
   }
 
   /**
-   * @param keyRotation of the packet's frame: 1 for odd rotations, 2 for even ones, 0 when it does not say
-   * @returns the keys to try, in this order; none when that of the frame has expired
+   * Returns the private keys to try on a packet, in order. The list is empty if the key that the frame names has
+   * expired.
+   * @param keyRotation From the packet's frame: 1 for odd rotations, 2 for even ones, 0 if unknown.
    */
   openers(keyRotation: number): readonly KeyObject[] {
     const { any, odd, even } = this.#current()

@@ -13,19 +13,19 @@ import { createReplayFilter } from './replay-filter.js'
 import type { Router, Station, Transit } from './router.js'
 
 export interface NodeParts {
-  /** The keys that may open a packet whose frame names this rotation. */
+  /** Returns the private keys to try on a packet whose frame names this rotation. */
   openers(keyRotation: number): readonly KeyObject[]
   readonly counters: NodeCounters
   readonly router: Router
-  /** A stopped node loses what reaches it, like a machine that is down. */
+  /** Whether the node is running. A stopped node drops all packets, like a machine that is down. */
   isRunning(): boolean
-  /** Gateways take packets that end at them; mixes have no clients. */
+  /** Handles a packet's final hop. Only gateways have this, since mixes have no clients. */
   readonly deliver?: (final: FinalHop, transit: Transit) => void
 }
 
 /**
- * One node of the mixnet: opens what arrives, refuses what it saw before, and passes the rest on. Every
- * refusal is counted under its reason and touches nobody but the packet's sender.
+ * Creates the packet handler of a mix or gateway. It decrypts each packet, drops replays, and forwards or delivers the
+ * rest. Each drop is counted by reason, and affects only the packet's sender.
  */
 export function createNode(parts: NodeParts): Station {
   const { counters, router, deliver } = parts
@@ -76,7 +76,11 @@ export function createNode(parts: NodeParts): Station {
   }
 }
 
-/** @returns undefined without any key @throws SphinxError when none fits */
+/**
+ * Tries each key on the packet.
+ * @returns undefined if there are no keys
+ * @throws SphinxError if no key fits
+ */
 function openWithAny(keys: readonly KeyObject[], packet: Buffer): OpenedPacket | undefined {
   const [first, ...others] = keys
   if (first === undefined) return undefined

@@ -1,21 +1,24 @@
-/** Tells whether a packet's replay tag was seen before, and remembers it. */
+/** Returns whether a packet's replay tag has been seen before, and records it. */
 export type ReplayFilter = (tag: Buffer) => boolean
 
-/** Tags of one generation at most; a filter keeps two generations, in at most 4 MiB. */
+/** The maximum number of tags in one generation. A filter keeps two generations, which take at most 4 MiB. */
 export const replayGenerationTags = 131_072
 
 /**
- * One filter a node key. Tags are outputs of a KDF, so 64 bits of each are enough to tell them apart. They go
- * into open-addressed tables that grow with use; when the younger of two generations is full, the older is
- * forgotten. So at least the last 131,072 packets are known, and memory stays bounded however many come.
- * Filters do not outlive the process: after a restart one old packet may pass once more.
+ * Creates the replay filter of one node.
+ *
+ * Tags are outputs of a KDF, so 64 bits of each are enough to tell them apart. They are stored in open-addressed hash
+ * tables that grow as needed. When the younger of two generations is full, the older is discarded. So at least the last
+ * 131,072 packets are remembered, and memory stays bounded.
+ *
+ * Filters are not persisted: after a restart, an old packet may pass once more.
  */
 export function createReplayFilter(generationTags = replayGenerationTags): ReplayFilter {
   let young = createTable(generationTags)
   let old = createTable(generationTags)
   return (tag) => {
     const high = tag.readUInt32LE(0)
-    // A slot of two zeros is an empty one.
+    // Avoid zero, which marks an empty slot.
     const low = tag.readUInt32LE(4) || 1
     if (young.has(high, low) || old.has(high, low)) return true
     if (young.size() === generationTags) {
@@ -31,7 +34,7 @@ function createTable(capacity: number) {
   let slots = 256
   let table = new Uint32Array(slots * 2)
   let size = 0
-  /** The slot that holds the fingerprint, or the empty one where it would go. */
+  /** Returns the slot that holds the fingerprint, or the empty slot where it would go. */
   const find = (high: number, low: number): number => {
     let slot = high & (slots - 1)
     while (table[slot * 2 + 1] !== 0) {

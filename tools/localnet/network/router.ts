@@ -1,22 +1,25 @@
 import type { NodeCounters } from './counters.js'
 import { exponential, type Random } from './seeded-random.js'
 
-/** A packet between two nodes, or on its way from a client to the first. */
+/** A packet in transit between two nodes, or from a client to its first hop. */
 export interface Transit {
   readonly packet: Buffer
-  /** 0 unknown, 1 odd, 2 even; an ack gets that of the packet that carried it. */
+  /** The key rotation: 0 unknown, 1 odd, 2 even. An ack inherits it from the packet that carried it. */
   readonly keyRotation: number
-  /** Whoever brought the packet, and so the ack in it, into the network. */
+  /** The client that sent the packet. The ack inside the packet counts against the same client. */
   readonly origin?: Origin
 }
 
-/** Hears how much of its own is under way, to hold back when that is too much. */
+/**
+ * Is notified when a client's packets enter and leave a link, so that the gateway can apply backpressure to that
+ * client.
+ */
 export interface Origin {
   entered(bytes: number): void
   left(bytes: number): void
 }
 
-/** Where packets for one mix port go. */
+/** The node that receives the packets for one mix port. */
 export interface Station {
   readonly counters: NodeCounters
   arrive(transit: Transit): void
@@ -24,22 +27,22 @@ export interface Station {
 
 export interface RouterLimits {
   /**
-   * Packets between nodes, waiting or delayed, all together. Clients' packets are refused beyond; those that
-   * are on their way go on, because each takes the place that it had.
+   * The most packets between nodes, queued or delayed, in the whole network. Beyond that, new packets from clients are
+   * dropped. Packets already in the network continue, because each hop reuses the capacity that the previous one freed.
    */
   readonly transitPacketsMax: number
   readonly transitBytesMax: number
-  /** Longer delays are cut to this, so that a packet cannot occupy memory at will. */
+  /** The longest delay at a mix. Longer ones are capped, so that a packet cannot occupy memory indefinitely. */
   readonly delayMsMax: number
 }
 
 export interface RouterOptions {
   readonly random: Random
-  /** At the beginning. */
+  /** The initial probability that a link loses a packet. */
   readonly loss: number
   /** The mean delay of a link. Each packet takes up to 30 % more or less. */
   readonly linkMs?: number
-  /** Given, each delay is drawn anew with this mean, whatever the sender asked for. */
+  /** If set, each mix delay is drawn at random with this mean, and the delay that the sender requested is ignored. */
   readonly meanDelayMs: number | undefined
   readonly limits: RouterLimits
 }
@@ -49,21 +52,21 @@ interface Waiting {
   readonly transit: Transit
 }
 
-/** Packets that one turn of the event loop handles before sockets get theirs. */
+/** The number of packets handled in one turn of the event loop, before yielding to sockets. */
 const batchPackets = 16
 
 /**
- * The links of the network. Addresses in packets lead by their mix port alone: clients know the nodes by
- * whatever address they reached the API at, and only the port is the same for all of them.
+ * Simulates the links between nodes. Packets are routed by mix port alone: each client knows the nodes by the address
+ * at which it reached the API, so only the port is the same for all clients.
  */
 export class Router {
   readonly #options: RouterOptions
-  /** Probability that one link loses one packet. */
+  /** The probability that a link loses a packet. */
   loss: number
   readonly #stations = new Map<number, Station>()
-  /** Of packets that a link delays. */
+  /** The timers of delayed packets. */
   readonly #timers = new Set<NodeJS.Timeout>()
-  /** Packets that arrive as soon as it is their turn: those from `#next` on. */
+  /** The queue of packets that are ready for delivery. Entries before `#next` have been delivered. */
   #waiting: Waiting[] = []
   #next = 0
   #scheduled: NodeJS.Immediate | undefined
@@ -75,26 +78,32 @@ export class Router {
     this.loss = options.loss
   }
 
-  /** @returns false when the port is taken */
+  /**
+   * Registers a node at its mix port.
+   * @returns false if the port is taken
+   */
   attach(port: number, station: Station): boolean {
     if (this.#stations.has(port)) return false
     this.#stations.set(port, station)
     return true
   }
 
-  /** From a client to its first hop: no loss, but refused while the network is full. */
+  /**
+   * Sends a client's packet to its first hop. This link loses nothing, but the packet is dropped if the network is
+   * full.
+   */
   inject(from: NodeCounters, port: number, transit: Transit): void {
     if (this.#isFull(transit)) from.dropped('overload')
     else this.acknowledge(from, port, transit)
   }
 
-  /** An ack from the gateway that opened its carrier: no loss. */
+  /** Sends an ack from the gateway that unpacked it to its first hop. This link loses nothing. */
   acknowledge(from: NodeCounters, port: number, transit: Transit): void {
     const station = this.#admit(from, port, transit)
     if (station !== undefined) this.#carry({ station, transit }, 0)
   }
 
-  /** From node to node, over a link that may delay and lose. */
+  /** Sends a packet from one node to the next, over a link that may delay or lose it. */
   forward(from: NodeCounters, port: number, transit: Transit, delayNs: bigint): void {
     if (this.loss > 0 && this.#options.random() < this.loss) {
       from.dropped('lost')
@@ -131,7 +140,10 @@ export class Router {
     return Math.min(delayMs, limits.delayMsMax)
   }
 
-  /** Counts a packet as under way. @returns undefined when its port leads nowhere */
+  /**
+   * Counts a packet as in transit, and returns its destination.
+   * @returns undefined if no node has this port
+   */
   #admit(from: NodeCounters, port: number, transit: Transit): Station | undefined {
     const station = this.#stations.get(port)
     if (station === undefined) {
@@ -148,7 +160,7 @@ export class Router {
   /** Delivers a packet after the delay of its mix and that of the link. */
   #carry(item: Waiting, mixDelayMs: number): void {
     const { linkMs = 0, random } = this.#options
-    // Timers count whole milliseconds; rounding keeps the mean.
+    // Timers have a resolution of one millisecond. Rounding to the nearest preserves the mean.
     const wholeMs = Math.round(mixDelayMs + (linkMs > 0 ? linkMs * (0.7 + 0.6 * random()) : 0))
     if (wholeMs === 0) {
       this.#enqueue(item)

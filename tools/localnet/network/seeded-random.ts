@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto'
 
-/** Uniform numbers in [0, 1). */
+/** Returns a uniformly distributed number in [0, 1). */
 export type Random = () => number
 
 /**
- * xoshiro128** seeded by a hash of the text: the same seed gives the same losses and delays in the same order.
- * Not for secrets.
+ * Creates a xoshiro128** generator, seeded with a hash of `seed`. The same seed gives the same losses and delays in the
+ * same order. Do not use it for secrets.
  */
 export function seededRandom(seed: string): Random {
   const digest = createHash('sha256').update(seed).digest()
@@ -23,7 +23,7 @@ export function seededRandom(seed: string): Random {
   }
 }
 
-/** @returns a sample of the exponential distribution */
+/** Returns a sample of the exponential distribution with the given mean. */
 export function exponential(random: Random, mean: number): number {
   return -mean * Math.log(1 - random())
 }

@@ -9,7 +9,7 @@ import {
 import { seal } from './sealed-frame.js'
 import { verifyBytes } from './signing-keys.js'
 
-/** How a registered client proves who it is. docs/protocol/nym.md, "Authentication". */
+/** The request with which a registered client authenticates. See docs/protocol/nym.md, "Authentication". */
 export interface AuthenticationRequest {
   readonly protocol: number
   readonly identity: Buffer
@@ -28,7 +28,10 @@ const fieldNames = [
   'requestSignature',
 ]
 
-/** @throws RequestError */
+/**
+ * Parses an `authenticateV2` request.
+ * @throws RequestError
+ */
 export function parseAuthentication(fields: Fields): AuthenticationRequest {
   requireFields(fields, fieldNames)
   const timestampSeconds = fields.requestUnixTimestamp
@@ -45,7 +48,7 @@ export function parseAuthentication(fields: Fields): AuthenticationRequest {
   }
 }
 
-/** Whether the owner of the identity signed all other fields. */
+/** Whether the signature is a valid one by the client's identity key over all other fields. */
 export function isSigned(request: AuthenticationRequest): boolean {
   const timestamp = Buffer.alloc(8)
   timestamp.writeBigUInt64BE(BigInt(request.timestampSeconds))
@@ -59,7 +62,7 @@ export function isSigned(request: AuthenticationRequest): boolean {
   return verifyBytes(request.identity, signed, request.signature)
 }
 
-/** Whether the client knows the key of its registration. The nonce must have its 12 bytes. */
+/** Whether the client has proved that it knows the shared key of its registration. The nonce must be 12 bytes long. */
 export function isSealedWith(key: Uint8Array, request: AuthenticationRequest): boolean {
   const { nonce, identity, addressCiphertext } = request
   return Buffer.from(seal(key, nonce, identity)).equals(addressCiphertext)

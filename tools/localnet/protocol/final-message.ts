@@ -1,19 +1,20 @@
 import { packetBytes } from '../sphinx/constants.js'
 import { decodeNodeAddress, type NodeAddress } from './node-address.js'
 
-/** What a gateway finds at the end of a packet's way. docs/protocol/nym.md, "What a data packet carries". */
+/** The payload that a gateway finds at a packet's final hop. See docs/protocol/nym.md, "What a data packet carries". */
 export interface FinalMessage {
-  /** What the client gets. */
+  /** The message for the client. */
   readonly message: Buffer
-  /** The ready-made packet that tells the sender; acks themselves carry none. */
+  /** The ready-made ack packet for the sender. Absent if the packet is itself an ack. */
   readonly ack?: { readonly firstHop: NodeAddress; readonly packet: Buffer }
 }
 
 const ackAddressBytes = 19
 
 /**
- * @param plaintext without Sphinx padding
- * @param carrierBytes length of the packet it came in: acks are known by nothing else
+ * Splits a final payload into the message and its ack.
+ * @param plaintext The payload without Sphinx padding.
+ * @param packetLength The length of the packet that carried it, which is the only way to recognize an ack.
  * @throws NodeAddressError, RangeError
  */
 export function splitFinalMessage(plaintext: Buffer, carrierBytes: number): FinalMessage {

@@ -6,18 +6,18 @@ import { nonceBytes, SealError, seal, tagBytes, unseal } from './sealed-frame.js
 import { type SigningKeyPair, signBytes, verifyBytes } from './signing-keys.js'
 
 /**
- * The gateway's side of a registration: a key exchange that both sides sign inside the seal that it made.
- * docs/protocol/nym.md, "Registration".
+ * The gateway's state during a registration handshake. The handshake is a key exchange in which each side signs the
+ * ephemeral keys and encrypts its signature with the new shared key. See docs/protocol/nym.md, "Registration".
  */
 export interface PendingHandshake {
   readonly clientIdentity: Buffer
   readonly clientEphemeral: Buffer
   readonly gatewayEphemeral: Buffer
-  /** The AES-256-GCM-SIV key that client and gateway share from now on. */
+  /** The AES-256-GCM-SIV key that client and gateway share after the handshake. */
   readonly sharedKey: Buffer
 }
 
-/** The message is what a gateway says about it. */
+/** A handshake has failed. The message is the one that a real gateway sends. */
 export class HandshakeError extends Error {
   override readonly name = 'HandshakeError'
 }
@@ -28,9 +28,9 @@ const initBytes = 80
 const finalizationBytes = 64 + tagBytes + nonceBytes
 
 /**
- * Answers the client's first message.
- * @param ephemeral a pair made for this handshake alone
- * @returns what to remember, and the 124 bytes to send
+ * Answers the client's first handshake message.
+ * @param ephemeral A key pair generated for this handshake only.
+ * @returns the state to keep, and the 124 bytes to send
  * @throws HandshakeError
  */
 export function answerHandshake(
@@ -56,7 +56,7 @@ export function answerHandshake(
 }
 
 /**
- * Checks the client's second message: it knows the key, and it is who it says.
+ * Verifies the client's second handshake message, which proves that it has the shared key and its identity key.
  * @throws HandshakeError
  */
 export function verifyFinalization(pending: PendingHandshake, finalization: Buffer): void {
@@ -83,7 +83,7 @@ function deriveSharedKey(ephemeral: EncryptionKeyPair, theirs: Buffer, salt: Buf
     const shared = sharedSecret(ephemeral.privateKey, theirs)
     return Buffer.from(hkdf(blake3, shared, salt, undefined, 32))
   } catch {
-    // Gateways go on with a key of low order; OpenSSL refuses, and no honest client makes one.
+    // Real gateways accept a low-order key. OpenSSL refuses it, and no honest client generates one.
     throw new HandshakeError(malformedRequest)
   }
 }

@@ -6,10 +6,13 @@ import {
   type NodeAddress,
 } from './node-address.js'
 
-/** What a client asks its gateway to send, once the frame around it is opened. docs/protocol/nym.md, "Packets". */
+/**
+ * The decrypted content of a client's binary frame: a packet for its gateway to send. See docs/protocol/nym.md,
+ * "Packets".
+ */
 export interface MixPacket {
   readonly firstHop: NodeAddress
-  /** 0 unknown, 1 odd, 2 even. */
+  /** The key rotation: 0 unknown, 1 odd, 2 even. */
   readonly keyRotation: number
   readonly packet: Buffer
 }
@@ -24,7 +27,7 @@ export type MixPacketErrorCode =
   | 'InvalidAddress'
   | 'InvalidPacketSize'
 
-/** The message is what a gateway says about it. */
+/** A mix packet is malformed. The message is the one that a real gateway sends. */
 export class MixPacketError extends Error {
   override readonly name = 'MixPacketError'
   constructor(
@@ -35,10 +38,13 @@ export class MixPacketError extends Error {
   }
 }
 
-/** Outfox (2) is a packet type that Nym defines and no SDK sends; it is refused here. */
+/** The only supported packet type. Nym also defines Outfox (2), which no SDK sends and which is refused here. */
 const sphinxPacketType = 0
 
-/** @throws MixPacketError */
+/**
+ * Decodes the decrypted content of a client's binary frame.
+ * @throws MixPacketError
+ */
 export function decodeMixPacket(version: MixPacketVersion, bytes: Buffer): MixPacket {
   const fixed = version
   if (bytes.length <= fixed) {

@@ -1,11 +1,11 @@
 import { isIP } from 'node:net'
 
 /**
- * Packet addresses of nodes: family, port, octets; in Sphinx headers padded with zeros to 32 bytes, in front
- * of acks to 19. docs/protocol/nym.md, "Packets".
+ * A node's address in a packet, encoded as IP family, port and octets. It is padded with zeros to 32 bytes in Sphinx
+ * headers, and to 19 in front of acks. See docs/protocol/nym.md, "Packets".
  */
 export interface NodeAddress {
-  /** 4 or 16 octets. IPv4-mapped addresses stay IPv6. */
+  /** The IP address as 4 or 16 octets. IPv4-mapped addresses stay IPv6. */
   readonly ip: Buffer
   readonly port: number
 }
@@ -20,7 +20,7 @@ export class NodeAddressError extends Error {
 }
 
 /**
- * Reads an address from the front of `bytes`; anything behind it is padding or somebody else's.
+ * Decodes an address from the start of `bytes`, ignoring any padding or other data after it.
  * @throws NodeAddressError
  */
 export function decodeNodeAddress(bytes: Buffer): NodeAddress {
@@ -32,23 +32,24 @@ export function decodeNodeAddress(bytes: Buffer): NodeAddress {
   return { ip: bytes.subarray(3, length), port: bytes.readUInt16BE(1) }
 }
 
-/** @returns 7 or 19 bytes */
+/** Encodes an address without padding, as 7 or 19 bytes. */
 export function encodeNodeAddress({ ip, port }: NodeAddress): Buffer {
   return Buffer.concat([Buffer.from([ip.length === 4 ? 4 : 6, port >> 8, port & 0xff]), ip])
 }
 
-/** How many bytes an address takes without padding. */
+/** Returns the encoded length of an address without padding. */
 export function encodedAddressBytes({ ip }: NodeAddress): number {
   return 3 + ip.length
 }
 
-/** Zero pads an encoded address, to 32 bytes for Sphinx headers or 19 for acks. */
+/** Encodes an address and pads it with zeros, to 32 bytes for Sphinx headers or 19 for acks. */
 export function padAddress(address: NodeAddress, length: 19 | 32): Buffer {
   return Buffer.concat([encodeNodeAddress(address)], length)
 }
 
 /**
- * @param text an IPv4 or IPv6 literal without brackets
+ * Parses an IP address into a node address.
+ * @param text An IPv4 or IPv6 literal without brackets.
  * @throws RangeError for anything else
  */
 export function nodeAddress(text: string, port: number): NodeAddress {
@@ -59,7 +60,7 @@ export function nodeAddress(text: string, port: number): NodeAddress {
 }
 
 function encodeIpv6(text: string): Buffer {
-  // The URL parser folds dotted tails and cases into plain hexadecimal groups.
+  // The URL parser normalizes a dotted IPv4 tail and upper-case digits into plain hexadecimal groups.
   const plain = new URL(`http://[${text}]`).hostname.slice(1, -1)
   const [head = '', tail] = plain.split('::')
   const front = head === '' ? [] : head.split(':')

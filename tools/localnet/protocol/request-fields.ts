@@ -1,18 +1,24 @@
-/** The fields of a client's text frame, before anybody looked at them. */
+/** The unvalidated fields of a client's text frame. */
 export type Fields = Readonly<Record<string, unknown>>
 
-/** A text frame that a gateway cannot read. Gateways repeat the message, after a sentence of their own. */
+/** A text frame cannot be parsed. The gateway sends this message to the client, after a prefix of its own. */
 export class RequestError extends Error {
   override readonly name = 'RequestError'
 }
 
-/** @throws RequestError for the first that is missing */
+/**
+ * Checks that all the named fields are present.
+ * @throws RequestError for the first missing one
+ */
 export function requireFields(fields: Fields, names: readonly string[]): void {
   const missing = names.find((name) => fields[name] === undefined)
   if (missing !== undefined) throw new RequestError(`missing field \`${missing}\``)
 }
 
-/** @throws RequestError */
+/**
+ * Returns a field that holds a number from 0 to 255.
+ * @throws RequestError
+ */
 export function byteField(fields: Fields, name: string, fallback?: number): number {
   const value = fields[name] === undefined ? fallback : fields[name]
   if (value === undefined) throw new RequestError(`missing field \`${name}\``)
@@ -20,7 +26,10 @@ export function byteField(fields: Fields, name: string, fallback?: number): numb
   return value
 }
 
-/** @throws RequestError */
+/**
+ * Returns a field that holds an array of bytes, optionally of a fixed length.
+ * @throws RequestError
+ */
 export function bytesField(fields: Fields, name: string, length?: number): Buffer {
   requireFields(fields, [name])
   const value = fields[name]
@@ -33,7 +42,10 @@ export function bytesField(fields: Fields, name: string, length?: number): Buffe
   return Buffer.from(value)
 }
 
-/** @throws RequestError */
+/**
+ * Returns the decoded bytes of a base64 field.
+ * @throws RequestError
+ */
 export function base64Field(fields: Fields, name: string): Buffer {
   const value = fields[name]
   if (typeof value !== 'string' || !/^[A-Za-z0-9+/]*={0,2}$/.test(value)) {

@@ -7,7 +7,7 @@ import {
   requireFields,
 } from './request-fields.js'
 
-/** Text frames that a gateway knows, by what they are for. */
+/** A parsed text frame from a client. `type` names its purpose and is not the wire name. */
 export type ClientRequest =
   | { readonly type: 'supportedProtocol' }
   | { readonly type: 'registration'; readonly protocol: number; readonly data: Buffer }
@@ -16,12 +16,12 @@ export type ClientRequest =
   | { readonly type: 'encrypted'; readonly ciphertext: Buffer; readonly nonce: Buffer }
   | { readonly type: 'credential'; readonly ciphertext: Buffer; readonly nonce: Buffer }
   | { readonly type: 'upgradeToken' }
-  /** What clients of former years sent; still read, in order to be refused. */
+  /** Requests of legacy clients. They are parsed only in order to be refused. */
   | { readonly type: 'oldAuthentication' | 'oldCredential' }
 
 type Reader = (fields: Fields) => ClientRequest
 
-/** By the names that they have on the wire, in the order in which gateways list them. */
+/** The request parsers by wire name, in the order in which real gateways list them in error messages. */
 const readers = new Map<string, Reader>([
   [
     'authenticateV2',
@@ -32,7 +32,7 @@ const readers = new Map<string, Reader>([
   [
     'ecashCredential',
     (fields) => {
-      // Both names are in use for the nonce.
+      // Clients send the nonce as either `iv` or `nonce`.
       const named = { ...fields, iv: fields.iv ?? fields.nonce }
       const ciphertext = bytesField(named, 'enc_credential')
       return { type: 'credential', ciphertext, nonce: bytesField(named, 'iv') }
@@ -69,7 +69,7 @@ const readers = new Map<string, Reader>([
 const known = [...readers.keys()].map((name) => `\`${name}\``).join(', ')
 
 /**
- * Reads a text frame as strictly as a gateway: known kinds only, with all of their fields.
+ * Parses a text frame as strictly as a real gateway: the type must be known, and all its fields present.
  * @throws RequestError
  */
 export function parseClientRequest(text: string): ClientRequest {
@@ -84,7 +84,7 @@ export function parseClientRequest(text: string): ClientRequest {
   return read(fields)
 }
 
-/** What a handshake waits for: its other messages have two kinds only, and everything else is passed over. */
+/** A client's message during a handshake. Only these two kinds count there, and all other frames are ignored. */
 export type HandshakeMessage =
   | { readonly type: 'payload'; readonly data: Buffer }
   | { readonly type: 'error'; readonly message: string }

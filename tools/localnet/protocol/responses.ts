@@ -2,14 +2,14 @@ import { randomBytes } from 'node:crypto'
 import { nonceBytes, seal } from './sealed-frame.js'
 
 /**
- * Text frames of a gateway, field for field in the order in which gateways send them. docs/protocol/nym.md, "Websocket
- * of a gateway".
+ * The text frames that a gateway sends, with fields in the same order as at real gateways. See docs/protocol/nym.md,
+ * "Websocket of a gateway".
  */
 
-/** The newest protocol that gateways speak; clients choose any from 4 on. */
+/** The newest protocol version that gateways support. Clients may use any version from 4 on. */
 export const gatewayProtocol = 6
 
-/** `upgrade_mode` tells that nothing is metered while the network changes over. That never is so here. */
+/** `upgrade_mode` means that bandwidth is not metered while the network is being upgraded. It is always false here. */
 const upgradeMode = { upgrade_mode: false }
 
 export const supportedProtocol = (): string =>
@@ -36,14 +36,14 @@ export const authenticated = (protocol: number, bandwidthBytes: number): string 
 export const bandwidth = (availableBytes: number): string =>
   JSON.stringify({ type: 'bandwidth', available_total: availableBytes, ...upgradeMode })
 
-/** Answers every packet of a client, so it is put together without a detour. */
+/** The response to every packet of a client. It is on the hot path, so it avoids `JSON.stringify`. */
 export const sent = (remainingBytes: number): string =>
   `{"type":"send","remaining_bandwidth":${remainingBytes},"upgrade_mode":false}`
 
-/** Both SDKs stop listening for ever when they see one after the authentication. */
+/** An error response. Both SDKs stop listening permanently if they receive one after authentication. */
 export const error = (message: string): string => JSON.stringify({ type: 'error', message })
 
-/** The one refusal that SDKs understand: they claim bandwidth again. */
+/** The only refusal that the SDKs handle: they claim bandwidth again. */
 export const outOfBandwidth = (required: number, available: number): string =>
   JSON.stringify({ type: 'typedError', error: { out_of_bandwidth: { required, available } } })
 

@@ -2,26 +2,33 @@ import { randomBytes } from 'node:crypto'
 import { gcmsiv } from '@noble/ciphers/aes.js'
 
 /**
- * Binary websocket frames: kind, flag, nonce, AES-256-GCM-SIV ciphertext and tag. docs/protocol/nym.md, "Packets".
+ * A binary websocket frame consists of kind, flag, nonce, and AES-256-GCM-SIV ciphertext with its tag. See
+ * docs/protocol/nym.md, "Packets".
  */
 export const nonceBytes = 12
 export const tagBytes = 16
 const headBytes = 2 + nonceBytes
 
-/** Gateway to client: a message that came out of the mixnet. */
+/** The kind of frame in which a gateway pushes a message from the mixnet to a client. */
 export const pushedMessageKind = 1
 
-/** The message is what a gateway says about it. */
+/** A frame or ciphertext cannot be decrypted. The message is the one that a real gateway sends. */
 export class SealError extends Error {
   override readonly name = 'SealError'
 }
 
-/** AES-256-GCM-SIV without associated data. @returns ciphertext and tag */
+/**
+ * Encrypts with AES-256-GCM-SIV, without associated data.
+ * @returns the ciphertext followed by the tag
+ */
 export function seal(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Uint8Array {
   return gcmsiv(key, nonce).encrypt(plaintext)
 }
 
-/** @throws SealError when the tag does not hold */
+/**
+ * Decrypts the output of `seal`.
+ * @throws SealError if the tag is invalid or the nonce has the wrong length
+ */
 export function unseal(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): Buffer {
   if (nonce.length !== nonceBytes) {
     throw new SealError('the provided nonce (or legacy IV) did not have the expected length')
@@ -35,14 +42,14 @@ export function unseal(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): 
 }
 
 export interface OpenedFrame {
-  /** 1 or 2. */
+  /** The frame kind. In frames from a client, it is the version of the mix packet. */
   readonly kind: 1 | 2
   readonly plaintext: Buffer
 }
 
 /**
- * Opens what travels between client and gateway. Frames may say that they are not encrypted, and gateways take
- * them so.
+ * Parses and decrypts a binary frame between client and gateway. A frame may be flagged as unencrypted, and real
+ * gateways accept that.
  * @throws SealError
  */
 export function openFrame(key: Uint8Array, frame: Buffer): OpenedFrame {

@@ -7,11 +7,11 @@ import {
   verify,
 } from 'node:crypto'
 
-/** Ed25519 identities of nodes and clients. */
+/** The Ed25519 identity key pair of a node or client. */
 export interface SigningKeyPair {
   readonly privateKey: KeyObject
   readonly rawPrivateKey: Buffer
-  /** 32 bytes. */
+  /** The public key as 32 bytes. */
   readonly rawPublicKey: Buffer
 }
 
@@ -22,7 +22,10 @@ export function generateSigningKeyPair(): SigningKeyPair {
 
 const pkcs8Prefix = Buffer.from('302e020100300506032b657004220420', 'hex')
 
-/** @param rawPrivateKey 32 bytes, the seed of RFC 8032 */
+/**
+ * Derives a key pair from its private key.
+ * @param rawPrivateKey The 32-byte seed of RFC 8032.
+ */
 export function signingKeyPair(rawPrivateKey: Buffer): SigningKeyPair {
   const der = Buffer.concat([pkcs8Prefix, rawPrivateKey])
   const privateKey = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' })
@@ -34,7 +37,7 @@ export function signBytes(privateKey: KeyObject, bytes: Uint8Array): Buffer {
   return sign(null, bytes, privateKey)
 }
 
-/** False for keys and signatures of a wrong length too. */
+/** Verifies an Ed25519 signature. Also returns false if the key or signature has the wrong length. */
 export function verifyBytes(
   rawPublicKey: Uint8Array,
   bytes: Uint8Array,

@@ -24,19 +24,19 @@ import {
   routingMac,
 } from './secrets.js'
 
-/** A node as a sender sees it. */
+/** A node on a route, as the sender knows it. */
 export interface RouteNode {
-  /** 32 bytes, zero padded. */
+  /** The node's address, padded with zeros to 32 bytes. */
   readonly address: Uint8Array
-  /** 32 bytes. */
+  /** The node's 32-byte X25519 key. */
   readonly publicKey: Uint8Array
 }
 
-/** Everything a header hangs on. The caller draws the random parts, so a header can be repeated exactly. */
+/** All inputs of a header. The caller supplies the random parts, so a header can be reproduced exactly. */
 export interface HeaderPlan {
   readonly version: number
   readonly route: readonly RouteNode[]
-  /** One a hop; the last is never encoded. */
+  /** One delay for each hop. The last is never encoded. */
   readonly delaysNs: readonly bigint[]
   readonly destination: Uint8Array
   readonly identifier: Uint8Array
@@ -47,21 +47,21 @@ export interface HeaderPlan {
 }
 
 export interface BuiltHeader {
-  /** 348 bytes. */
+  /** The header, 348 bytes long. */
   readonly header: Buffer
-  /** One a hop: a 16-byte seed or the whole 192-byte key, as the version wants. */
+  /** One entry for each hop: a 16-byte seed or the whole 192-byte key, depending on the version. */
   readonly payloadKeyMaterial: readonly Buffer[]
 }
 
-/** How much random padding the final block of a route needs. */
+/** Returns the number of random padding bytes that the final routing block needs for a route of this length. */
 export function finalPaddingBytes(hops: number): number {
   return routingBytes - hopBlockBytes * (hops - 1) - finalBlockBytes
 }
 
 /**
  * Builds a header, from its last hop outwards.
- * @throws SphinxError `InvalidSURB` for a route or delays of the wrong length (the crate's kind, for packets
- *   too), `UnsupportedVersion`
+ * @throws SphinxError `InvalidSURB` if the route or the delays have the wrong length (Nym's `sphinx-packet` crate uses
+ *   this kind for packets too), or `UnsupportedVersion`
  */
 export function buildHeader(plan: HeaderPlan): BuiltHeader {
   const hops = plan.route.length
@@ -88,7 +88,7 @@ export function buildHeader(plan: HeaderPlan): BuiltHeader {
 
 /**
  * Builds a whole packet.
- * @param payloadBytes of the packet's class: its size less the header
+ * @param payloadBytes The size of the packet class, minus the header.
  * @throws SphinxError as {@link buildHeader} and {@link wrapPayload}
  */
 export function buildPacket(plan: HeaderPlan, message: Uint8Array, payloadBytes: number): Buffer {
@@ -100,9 +100,9 @@ export function buildPacket(plan: HeaderPlan, message: Uint8Array, payloadBytes:
 }
 
 /**
- * Pads a message and wraps it in one layer a key, the last hop's first.
- * @param keys 192 bytes each, in the order of the route
- * @throws SphinxError `InvalidPayload` when the message does not fit
+ * Pads a message and encrypts it once with each key, starting with that of the last hop.
+ * @param keys 192 bytes each, in the order of the route.
+ * @throws SphinxError `InvalidPayload` if the message does not fit
  */
 export function wrapPayload(
   message: Uint8Array,
@@ -131,8 +131,8 @@ function encryptPayload(padded: Buffer, keys: readonly Uint8Array[]): Buffer {
 }
 
 /**
- * The secret of hop i: its public key multiplied by the sender's key, then by the blinding factor of every
- * earlier hop, each multiplication clamped like any X25519.
+ * Derives the secrets of each hop. The shared secret of a hop is its public key multiplied by the sender's key, then by
+ * the blinding factor of every earlier hop. Each multiplication is clamped, as always in X25519.
  */
 function routeSecrets(plan: HeaderPlan): HopSecrets[] {
   const scalars = [importPrivateKey(plan.initialSecret)]
@@ -176,7 +176,10 @@ function encapsulateRouting(plan: HeaderPlan, secrets: readonly HopSecrets[]) {
   return { routing, mac }
 }
 
-/** What the hops' own decryption leaves behind the final block, so that its MAC can cover it. */
+/**
+ * Computes the Sphinx filler: the bytes that the earlier hops' decryption appends to the final block. The sender needs
+ * them so that the final MAC can cover them.
+ */
 function buildFiller(secrets: readonly HopSecrets[]): Buffer {
   let filler: Buffer<ArrayBufferLike> = Buffer.alloc(0)
   for (const { streamKey } of secrets) {

@@ -6,7 +6,7 @@ export const macBytes = 16
 export const routingBytes = 300
 export const hopBlockBytes = 60
 export const finalBlockBytes = 52
-/** Keystream that covers the routing block and one block of padding behind it. */
+/** The length of the keystream, which covers the routing information and one hop block of padding after it. */
 export const keystreamBytes = routingBytes + hopBlockBytes
 export const hopsMax = routingBytes / hopBlockBytes
 export const nodeAddressBytes = 32
@@ -15,15 +15,15 @@ export const identifierBytes = 16
 export const payloadKeyBytes = 192
 export const payloadSeedBytes = 16
 export const replayTagBytes = 32
-/** Sixteen zero bytes in front of the message and at least one marker byte behind it. */
+/** The payload padding: sixteen zero bytes before the message, and at least one marker byte after it. */
 export const payloadOverheadBytes = 17
 export const payloadZeroPrefixBytes = 16
-/** The wide-block cipher splits off 32 bytes and needs something to be left. */
+/** The smallest payload. LIONESS splits off 32 bytes, and the remainder must not be empty. */
 export const payloadBytesMin = 33
 
 /**
- * Whole packets as they travel between nodes. Nothing in a packet names its class: an ack is known by its
- * length. docs/protocol/nym.md, "Parts and sizes".
+ * The sizes of whole packets between nodes. A packet has no field for its class, so an ack is recognized by its length.
+ * See docs/protocol/nym.md, "Parts and sizes".
  */
 export const packetBytes = {
   ack: 386,

@@ -1,19 +1,22 @@
-/** The crate's own error kinds, and one of ours. */
+/** The error kinds of Nym's `sphinx-packet` crate, plus `UnsupportedVersion`, which is ours. */
 export type SphinxErrorKind =
-  /** Too short. */
+  /** The packet is too short. */
   | 'InvalidPacket'
-  /** The MAC does not hold, for another key or a changed header; or α has a low order, with which the crate goes on. */
+  /**
+   * The MAC is invalid, because the header is for another key or was modified. Also used if α has low order, which the
+   * crate accepts.
+   */
   | 'InvalidHeader'
   /** The first byte of the routing block is neither 1 nor 2. */
   | 'InvalidRouting'
-  /** Too short, without 16 zero bytes and `01` around the text, or with a text that does not fit. */
+  /** The payload is too short, or lacks the 16 zero bytes and `01` around the message, or the message does not fit. */
   | 'InvalidPayload'
-  /** A reply block of a wrong length; a route without hops or with too many. */
+  /** A reply block has the wrong length, or a route has no hops or too many. */
   | 'InvalidSURB'
-  /** Versions 1 and 257 need unclamped scalar multiplication, which no SDK in use asks for. */
+  /** Versions 1 and 257 need unclamped scalar multiplication, which no current SDK uses. */
   | 'UnsupportedVersion'
 
-/** A packet, SURB or build request that the Sphinx format refuses. */
+/** A packet, a SURB, or the input for building one violates the Sphinx format. */
 export class SphinxError extends Error {
   override readonly name = 'SphinxError'
   constructor(

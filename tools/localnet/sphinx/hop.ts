@@ -22,7 +22,7 @@ import {
   routingMac,
 } from './secrets.js'
 
-/** A packet whose header was made for this node: its MAC holds, nothing else was looked at. */
+/** A packet whose header is addressed to this node. Its MAC has been verified, but nothing else. */
 export interface OpenedPacket {
   readonly packet: Buffer
   readonly alpha: KeyObject
@@ -34,10 +34,10 @@ export type Hop = ForwardHop | FinalHop
 export interface ForwardHop {
   readonly kind: 'forward'
   readonly version: number
-  /** 32 bytes, as the sender wrote them. */
+  /** The next node's address, as the 32 bytes that the sender wrote. */
   readonly nextAddress: Buffer
   readonly delayNs: bigint
-  /** What leaves for the next node; as long as what came in. */
+  /** The packet for the next node. It has the same length as the incoming one. */
   readonly packet: Buffer
 }
 
@@ -46,15 +46,15 @@ export interface FinalHop {
   readonly version: number
   readonly destination: Buffer
   readonly identifier: Buffer
-  /** Still padded, see {@link recoverPlaintext}. */
+  /** The decrypted payload, still padded. See {@link recoverPlaintext}. */
   readonly payload: Buffer
 }
 
 /**
- * First half of a hop, up to the MAC. It stops there because a node asks its replay filter (by
- * `secrets.replayTag`) before it spends anything on the rest.
- * @throws SphinxError `InvalidPacket`, `InvalidHeader`. Low-order alphas count as invalid headers: the crate
- *   goes on with an all-zero secret, OpenSSL refuses, and no honest sender makes one.
+ * Performs the first half of a hop: derives the secrets and verifies the MAC. It stops there so that a node can check
+ * `secrets.replayTag` against its replay filter before doing the remaining work.
+ * @throws SphinxError `InvalidPacket`, `InvalidHeader`. A low-order alpha counts as an invalid header: Nym's crate
+ *   continues with an all-zero secret, but OpenSSL refuses it, and no honest sender produces one.
  */
 export function openPacket(privateKey: KeyObject, packet: Buffer): OpenedPacket {
   if (packet.length < headerBytes + payloadOverheadBytes) {
@@ -77,7 +77,7 @@ export function openPacket(privateKey: KeyObject, packet: Buffer): OpenedPacket 
 }
 
 /**
- * Second half of a hop: removes one layer.
+ * Performs the second half of a hop: removes one layer of encryption.
  * @throws SphinxError `InvalidRouting`, `InvalidPayload`, `UnsupportedVersion`
  */
 export function unwrapPacket({ packet, alpha, secrets }: OpenedPacket): Hop {
@@ -112,14 +112,15 @@ export function unwrapPacket({ packet, alpha, secrets }: OpenedPacket): Hop {
   }
 }
 
-/** Both halves of a hop, for callers without a replay filter. */
+/** Performs both halves of a hop, for callers without a replay filter. */
 export function processHop(privateKey: KeyObject, packet: Buffer): Hop {
   return unwrapPacket(openPacket(privateKey, packet))
 }
 
 /**
- * Takes the padding off a final hop's payload: what lies between sixteen zero bytes and the last 01 byte.
- * @throws SphinxError `InvalidPayload`; payloads that anyone changed on the way end here
+ * Removes the padding from a final hop's payload, and returns the bytes between the sixteen zero bytes and the last 01
+ * byte.
+ * @throws SphinxError `InvalidPayload`, which is also how a payload that was modified in transit is detected
  */
 export function recoverPlaintext(payload: Buffer): Buffer {
   for (let i = 0; i < payloadZeroPrefixBytes; i++) {

@@ -2,11 +2,13 @@ import { blake2b } from '@noble/hashes/blake2.js'
 import { createBLAKE2b } from 'hash-wasm'
 
 /**
- * BLAKE2b-256 with a 64-byte key: LIONESS needs two for every hop, each with a fresh key, and node:crypto has
- * none. hash-wasm's is fast, but a new keyed hasher costs more than the hash itself. So one hasher is made
- * once, and its saved state, in which the key is the first block, gets each new key written over the old one.
- * That layout is an internal of hash-wasm: it is found by search and proved against noble when this module
- * loads, and noble takes over when it does not hold.
+ * BLAKE2b-256 with a 64-byte key. LIONESS needs two such hashes for every hop, each with a fresh key, and node:crypto
+ * does not offer it.
+ *
+ * The implementation in hash-wasm is fast, but creating a keyed hasher costs more than the hash itself. So a single
+ * hasher is reused, and each new key is written into its saved state, where the key is the first block. That layout is
+ * an internal detail of hash-wasm. When this module loads, it searches for the key's offset and checks the results
+ * against noble, and it falls back to noble if they differ.
  */
 export type KeyedHash = (key: Uint8Array, data: Uint8Array) => Uint8Array
 
@@ -29,7 +31,7 @@ async function savedStateKeyedHash(): Promise<KeyedHash> {
   }
 }
 
-/** Whether a keyed hash agrees with noble, also when keys follow each other and data spans many blocks. */
+/** Whether `hash` gives the same results as noble, including for changing keys and for data that spans many blocks. */
 export function agreesWithPortable(hash: KeyedHash): boolean {
   for (const [fill, length] of [
     [1, 1],
@@ -54,5 +56,5 @@ async function bestKeyedHash(): Promise<KeyedHash> {
   }
 }
 
-/** @returns 32 bytes; `key` must have 64 */
+/** The fastest working implementation. It takes a 64-byte key and returns 32 bytes. */
 export const keyedHash: KeyedHash = await bestKeyedHash()

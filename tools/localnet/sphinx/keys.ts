@@ -13,17 +13,20 @@ import {
  */
 
 /**
- * Before Node.js 24 a JWK is the only fast form of a private key. There OpenSSL derives the public half itself and never
- * looks at this field, which JWK demands; Node.js 26 compares them.
+ * A placeholder for the public key, which a private JWK must contain. Before Node.js 24, JWK is the only fast way to
+ * import a private key, and OpenSSL derives the public key itself and ignores this field. Node.js 26 compares the two.
  */
 const unusedPublicHalf = Buffer.alloc(32, 9).toString('base64url')
 
-/** @param raw 32 bytes; clamping happens at use, as everywhere in X25519 */
+/**
+ * Imports an X25519 private key.
+ * @param raw 32 bytes. They are clamped on use, as always in X25519.
+ */
 export const importPrivateKey = takesRawKeys() ? importRaw : importJwk
 
 function importRaw(raw: Uint8Array): KeyObject {
   const key = { key: Buffer.from(raw), format: 'raw-private', asymmetricKeyType: 'x25519' }
-  // The types are those of the oldest Node.js that this runs on.
+  // The cast is needed because the type definitions are those of the oldest supported Node.js.
   return createPrivateKey(key as unknown as JsonWebKeyInput)
 }
 
@@ -44,28 +47,31 @@ function takesRawKeys(): boolean {
   }
 }
 
-/** @param raw 32 bytes; the top bit is ignored as RFC 7748 says */
+/**
+ * Imports an X25519 public key.
+ * @param raw 32 bytes. The top bit is ignored, as RFC 7748 specifies.
+ */
 export function importPublicKey(raw: Uint8Array): KeyObject {
   return createPublicKey({ key: { kty: 'OKP', crv: 'X25519', x: base64url(raw) }, format: 'jwk' })
 }
 
 /**
- * One X25519 multiplication.
+ * Performs one X25519 multiplication.
  * @returns 32 bytes
- * @throws when the result is zero, which only a low-order point gives
+ * @throws if the result is zero, which happens only for a low-order point
  */
 export function sharedSecret(privateKey: KeyObject, rawPublicKey: Uint8Array): Buffer {
   return multiply(privateKey, importPublicKey(rawPublicKey))
 }
 
-/** As {@link sharedSecret}, for a public key that serves more than once. */
+/** Like {@link sharedSecret}, but takes an imported public key, for keys that are used more than once. */
 export function multiply(privateKey: KeyObject, publicKey: KeyObject): Buffer {
   return diffieHellman({ privateKey, publicKey })
 }
 
 export interface EncryptionKeyPair {
   readonly privateKey: KeyObject
-  /** 32 bytes each. */
+  /** The raw keys, 32 bytes each. */
   readonly rawPrivateKey: Buffer
   readonly rawPublicKey: Buffer
 }
@@ -76,7 +82,7 @@ export function generateEncryptionKeyPair(): EncryptionKeyPair {
   return encryptionKeyPair(Buffer.from(jwk.d ?? '', 'base64url'))
 }
 
-/** The pair that belongs to 32 raw private bytes. */
+/** Derives the key pair from a raw 32-byte private key. */
 export function encryptionKeyPair(rawPrivateKey: Buffer): EncryptionKeyPair {
   const privateKey = importPrivateKey(rawPrivateKey)
   return { privateKey, rawPrivateKey, rawPublicKey: multiplyBasePoint(privateKey) }

@@ -3,18 +3,19 @@ import { payloadKeyBytes } from './constants.js'
 import { keyedHash } from './keyed-hash.js'
 
 /**
- * LIONESS, the wide-block cipher of Sphinx payloads: every bit of the output hangs on every bit of the input,
- * so a changed payload comes out as noise.
+ * LIONESS, the wide-block cipher of Sphinx payloads. Every bit of the output depends on every bit of the input, so a
+ * modified payload decrypts to noise.
  */
 
-/** Counter and nonce of ChaCha20 together; both are zero because every key is used once. */
+/** The counter and nonce of ChaCha20. Both can be zero because every key is used only once. */
 const zeroIv = Buffer.alloc(16)
 const leftBytes = 32
 
 /**
- * @param key 192 bytes
- * @param block more than 32 bytes; not changed
- * @returns a new buffer of the block's length
+ * Encrypts one block.
+ * @param key 192 bytes.
+ * @param block More than 32 bytes. It is not modified.
+ * @returns a new buffer of the same length
  */
 export function lionessEncrypt(key: Uint8Array, block: Uint8Array): Buffer {
   const { k1, k2, k3, k4 } = splitKey(key)
@@ -27,7 +28,7 @@ export function lionessEncrypt(key: Uint8Array, block: Uint8Array): Buffer {
   return Buffer.concat([left, right], block.length)
 }
 
-/** The inverse of {@link lionessEncrypt}, with the same shapes. */
+/** The inverse of {@link lionessEncrypt}, with the same key and block sizes. */
 export function lionessDecrypt(key: Uint8Array, block: Uint8Array): Buffer {
   const { k1, k2, k3, k4 } = splitKey(key)
   const left = Buffer.from(block.subarray(0, leftBytes))

@@ -9,11 +9,11 @@ import {
 } from './constants.js'
 import { SphinxError } from './errors.js'
 
-/** What one hop derives from its shared secret. */
+/** The keys that one hop derives from its shared secret. */
 export interface HopSecrets {
   readonly streamKey: Buffer
   readonly macKey: Buffer
-  /** 192 bytes; the first 16 are the seed of versions from 259 on. */
+  /** 192 bytes. From version 259 on, the first 16 are the seed of the payload key. */
   readonly payloadKeyMaterial: Buffer
   readonly blindingFactor: Buffer
   readonly replayTag: Buffer
@@ -35,21 +35,24 @@ export function expandSecret(shared: Uint8Array): HopSecrets {
   }
 }
 
-/** The MAC over a routing block: HMAC-SHA256 cut to 16 bytes. */
+/** Returns the MAC of a routing block: HMAC-SHA256, truncated to 16 bytes. */
 export function routingMac(macKey: Uint8Array, routing: Uint8Array): Buffer {
   return createHmac('sha256', macKey).update(routing).digest().subarray(0, macBytes)
 }
 
-/** AES-128-CTR from a zero IV; encrypts and decrypts. */
+/** Encrypts or decrypts routing information with AES-128-CTR and a zero IV. */
 export function applyHeaderStream(streamKey: Uint8Array, data: Uint8Array): Buffer {
   return createCipheriv('aes-128-ctr', streamKey, zeroIv).update(data)
 }
 
-/** Where a version takes its payload keys from. docs/protocol/nym.md, "Parts and sizes". */
+/**
+ * Whether a Sphinx version uses the payload key material directly, or derives the key from a seed. See
+ * docs/protocol/nym.md, "Parts and sizes".
+ */
 export type PayloadKeyForm = 'explicit' | 'seed'
 
 /**
- * Versions that the crate does not know are processed like 259, as the crate itself does; 260 is one of them.
+ * Returns the key form of a Sphinx version. Like Nym's crate, it treats unknown versions, such as 260, as 259.
  * @throws SphinxError `UnsupportedVersion` for 1 and 257
  */
 export function payloadKeyForm(version: number): PayloadKeyForm {
@@ -59,7 +62,7 @@ export function payloadKeyForm(version: number): PayloadKeyForm {
   return version === 258 ? 'explicit' : 'seed'
 }
 
-/** @returns the 192-byte LIONESS key */
+/** Returns the 192-byte LIONESS key of a hop. */
 export function payloadKey(form: PayloadKeyForm, material: Uint8Array): Buffer {
   if (form === 'explicit') return Buffer.from(material)
   const seed = material.subarray(0, 16)

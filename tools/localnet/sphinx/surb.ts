@@ -4,18 +4,23 @@ import { SphinxError } from './errors.js'
 import { payloadKey } from './secrets.js'
 
 /**
- * A single-use reply block: a header whose sender does not know where it leads. docs/protocol/nym.md, "Parts and
- * sizes".
+ * A single-use reply block: a prebuilt header with which its user can send a packet without knowing the destination.
+ * See docs/protocol/nym.md, "Parts and sizes".
  */
 export interface Surb {
   readonly header: Buffer
-  /** 32 bytes, zero padded. */
+  /** The first node's address, padded with zeros to 32 bytes. */
   readonly firstHop: Buffer
-  /** All seeds (16 bytes) or all keys (192 bytes), in the order of the route. */
+  /**
+   * One entry for each hop, in the order of the route. They are either all seeds (16 bytes) or all keys (192 bytes).
+   */
   readonly keyMaterial: readonly Buffer[]
 }
 
-/** @throws SphinxError as {@link buildHeader} */
+/**
+ * Builds a SURB for a route.
+ * @throws SphinxError as {@link buildHeader}
+ */
 export function buildSurb(plan: HeaderPlan): Surb {
   const { header, payloadKeyMaterial } = buildHeader(plan)
   const first = plan.route[0]
@@ -28,7 +33,8 @@ export function encodeSurb(surb: Surb): Buffer {
 }
 
 /**
- * Nothing in a SURB tells its version: less key material than one whole key must be seeds.
+ * Parses an encoded SURB. It has no version field, so key material that is shorter than one whole key is taken as
+ * seeds.
  * @throws SphinxError `InvalidSURB`
  */
 export function parseSurb(bytes: Uint8Array): Surb {

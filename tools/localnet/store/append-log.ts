@@ -7,18 +7,18 @@ export interface AppendLogParts {
   readonly path: string
   /** Called for every record of the file, in order, before `AppendLog.open` resolves. */
   onRecord(body: Buffer, offset: number): void
-  /** Whether to rewrite the file, asked between writes. */
+  /** Whether the file should be compacted, given its size. Called between writes. */
   shouldRewrite(bytes: number): boolean
-  /** All that is still true, without what has not been written yet. */
+  /** Returns the records that compaction must keep, excluding those that have not been written yet. */
   liveRecords(): Iterable<LiveRecord>
-  /** The disk failed: what waits is not going to be durable. */
+  /** Called when a disk operation fails. Pending records will not become durable. */
   onFault(error: Error): void
 }
 
 export interface LiveRecord {
-  /** Made when it is needed, so that not all are in memory at once. */
+  /** Returns the record's body. It is built on demand, so that not all bodies are in memory at once. */
   body(): Buffer
-  /** The record's new place; called for all at once when the new file takes over. */
+  /** Receives the record's new offset. Called for all records at once when the compacted file replaces the old one. */
   moved(offset: number): void
 }
 
@@ -30,14 +30,14 @@ interface Waiting {
 
 const magic = Buffer.from('rookery1', 'ascii')
 const headBytes = 8
-/** Larger than any packet; a length beyond is damage. */
+/** The largest record body, which exceeds any packet. A greater length in the file indicates corruption. */
 const bodyBytesMax = 65_536
 const chunkBytes = 1024 * 1024
 
 /**
- * A file of checksummed records that only grows, until it is rewritten from what is still true. A record is
- * durable once its callback ran: records that wait together share one write and one sync. What a crash left
- * half written at the end is cut off when the file is opened again.
+ * An append-only file of checksummed records, which is compacted by rewriting the live ones. A record is durable once
+ * its callback has run. Records that are pending together share one write and one sync. If a crash leaves a partial
+ * record at the end, it is truncated when the file is next opened.
  */
 export class AppendLog {
   readonly #parts: AppendLogParts
@@ -68,15 +68,15 @@ export class AppendLog {
     return this.#bytes
   }
 
-  /** What stopped the log for good: nothing is written after the first failure. */
+  /** The error that stopped the log, if any. Nothing is written after the first failure. */
   get fault(): Error | undefined {
     return this.#fault
   }
 
   /**
-   * One of the two is called, later or at once.
-   * @param durable gets the place of the body in the file, for `read`
-   * @param lost the log failed, or was closed, before that
+   * Appends a record. Exactly one of the callbacks is called, possibly synchronously.
+   * @param durable Receives the offset of the body in the file, for `read`.
+   * @param lost Called if the log fails or is closed before the record is durable.
    */
   append(body: Buffer, durable: (offset: number) => void, lost?: (reason: Error) => void): void {
     if (this.#fault !== undefined || this.#isClosed) {
@@ -84,11 +84,14 @@ export class AppendLog {
       return
     }
     this.#waiting.push({ body, durable, lost })
-    // Started in a microtask, so that what is appended in one go is written in one.
+    // Start in a microtask, so that records appended in the same tick share one write.
     this.#running ??= Promise.resolve().then(() => this.#write())
   }
 
-  /** @throws when the disk does */
+  /**
+   * Reads a record's body synchronously.
+   * @throws if the disk read fails
+   */
   read(offset: number, length: number): Buffer {
     const body = Buffer.allocUnsafe(length)
     const got = readSync(this.#file.fd, body, 0, length, offset)
@@ -96,7 +99,7 @@ export class AppendLog {
     return body
   }
 
-  /** Writes what waits, and closes the file. */
+  /** Writes the pending records, and closes the file. */
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
@@ -130,7 +133,7 @@ export class AppendLog {
     }
   }
 
-  /** Writes a new file of what is still true, and puts it in the place of the old one. */
+  /** Compacts the log: writes the live records to a new file, which then replaces the old one. */
   async #rewrite(): Promise<void> {
     const { path, liveRecords } = this.#parts
     const temporary = `${path}.new`
@@ -163,7 +166,9 @@ export class AppendLog {
   }
 }
 
-/** Reads the file record by record; at the first that is cut or damaged the file ends. */
+/**
+ * Reads all records in order, and truncates the file at the first incomplete or corrupt one. Returns the file's size.
+ */
 async function replay(file: FileHandle, { path, onRecord }: AppendLogParts): Promise<number> {
   const { size } = await file.stat()
   if (size === 0) {
@@ -187,7 +192,10 @@ async function replay(file: FileHandle, { path, onRecord }: AppendLogParts): Pro
   return at
 }
 
-/** @returns how many bytes held whole, sound records */
+/**
+ * Passes the records in `chunk` to `onRecord`.
+ * @returns the number of bytes that held complete, valid records
+ */
 function replayChunk(chunk: Buffer, base: number, onRecord: AppendLogParts['onRecord']): number {
   let at = 0
   while (chunk.length - at >= headBytes) {
@@ -218,12 +226,12 @@ async function writeAll(file: FileHandle, bytes: Buffer): Promise<void> {
   }
 }
 
-/** Keys and messages are for this user alone. */
+/** Opens a file that only this user may access, because it holds keys or messages. */
 export function openOwned(path: string, flags: 'a+' | 'w+' | 'wx'): Promise<FileHandle> {
   return open(path, flags, 0o600)
 }
 
-/** Makes a new or renamed file last: its name is part of the directory. */
+/** Syncs the directory that contains `path`. A new or renamed file is durable only after that. */
 export async function syncDirectory(path: string): Promise<void> {
   const directory = await open(dirname(path), 'r')
   try {

@@ -6,30 +6,30 @@ import {
 } from '../gateway/gateway-store.js'
 
 /**
- * The registered clients of a gateway, by when they were last seen. Test runs leave many that never return, so a
- * full table forgets the longest absent one.
+ * The registered clients of a gateway, ordered by when they were last seen. Test runs leave many clients that never
+ * return, so a full table evicts the least recently seen.
  */
 export interface ClientTable {
   get(client: string): Registration | undefined
   size(): number
   clients(): readonly string[]
   all(): readonly (readonly [string, Registration])[]
-  /** A new client, or one that has a new key now. */
+  /** Adds a client, or replaces the key of a known one. */
   setKey(client: string, key: Buffer): void
-  /** The client was here just now. Passed over for clients that are not registered. */
+  /** Records a login and marks the client as most recently seen. Does nothing if the client is not registered. */
   setAuthenticated(client: string, timestampSeconds: number): void
-  /** Passed over for clients that are not registered. */
+  /** Updates a client's bandwidth. Does nothing if the client is not registered. */
   setBandwidth(client: string, bandwidth: Bandwidth): void
   delete(client: string): void
   /**
-   * @returns who has to go before `client` can come, if anybody
-   * @throws StoreFullError when nobody may
+   * Returns the client that must be evicted to make space for `client`, or undefined if there is space.
+   * @throws StoreFullError if no client may be evicted
    */
   toForget(client: string, mayForget: (client: string) => boolean): string | undefined
 }
 
 export function createClientTable(clientsMax: number): ClientTable {
-  // In the order of sight, because a map keeps the order in which its entries were made.
+  // A Map keeps insertion order, so reinserting an entry marks it as most recently seen.
   const registrations = new Map<string, Registration>()
   const see = (client: string, registration: Registration): void => {
     registrations.delete(client)

@@ -5,31 +5,34 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { openOwned } from './append-log.js'
 
-/** Another program works in the directory. */
+/** Another process holds the lock on the directory. */
 export class DirectoryInUseError extends Error {
   override readonly name = 'DirectoryInUseError'
 }
 
-/** What a lock says. The id tells two locks of one process apart, and this process from one that had its pid. */
+/**
+ * The content of a lock file. The id distinguishes two locks of one process, and this process from an earlier one with
+ * the same pid.
+ */
 interface Owner {
   readonly pid: number
   readonly host: string
   readonly id: string
 }
 
-/** Others may be taking over the same stale lock, which takes them a moment each. */
+/** Locking is retried, because other processes may be taking over the same stale lock, and each needs a moment. */
 const attemptsMax = 100
 const retryMs = 20
-/** A takeover is a few calls; one this old was cut short by a crash. */
+/** A takeover needs only a few system calls, so one that is older than this was interrupted by a crash. */
 const takeoverMsMax = 10_000
 
-/** Ids of locks that this process holds or is taking. */
+/** The ids of the locks that this process holds or is acquiring. */
 const held = new Set<string>()
 
 /**
- * Keeps two processes of one machine from writing to one directory. A lock whose process is gone, or that
- * another machine left in a shared or copied directory, is taken over.
- * @returns how to give it back
+ * Locks a directory, so that two processes on one machine cannot both write to it. A lock is taken over if its process
+ * is gone, or if another machine left it in a shared or copied directory.
+ * @returns a function that releases the lock
  * @throws DirectoryInUseError
  */
 export async function lockDirectory(directory: string): Promise<() => Promise<void>> {
@@ -57,7 +60,10 @@ export async function lockDirectory(directory: string): Promise<() => Promise<vo
   }
 }
 
-/** The lock comes with its content or not at all: an empty one would look like a lock of nobody. */
+/**
+ * Creates the lock file, or returns false if it exists. It is linked into place with its content, because an empty file
+ * would look like a stale lock.
+ */
 async function appears(path: string, owner: Owner): Promise<boolean> {
   const prepared = `${path}.${owner.id}`
   const file = await openOwned(prepared, 'wx')
@@ -75,8 +81,8 @@ async function appears(path: string, owner: Owner): Promise<boolean> {
 }
 
 /**
- * Removes a lock of nobody, one process at a time: of two that found it stale, the slower one would otherwise
- * remove the new lock of the faster one.
+ * Removes a stale lock, one process at a time. Otherwise, if two processes found it stale, the slower one could remove
+ * the new lock of the faster one.
  */
 async function removeStale(path: string, text: string): Promise<void> {
   const guard = `${path}.takeover`
@@ -91,7 +97,7 @@ async function removeStale(path: string, text: string): Promise<void> {
     return
   }
   try {
-    // As long as it lies there nobody can have put another in its place.
+    // While the stale lock file exists, no other process can have created a new one.
     const current = await readFile(path, 'utf8').catch(ignoreMissing)
     if (current === text) await unlink(path).catch(ignoreMissing)
   } finally {
@@ -113,7 +119,7 @@ function livingOwner(text: string): number | undefined {
     process.kill(pid, 0)
     return pid
   } catch (error) {
-    // A process of another user is alive too.
+    // EPERM means that the process is alive and belongs to another user.
     return (error as NodeJS.ErrnoException).code === 'EPERM' ? pid : undefined
   }
 }

@@ -9,17 +9,21 @@ import { AppendLog, type LiveRecord } from './append-log.js'
 import { type ClientTable, createClientTable } from './client-table.js'
 import { createQueueIndex, type QueueIndex } from './queue-index.js'
 
-/** Where a message is: in memory until it was written, then only in the file. */
+/** The location of a queued message: in memory until it has been written, and then only at an offset in the file. */
 interface Place {
   message: Buffer | undefined
   offset: number
 }
 
 /**
- * Records of a gateway's log. Numbers are big-endian; `client` has 32 bytes.
- *   1 registered: client, key (32)         2 forgotten: client
- *   3 message: client, sequence (8), milliseconds (8), bytes      4 delivered: client, through sequence (8)
- *   5 authenticated: client, seconds (8)     6 bandwidth: client, bytes (8), ends at milliseconds (8)
+ * The record types of a gateway's log. Numbers are big-endian, sizes are in bytes, and `client` has 32 bytes.
+ *
+ * - 1 registered: client, key (32)
+ * - 2 forgotten: client
+ * - 3 queued: client, sequence (8), time in milliseconds (8), message
+ * - 4 delivered: client, last delivered sequence (8)
+ * - 5 authenticated: client, time in seconds (8)
+ * - 6 bandwidth: client, remaining bytes (8), expiry in milliseconds (8)
  */
 const registered = 1
 const forgotten = 2
@@ -29,25 +33,26 @@ const authenticated = 5
 const bandwidth = 6
 const messageStart = 1 + 32 + 8 + 8
 
-/** Of a client, with all that may be known about it. */
+/** The approximate size of all records that describe one client. */
 const registrationBytes = 180
-/** Bandwidth is written down again when so much was used. */
+/** A client's bandwidth is logged again each time it has used this many bytes. */
 const bandwidthStepBytes = 512 * 1024
 
-/** Logs below this are not worth rewriting. */
+/** Logs smaller than this are not worth compacting. */
 const rewriteBytesMin = 4 * 1024 * 1024
 
-/** What the log says, as far as it is still true. */
+/** The current state that the log's records add up to. */
 interface Contents {
   readonly clients: ClientTable
   readonly index: QueueIndex<Place>
-  /** Of the newest message. */
+  /** The sequence number of the newest message. */
   sequence: number
 }
 
 /**
- * A gateway's memory on disk. Clients and the whereabouts of messages are in memory, the messages themselves only
- * in the file. @throws when the file cannot be read, or is another one
+ * Opens a gateway store that is backed by a log file. The clients and the index of messages are held in memory, and the
+ * messages themselves only in the file.
+ * @throws if the file cannot be read or is not such a log
  */
 export async function openLogStore(
   path: string,
@@ -99,7 +104,7 @@ export async function openLogStore(
     forget,
     async forgetAll() {
       for (const client of [...clients.clients(), ...index.clients()]) forget(client)
-      // Records are written in order: when this one is durable, those before it are.
+      // Records are written in order, so once this dummy record is durable, all earlier ones are too.
       await write(encodeRecord(forgotten, nobody, nothing))
     },
     enqueue(client, message, durable) {
@@ -122,7 +127,7 @@ export async function openLogStore(
           message: body.message ?? log.read(body.offset, length),
         }))
       } catch (error) {
-        // The messages stay where they are; whoever reads next may have more luck.
+        // The messages stay queued, and a later read may succeed.
         onFault(error as Error)
         return []
       }
@@ -132,7 +137,7 @@ export async function openLogStore(
       log.append(encodeRecord(delivered, client, encodeNumber(through)), () => {})
     },
     totals: index.totals,
-    // Not written down: after a restart the same messages are too old again.
+    // Expiry is not logged, because the same messages expire again after a restart.
     expire: () => index.expire(clock() - limits.messageAgeMsMax),
     close: () => log.close(),
   }
@@ -165,7 +170,7 @@ function* liveRecords({ clients, index }: Contents, log: AppendLog): Generator<L
     }
   }
   for (const [client, { sequence, atMs, length, body: place }] of [...index.all()]) {
-    // Not written yet: it follows in the new file.
+    // This message is not written yet, and will be appended to the new file.
     if (place.message !== undefined) continue
     yield {
       body: () => encodeMessage(client, sequence, atMs, log.read(place.offset, length)),
@@ -176,14 +181,14 @@ function* liveRecords({ clients, index }: Contents, log: AppendLog): Generator<L
   }
 }
 
-/** What a file with nothing outdated would take, roughly. */
+/** Estimates the size of the log after compaction. */
 function neededBytes({ clients, index }: Contents): number {
   const { messages, bytes } = index.totals()
   return bytes + messages * 64 + clients.size() * registrationBytes
 }
 
 const nothing = Buffer.alloc(0)
-/** No client: an identity of zeros cannot sign. */
+/** A client id that cannot belong to a real client, because an all-zero identity cannot sign. */
 const nobody = '00'.repeat(32)
 
 function stepOf({ bytes }: Bandwidth): number {

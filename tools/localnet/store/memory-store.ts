@@ -3,7 +3,7 @@ import type { Clock } from '../network/counters.js'
 import { createClientTable } from './client-table.js'
 import { createQueueIndex } from './queue-index.js'
 
-/** A gateway's memory without a disk: it ends with the process. */
+/** Creates an in-memory gateway store, which is lost when the process ends. */
 export function createMemoryStore(limits: StoreLimits, clock: Clock): GatewayStore {
   const clients = createClientTable(limits.clientsMax)
   const index = createQueueIndex<Buffer>(limits)
@@ -33,7 +33,7 @@ export function createMemoryStore(limits: StoreLimits, clock: Clock): GatewaySto
     },
     enqueue(client, message, durable) {
       if (!index.fits(client, message.length)) return false
-      // A copy, because the message is a view of the whole packet that it came in.
+      // Copy the message, because it is a view that would keep its whole packet in memory.
       const body = Buffer.from(message)
       index.add(client, { sequence: ++sequence, atMs: clock(), length: body.length, body })
       durable()

@@ -10,28 +10,31 @@ import {
   generateEncryptionKeyPair,
 } from '../sphinx/keys.js'
 
-/** Who a node is, over restarts. */
+/** A node's identity and ports, which persist across restarts. */
 export interface NodeState {
-  /** From 1, never used twice. */
+  /** The node's id. Ids start at 1 and are never reused. */
   readonly id: number
   readonly kind: 'mix' | 'gateway'
-  /** 1 to 3 for mixes, 0 for gateways. */
+  /** The layer: 1 to 3 for mixes, 0 for gateways. */
   readonly layer: number
-  /** Packets name their next hop by it. Where nym-api is elsewhere, the node also tells there what it is. */
+  /**
+   * The port by which packets address this node. With an external nym-api, the node also describes itself there over
+   * HTTP.
+   */
   mixPort: number
   readonly signing: SigningKeyPair
-  /** What the keys of all rotations are made from. */
+  /** The root key from which the mix keys of all rotations are derived. */
   readonly encryption: EncryptionKeyPair
-  /** Where a gateway listens; 0 before it first did. */
+  /** A gateway's ws port, or 0 before it has listened for the first time. */
   gatewayPort: number
-  /** The same with TLS. */
+  /** A gateway's wss port, or 0 before it has listened with TLS for the first time. */
   gatewayTlsPort: number
 }
 
-/** What a network is made of. Ports are filled in once they are known. */
+/** The persistent state of a network. Ports are filled in once they are known. */
 export interface NetworkState {
   apiPort: number
-  /** Undefined before the first start, and when an earlier version was the last to run. */
+  /** The epoch schedule. Undefined before the first start, and if an older version wrote the state. */
   epochs: EpochOrigin | undefined
   readonly nodes: NodeState[]
 }
@@ -41,10 +44,10 @@ export function emptyState(): NetworkState {
 }
 
 const mixLayers = [1, 2, 3]
-/** Mix port of the node with id 0. */
+/** A new node's mix port is this number plus its id. */
 const mixPortBase = 10_000
 
-/** Adds nodes until there are as many as asked for; those that exist keep everything. */
+/** Adds nodes until there are as many as requested. Existing nodes are left unchanged. */
 export function growNetwork(state: NetworkState, gateways: number, mixesPerLayer: number): void {
   for (const layer of mixLayers) {
     while (countMixes(state, layer) < mixesPerLayer)
@@ -75,7 +78,9 @@ function createNode({ nodes }: NetworkState, kind: 'mix' | 'gateway', layer: num
   }
 }
 
-/** Plain values for a file. Private keys are hexadecimal; public ones follow from them. */
+/**
+ * Encodes the state as JSON. Private keys are written in hexadecimal, and public keys are derived from them on loading.
+ */
 export function encodeState(state: NetworkState): string {
   const nodes = state.nodes.map(({ signing, encryption, ...node }) => ({
     ...node,
@@ -86,7 +91,10 @@ export function encodeState(state: NetworkState): string {
   return `${JSON.stringify({ format: 1, apiPort, epochs, nodes }, null, 2)}\n`
 }
 
-/** @throws Error that says which field is wrong */
+/**
+ * Parses and validates the output of `encodeState`.
+ * @throws Error that says which field is invalid
+ */
 export function decodeState(text: string): NetworkState {
   const value = JSON.parse(text) as Record<string, unknown>
   if (value.format !== 1) throw new Error(`format ${String(value.format)} is unknown`)
@@ -123,7 +131,7 @@ function decodeNode(node: Record<string, unknown>): NodeState {
     signing: signingKeyPair(secret(node, 'signingKey')),
     encryption: encryptionKeyPair(secret(node, 'encryptionKey')),
     gatewayPort: integer(node, 'gatewayPort', 0, 65_535),
-    // Earlier versions had none.
+    // Older versions did not store this field.
     gatewayTlsPort: integer({ gatewayTlsPort: 0, ...node }, 'gatewayTlsPort', 0, 65_535),
   }
 }

@@ -1,6 +1,6 @@
 import type { StoreLimits } from '../gateway/gateway-store.js'
 
-/** A waiting message as the index sees it; `B` says where its bytes are. */
+/** The index entry of a queued message. `B` holds the message's bytes or their location. */
 export interface QueueEntry<B> {
   readonly sequence: number
   readonly atMs: number
@@ -10,7 +10,7 @@ export interface QueueEntry<B> {
 
 interface Queue<B> {
   entries: QueueEntry<B>[]
-  /** Entries before this are gone; they are cut off now and then. */
+  /** The index of the first live entry. Earlier ones have been removed, and are trimmed from the array occasionally. */
   head: number
   bytes: number
 }
@@ -18,8 +18,8 @@ interface Queue<B> {
 export type QueueIndex<B> = ReturnType<typeof createQueueIndex<B>>
 
 /**
- * Which messages wait for whom, oldest first, within the limits. Sequence numbers rise over all clients, so a
- * queue is sorted by them.
+ * Creates the index of queued messages: one queue for each client, oldest first, within `limits`. Sequence numbers
+ * increase across all clients, so each queue is sorted by them.
  */
 export function createQueueIndex<B>(limits: StoreLimits) {
   const queues = new Map<string, Queue<B>>()

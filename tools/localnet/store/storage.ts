@@ -8,27 +8,31 @@ import { openLogStore } from './log-store.js'
 import { createMemoryStore } from './memory-store.js'
 import { decodeState, emptyState, encodeState, type NetworkState } from './network-state.js'
 
-/** Where a network keeps what should outlive it. */
+/** Persists a network's state and its gateways' stores. */
 export interface NetworkStorage {
   readonly state: NetworkState
   saveState(): Promise<void>
-  /** @param clock the gateway's own */
+  /**
+   * Opens the store of one gateway.
+   * @param clock The gateway's own clock.
+   */
   openGatewayStore(
     nodeId: number,
     clock: Clock,
     onFault: (error: Error) => void,
   ): Promise<GatewayStore>
-  /** Closes all gateway stores too. */
+  /** Closes the storage and all gateway stores. */
   close(): Promise<void>
 }
 
-/** The data directory cannot be used, and the message says why. */
+/** The data directory cannot be used. The message gives the reason. */
 export class StorageError extends Error {
   override readonly name = 'StorageError'
 }
 
 /**
- * @param directory without one everything ends with the process
+ * Opens a network's storage.
+ * @param directory The data directory. If undefined, everything is kept in memory.
  * @throws StorageError
  */
 export async function openStorage(
@@ -51,7 +55,7 @@ async function openDirectory(directory: string, limits: StoreLimits): Promise<Ne
   const unlock = await lockDirectory(directory)
   const statePath = join(directory, 'network.json')
   const stores: GatewayStore[] = []
-  // One after the other, because all write to the same file beside.
+  // Saves run one at a time, because they all use the same temporary file.
   let lastSave: Promise<void> = Promise.resolve()
   try {
     const state = await loadState(statePath)
@@ -71,7 +75,7 @@ async function openDirectory(directory: string, limits: StoreLimits): Promise<Ne
         }),
       async close() {
         for (const store of stores) await store.close()
-        // Whoever saved has heard of a failure.
+        // A failure has already been reported to the caller of `saveState`.
         await lastSave.catch(() => {})
         await unlock()
       },
@@ -97,7 +101,7 @@ async function loadState(path: string): Promise<NetworkState> {
   }
 }
 
-/** Old or new, but never half: the file is written beside and renamed over. */
+/** Replaces a file atomically, by writing a temporary file and renaming it. */
 async function replaceFile(path: string, text: string): Promise<void> {
   const temporary = `${path}.new`
   const file = await openOwned(temporary, 'w+')

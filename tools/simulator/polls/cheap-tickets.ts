@@ -1,6 +1,7 @@
 /**
- * Blind signatures for worlds: the sums of proto/polls/blind-signatures.ts, with small numbers in place of points. Whoever divides
- * could forge them, and nobody in a world does. Nobody looks at what he signs either, so nothing is blinded.
+ * Fast stand-ins for blind signatures: the same sums as in proto/polls/blind-signatures.ts, with small numbers instead
+ * of curve points. They could be forged by division, but no simulated actor does that. No actor inspects what it signs
+ * either, so nothing is blinded.
  */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { blsKeyBytes, blsSignatureBytes } from '../../../proto/limits.js'
@@ -8,12 +9,15 @@ import type { CheckSigners } from '../../../proto/polls/poll-checks.js'
 
 const order = 2n ** 61n - 1n
 
-/** What members sign for this message. */
+/** Returns the "point" that members sign for this message. */
 export function pointOf(message: Uint8Array): Uint8Array {
   return bytesOf(numberIn(sha256(message).subarray(0, 8)) % order, blsSignatureBytes)
 }
 
-/** Public and secret at once. @param secret from 1 on */
+/**
+ * Returns a key that serves as both the public and the secret key.
+ * @param secret A number from 1 up.
+ */
 export function cheapKey(secret: number): Uint8Array {
   return bytesOf(BigInt(secret), blsKeyBytes)
 }
@@ -34,7 +38,7 @@ function sumOf(all: readonly Uint8Array[]): bigint {
   return all.reduce((sum, one) => (sum + numberIn(one)) % order, 0n)
 }
 
-/** The last eight bytes have it all. */
+/** Decodes a number, which is stored in the last eight bytes. */
 function numberIn(bytes: Uint8Array): bigint {
   return new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(bytes.length - 8)
 }

@@ -1,4 +1,4 @@
-/** A ballot's key, and what becomes of it until members have signed it. */
+/** An unsigned ticket: a ballot's key, and the values derived from it until members have signed it. */
 import { type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
 import type { Draw } from '../../../proto/polls/drawing.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
@@ -22,7 +22,11 @@ export function drawOf({ file }: PollStage, name: string, { point }: Paper): Dra
   return { pollId: file.head.id, day: 0, name, blinded: point }
 }
 
-/** @param answers by member @returns undefined when too few are good */
+/**
+ * Combines the members' signatures into a ticket.
+ * @param answers The signatures, by member.
+ * @returns undefined if too few are valid
+ */
 export function ticketOf(
   { signers: needed }: PollStage,
   { signer, message }: Paper,

@@ -1,4 +1,4 @@
-/** Plays a poll, lets everybody count it, and checks what docs/protocol/polls.md promises. */
+/** Plays a poll, counts it as any participant would, and checks the promises of docs/protocol/polls.md. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { quorumOf } from '../../../proto/decisions/quorum.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
@@ -23,7 +23,7 @@ export interface PollEnding {
   readonly scenario: PollScenario
   readonly broken: { readonly promise: PollPromise; readonly sentence: string } | undefined
   readonly counted: number
-  /** Ballots that did not count. */
+  /** The number of ballots that did not count, because they were late or double. */
   readonly others: number
 }
 
@@ -56,7 +56,7 @@ export function playPoll(
   return { scenario, broken, counted: count.counted.size, others: count.double + count.late }
 }
 
-/** What members have published after the end. */
+/** The ballots and lists that members publish after the poll has ended. */
 interface Files {
   readonly ballots: readonly Ballot[]
   readonly lists: readonly HeldBallots[]
@@ -121,7 +121,10 @@ function brokenIn(
   return recount(stage, theirs, files, count)
 }
 
-/** Somebody else has the same files in another order, and got them one after the other. */
+/**
+ * Counts again as another participant who receives the same lists one by one in a different order. No honest ballot may
+ * stop counting on the way, and the final numbers must be the same.
+ */
 function recount(
   stage: PollStage,
   honest: ReadonlySet<string>,

@@ -1,4 +1,7 @@
-/** Faults in the rules of polls that the simulator plants, to prove that it can find them. docs/protocol/polls.md says what each is for. */
+/**
+ * The faults that the simulator can plant in the rules of polls, to prove that it detects them. docs/protocol/polls.md
+ * explains the rule that each one breaks.
+ */
 export const pollFaults = [
   'notes-two-tickets',
   'notes-are-forgotten',

@@ -1,4 +1,7 @@
-/** Owners of names who want more ballots than they have names, and share names, papers and lying members. */
+/**
+ * Colluding voters (`friends` in a scenario), who try to get more ballots than they have names. They pool their names
+ * and unsigned tickets, and lying members help them.
+ */
 import { makeBallot, type Ticket } from '../../../proto/polls/ballot.js'
 import type { Draw, DrawNote } from '../../../proto/polls/drawing.js'
 import { type Chance, chanceOf } from '../chance.js'
@@ -40,14 +43,17 @@ export function startFriends(stage: PollStage): void {
 }
 
 interface Wish {
-  /** Of the paper that the member is to note. */
+  /** The label of the unsigned ticket that the member is asked to acknowledge. */
   readonly label: string
   readonly place: number
 }
 
 /**
- * Dividing: honest members note several papers for a name, so that all together have signatures enough for one ticket more.
- * Else a name first asks no more members than it has to, and later the rest for another paper.
+ * Plans which members are asked to acknowledge which tickets.
+ *
+ * With `isDividing`, different honest members acknowledge different tickets for each name, so that the colluders might
+ * collect enough signatures for one extra ticket. Otherwise each name first asks only as many members as it needs, and
+ * later asks again for another ticket.
  */
 function wishesOf(
   { quorum, signers }: PollStage,
@@ -68,7 +74,7 @@ function wishesOf(
 
 interface Papers {
   ask(name: string, label: string, place: number): void
-  /** Whatever members sign by now. */
+  /** Asks all members to sign, and returns the tickets that get enough signatures. */
   tickets(): readonly { readonly paper: Paper; readonly ticket: Ticket }[]
 }
 
@@ -80,7 +86,7 @@ interface Noted {
 function createPapers(stage: PollStage): Papers {
   const { members, scenario, quorum } = stage
   const papers = new Map<string, Paper>()
-  /** By paper, then by name. */
+  /** The acknowledgements, by unsigned ticket and then by name. */
   const noted = new Map<Paper, Map<string, Noted>>()
 
   function paperCalled(label: string): Paper {

@@ -1,4 +1,4 @@
-/** A member in a poll: an honest one keeps the rules of docs/protocol/polls.md, a liar helps its friends. */
+/** A member in a poll. An honest one follows docs/protocol/polls.md, and a liar helps the colluding voters. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Ballot } from '../../../proto/polls/ballot.js'
 import { type Draw, type DrawNote, noteSigningBytes } from '../../../proto/polls/drawing.js'
@@ -45,7 +45,7 @@ function honestMember(stage: PollStage, place: number): PollMember {
       return true
     },
     crash() {
-      // What must last is on disk, but for these faults.
+      // All state is on disk and survives a crash, unless one of these faults is planted.
       if (planted === 'notes-are-forgotten') noted.clear()
       if (planted === 'ballots-are-forgotten') held.clear()
     },
@@ -59,7 +59,7 @@ function liar(stage: PollStage, place: number, lies: readonly PollLie[]): PollMe
   const known = new Map<string, Ballot>()
   const isFriend = (name: string) => scenario.friends.some((one) => one.name === name)
 
-  /** The ticket of somebody else, with a choice that its key has not signed. */
+  /** Casts another voter's ticket with a choice that its key has not signed. */
   function copy(ballot: Ballot): void {
     const choice = (ballot.choice + 1) % choices
     const copied = { ...ballot, choice }

@@ -1,8 +1,13 @@
-/** What will happen in a poll, as plain data made from a seed. Whatever is in a list can be dropped, as in `scenario.ts`. */
+/**
+ * The scenario of a poll, as plain data generated from a seed. As in `scenario.ts`, any list entry can be removed for
+ * shrinking.
+ */
 import { faultsTolerated } from '../../../proto/decisions/quorum.js'
 import { type Chance, chanceOf } from '../chance.js'
 
-/** How a lying member lies. All of them note and sign whatever their friends ask for. */
+/**
+ * The lies of a Byzantine member. In addition, every liar acknowledges and signs whatever the colluding voters request.
+ */
 export const pollLies = [
   'refuses-names',
   'signs-wrongly',
@@ -15,9 +20,9 @@ export const pollLies = [
 export type PollLie = (typeof pollLies)[number]
 
 export interface PollMemberPlan {
-  /** Undefined: honest. */
+  /** The member's lies, or undefined if it is honest. */
   readonly lies: readonly PollLie[] | undefined
-  /** The poll ends by its clock: the world's one is later by so much. */
+  /** How much later than the true end of the poll this member closes it, because its clock is wrong. */
   readonly clockOffsetMs: number
 }
 
@@ -26,11 +31,11 @@ export interface VoterPlan {
   readonly choice: number
   readonly drawsAtMs: number
   readonly castsAtMs: number
-  /** Members that never hear of this voter. */
+  /** The members that this voter cannot reach. */
   readonly lost: readonly number[]
 }
 
-/** What owners of names who work together, and with the liars, do with a ticket. */
+/** The ways in which colluding voters, helped by the liars, cast a ticket. */
 export const tricks = ['plain', 'twice', 'to-one', 'to-liars', 'late'] as const
 
 export type Trick = (typeof tricks)[number]
@@ -38,7 +43,10 @@ export type Trick = (typeof tricks)[number]
 export interface FriendPlan {
   readonly name: string
   readonly trick: Trick
-  /** When they ask for whatever their plan says, and again: a member may have forgotten what it noted. */
+  /**
+   * The times at which the colluder requests tickets. It asks repeatedly, in case a member has forgotten its
+   * acknowledgement.
+   */
   readonly drawsAtMs: readonly number[]
   readonly castsAtMs: number
 }
@@ -48,14 +56,14 @@ export interface PollScenario {
   readonly members: readonly PollMemberPlan[]
   readonly voters: readonly VoterPlan[]
   readonly friends: readonly FriendPlan[]
-  /** Members that lose what is not on disk. */
+  /** Crashes, in which a member loses whatever is not on its disk. */
   readonly crashes: readonly { readonly atMs: number; readonly member: number }[]
 }
 
 export const choices = 3
-/** When the poll ends, by a right clock. */
+/** The true time at which the poll ends. */
 export const endMs = 1_000
-/** How wrong clocks are, and how long a ballot may take to a member. */
+/** The largest clock error, and the longest time that a ballot takes to reach a member. */
 export const slackMs = 50
 
 const sizes = [1, 3, 4, 4, 4, 4, 5, 7, 7, 10]
@@ -87,7 +95,7 @@ function voterOf(chance: Chance, i: number, members: readonly number[]): VoterPl
     name: `voter ${i}`,
     choice: chance.below(choices),
     drawsAtMs,
-    // Some come at the last moment: then members with different clocks hold different ballots.
+    // Some ballots arrive at the last moment, so that members with different clocks hold different ballots.
     castsAtMs: chance.happens(0.2)
       ? chance.between(endMs - slackMs, endMs + slackMs)
       : chance.between(drawsAtMs, endMs - slackMs),

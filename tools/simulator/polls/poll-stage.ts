@@ -1,4 +1,4 @@
-/** What everybody in the world of a poll has in common: the poll file, and the rules, one of which may be broken. */
+/** The state that all actors in a poll share: the poll file and the rules, one of which may have a planted fault. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { faultsTolerated, quorumOf } from '../../../proto/decisions/quorum.js'
@@ -16,13 +16,16 @@ import { choices, type PollScenario } from './poll-scenario.js'
 
 export interface PollMember {
   readonly isHonest: boolean
-  /** Undefined: refused. */
+  /** Acknowledges a ticket request. Returns undefined if the member refuses. */
   note(draw: Draw): DrawNote | undefined
   sign(draw: Draw, notes: readonly DrawNote[]): Uint8Array | undefined
-  /** @returns whether it says that it holds the ballot */
+  /**
+   * Submits a ballot.
+   * @returns whether the member claims to hold it
+   */
   cast(ballot: Ballot): boolean
   crash(): void
-  /** What it publishes after the end, each list signed by it. An honest member has one. */
+  /** Returns the signed lists of ballots that the member publishes after the end. An honest member has exactly one. */
   lists(): readonly (readonly Ballot[])[]
 }
 
@@ -32,12 +35,12 @@ export interface PollStage {
   readonly time: VirtualTime
   readonly file: PollFile
   readonly quorum: number
-  /** Of a ticket. */
+  /** The number of signatures that a ticket needs. */
   readonly signers: number
-  /** By place in the manifest. */
+  /** The members' node keys, in the order of the manifest. */
   readonly nodes: readonly Signer[]
   readonly members: PollMember[]
-  /** Ids of ballots that an honest member had when the poll ended by its clock. */
+  /** The ids of the ballots that an honest member held when the poll ended by its clock. */
   readonly inTime: Set<string>
   readonly isNoted: (draw: Draw, notes: readonly DrawNote[]) => boolean
   readonly isBallot: (ballot: Ballot) => boolean
@@ -85,7 +88,10 @@ export function setStage(
 
 const files = new Map<number, PollFile>()
 
-/** Seeds of one size ask the same thing. What is signed in it is not looked at. */
+/**
+ * Returns the poll file, which all worlds with this many members share. Its signatures are dummies and are never
+ * verified.
+ */
 function fileFor(members: number): PollFile {
   const known = files.get(members)
   if (known !== undefined) return known

@@ -1,4 +1,4 @@
-/** Owners of names who vote by the rules. */
+/** Honest voters, who follow the rules. */
 import { type Ballot, makeBallot } from '../../../proto/polls/ballot.js'
 import { chanceOf } from '../chance.js'
 import { drawOf, paperOf, ticketOf } from './paper.js'
@@ -6,9 +6,9 @@ import { slackMs, type VoterPlan } from './poll-scenario.js'
 import { idOf, type PollStage } from './poll-stage.js'
 
 export interface Voter {
-  /** Undefined: there is none for him. */
+  /** The voter's ballot, or undefined if the voter has not obtained a ticket. */
   readonly ballot: Ballot | undefined
-  /** Members that said they hold it. */
+  /** The number of members that claimed to hold the ballot. */
   readonly holders: number
 }
 

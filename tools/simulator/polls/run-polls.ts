@@ -1,4 +1,4 @@
-/** Polls of many seeds, one after the other: each takes some milliseconds. */
+/** Plays the polls of many seeds on one thread, since each takes only a few milliseconds. */
 
 import { type PollEnding, playPoll } from './play-poll.js'
 import type { PollFault } from './poll-faults.js'
@@ -31,7 +31,7 @@ export function runPolls(from: number, seeds: number, wish: PollWish): PollSumma
   return { failures, lines }
 }
 
-/** The first seed that breaks a promise with the fault, and none without it. */
+/** Returns the result of the first seed that breaks a promise with the planted fault, but not without it. */
 export function findPollFault(
   planted: PollFault,
   from: number,
@@ -45,7 +45,7 @@ export function findPollFault(
   return undefined
 }
 
-/** Drops whatever the failure does not need. */
+/** Shrinks a failing scenario by removing everything that the failure does not depend on. */
 export function shrinkPoll(failing: PollEnding, planted: PollFault | undefined): PollScenario {
   const stillFails = (one: PollScenario) =>
     playPoll(one, { planted }).broken?.promise === failing.broken?.promise
