@@ -1,37 +1,37 @@
 /**
- * Exact decoding: one value, one encoding. What does not encode to the very bytes that it was read from
- * (unknown or repeated fields, foreign order, padded numbers, written-out defaults, broken text,
- * trailing bytes) is refused, so that nobody can make two hashes of one statement.
+ * Exact (canonical) protobuf decoding: each value has one valid encoding. A message is refused unless it encodes again
+ * to the bytes that it was read from. That rules out unknown or repeated fields, fields out of order, padded varints,
+ * explicit defaults, invalid UTF-8 and trailing bytes, so a statement can never have two hashes.
  */
 import type protobuf from 'protobufjs/minimal.js'
 import { compareBytes, equalBytes, plainBytes } from './basics/bytes.js'
 import { RefusedError } from './errors.js'
 import { hashBytes, multiaddrLengthMax, multiaddrsMax, timeMsMax } from './limits.js'
 
-/** A generated message class, as far as it is written. */
+/** The part of a generated message class that encoding needs. */
 interface Encodable<Properties> {
   encode(message: Properties, writer?: protobuf.Writer): protobuf.Writer
 }
 
-/** A generated message class, as far as a codec needs it. */
+/** The part of a generated message class that encoding and decoding need. */
 export interface MessageType<Message> {
   encode(message: NoInfer<Message>, writer?: protobuf.Writer): protobuf.Writer
   decode(bytes: Uint8Array): Message
 }
 
-/** Written to again and again, for a new writer costs as much as what is written; undefined while it is written to. */
+/** A reusable writer, because creating one costs as much as encoding a message. Undefined while it is in use. */
 let spare: protobuf.Writer | undefined
 
-/** A writer that has grown beyond that is let go. */
+/** A writer that has grown beyond this size is not reused. */
 const keptBytesMax = 65_536
 
-/** To be given back with `keep` once its bytes are used. */
+/** Encodes a message into a writer. The caller returns the writer with `releaseWriter` once it has used the bytes. */
 function write<Properties>(
   type: Encodable<Properties>,
   message: NoInfer<Properties>,
 ): protobuf.Writer {
   const writer = spare
-  // If this throws, what it has written so far goes with it.
+  // If encoding throws, the partly filled writer is discarded.
   spare = undefined
   return type.encode(message, writer)
 }
@@ -41,8 +41,8 @@ function keep(writer: protobuf.Writer, written: Uint8Array): void {
 }
 
 /**
- * Byte fields of the result are views of `bytes`.
- * @param what names the message in the error's sentence
+ * Decodes a message and refuses any encoding but the canonical one. Byte fields of the result are views of `bytes`.
+ * @param what Names the message in error messages.
  * @throws RefusedError `oversized` or `malformed`
  */
 export function decodeExact<Message>(
@@ -80,13 +80,19 @@ export function encode<Properties>(
   return bytes
 }
 
-/** @throws RefusedError `malformed` when the field has another length. */
+/**
+ * Returns the bytes if they have the given length.
+ * @throws RefusedError `malformed` otherwise.
+ */
 export function expectLength(bytes: Uint8Array, length: number, what: string): Uint8Array {
   if (bytes.length === length) return bytes
   throw new RefusedError('malformed', `${what}: ${bytes.length} bytes instead of ${length}.`)
 }
 
-/** @throws RefusedError `malformed` when the message is missing. */
+/**
+ * Returns a required nested message.
+ * @throws RefusedError `malformed` if it is missing.
+ */
 export function expectPresent<Message>(
   message: Message | null | undefined,
   what: string,
@@ -95,14 +101,20 @@ export function expectPresent<Message>(
   throw new RefusedError('malformed', `${what}: missing.`)
 }
 
-/** A 64-bit field. @throws RefusedError `malformed` beyond 2^53, where numbers have gaps. */
+/**
+ * Returns the value of a 64-bit field.
+ * @throws RefusedError `malformed` from 2^53 on, where numbers lose precision.
+ */
 export function expectInteger(value: number | null | undefined, what: string): number {
   const number = value ?? 0
   if (Number.isSafeInteger(number)) return number
   throw new RefusedError('malformed', `${what}: more than 2^53.`)
 }
 
-/** Milliseconds since 1970. @throws RefusedError `malformed` beyond the last moment of a Date */
+/**
+ * Returns a time in milliseconds since 1970.
+ * @throws RefusedError `malformed` if a Date cannot represent it.
+ */
 export function expectTime(value: number | null | undefined, what: string): number {
   const timeMs = expectInteger(value, what)
   if (timeMs <= timeMsMax) return timeMs
@@ -110,8 +122,8 @@ export function expectTime(value: number | null | undefined, what: string): numb
 }
 
 /**
- * An address or a version, which people will see in a terminal.
- * @throws RefusedError `malformed` for anything but visible ASCII and spaces, or too much of it
+ * Validates an address or version string, which may be shown in a terminal.
+ * @throws RefusedError `malformed` if it is too long, or is not printable ASCII.
  */
 export function expectLine(text: string, lengthMax: number, what: string): string {
   if (text.length > lengthMax) {
@@ -123,7 +135,10 @@ export function expectLine(text: string, lengthMax: number, what: string): strin
   return text
 }
 
-/** @throws RefusedError `malformed` for too many, or one that is not a line */
+/**
+ * Validates a list of multiaddrs.
+ * @throws RefusedError `malformed` if there are too many, or one fails `expectLine`.
+ */
 export function expectMultiaddrs(texts: readonly string[]): readonly string[] {
   if (texts.length > multiaddrsMax) {
     throw new RefusedError('malformed', `${texts.length} multiaddrs, at most ${multiaddrsMax}.`)
@@ -131,7 +146,10 @@ export function expectMultiaddrs(texts: readonly string[]): readonly string[] {
   return texts.map((text) => expectLine(text, multiaddrLengthMax, 'Multiaddr'))
 }
 
-/** @throws RefusedError `malformed` unless every hash has 32 bytes and there are at most `lengthMax`. */
+/**
+ * Validates a Merkle path.
+ * @throws RefusedError `malformed` unless it has at most `lengthMax` hashes of 32 bytes each.
+ */
 export function expectPath(
   path: readonly Uint8Array[] | null | undefined,
   lengthMax: number,
@@ -145,7 +163,10 @@ export function expectPath(
   return hashes
 }
 
-/** @throws RefusedError `malformed` for too many, or unless keys rise, so that each is there once */
+/**
+ * Checks that the keys of a list are strictly ascending, which also rules out duplicates.
+ * @throws RefusedError `malformed` if they are not, or if there are more than `countMax` items.
+ */
 export function expectRising<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => Uint8Array,

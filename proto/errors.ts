@@ -1,20 +1,26 @@
-/** The one error of the protocol: the outside was wrong. Codes are stable; sentences may change. */
+/**
+ * The protocol's single error type, for input or requests that are refused. Codes are stable, but error messages may
+ * change.
+ */
 import { briefSentence } from './basics/brief.js'
 
 /**
- * What gossip does with a message that was refused: `reject` also blames its sender (docs/protocol/peer-wire.md, "What
- * counts against a peer").
+ * How gossip treats a refused message. Both verdicts drop it, and `reject` also penalises the sending peer
+ * (docs/protocol/peer-wire.md, "What counts against a peer").
  */
 export type GossipVerdict = 'ignore' | 'reject'
 
 interface Kind {
   readonly wire: number
-  /** Whether the same bytes can help later. */
+  /** Whether sending the same bytes again later may succeed. */
   readonly retry: boolean
   readonly gossip: GossipVerdict
 }
 
-/** Numbers are those of RefusalCode in rookery.proto; a test compares them. */
+/**
+ * The properties of each refusal code. The `wire` numbers are those of RefusalCode in rookery.proto, which a test
+ * checks.
+ */
 export const refusalKinds = {
   malformed: { wire: 1, retry: false, gossip: 'reject' },
   'unsupported-version': { wire: 2, retry: false, gossip: 'ignore' },
@@ -52,13 +58,16 @@ export const refusalKinds = {
 
 export type RefusalCode = keyof typeof refusalKinds
 
-/** Thrown by every decoder and check of proto, and by nothing else in it. */
+/**
+ * A refusal of input or of a request. Every decoder and verifier in `proto` throws it. Programming errors have other
+ * types.
+ */
 export class RefusedError extends Error {
   override readonly name = 'RefusedError'
   constructor(
     readonly code: RefusalCode,
     sentence: string,
-    /** How long to wait before a repeat can help, if one can. */
+    /** How long to wait before retrying, if a retry may succeed. */
     readonly retryAfterMs: number = 0,
   ) {
     super(briefSentence(sentence))
@@ -71,7 +80,7 @@ export class RefusedError extends Error {
   }
 }
 
-/** Runs something of which a refusal is an answer like another; whatever else it throws comes out. */
+/** Runs a function and returns the RefusedError that it throws, if any. Other errors propagate. */
 export function refusedBy(run: () => void): RefusedError | undefined {
   try {
     run()
@@ -82,7 +91,7 @@ export function refusedBy(run: () => void): RefusedError | undefined {
   }
 }
 
-/** The code behind a number from the wire, or undefined for one that this version does not know. */
+/** Returns the refusal code for a wire number, or undefined if this version does not know the number. */
 export function refusalCode(wire: number): RefusalCode | undefined {
   return codesByNumber.get(wire)
 }

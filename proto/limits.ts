@@ -1,227 +1,302 @@
-/** Every limit of messages, the unit in its name. docs/protocol/README.md, docs/protocol/requests.md. */
+/**
+ * All size limits of protocol messages. Each name includes its unit. See docs/protocol/README.md and
+ * docs/protocol/requests.md.
+ */
 
-/** Ids, hashes, slots, node keys and voting keys: SHA-256 and Ed25519. */
+/** The size of ids, hashes and slots (SHA-256). Node keys and voting keys (Ed25519) have the same size. */
 export const hashBytes = 32
 export const nodeKeyBytes = 32
-/** P-256 in SEC1 compressed form. */
+/** The size of an owner key or device key: P-256 in SEC1 compressed form. */
 export const ownerKeyBytes = 33
-/** Both Ed25519 and P-256 (r || s). */
+/** The size of both Ed25519 and P-256 (r || s) signatures. */
 export const signatureBytes = 64
-/** The owner's random number in a registration. */
+/** The size of the random nonce that the owner puts in a registration. */
 export const nonceBytes = 16
 export const requestIdBytes = 16
-/** Of versions in a Hello: more is a probe, not a client. */
+/** The maximum number of versions in a Hello. A real client never needs more. */
 export const versionsMax = 16
-/** Mixnet addresses in an invite: more would be the whole federation, which Presence gives. */
+/**
+ * The maximum number of mixnet addresses in an invite. Clients learn the rest of the federation from a Presence
+ * request.
+ */
 export const inviteAddressesMax = 16
-/** Opaque to clients; room for time, random and an HMAC. */
+/** The maximum size of a challenge, which is opaque to clients. It has space for a time, random bytes and an HMAC. */
 export const challengeBytesMax = 64
 
-/** Longer than any grammar may allow, so that a slot's size is known before its policy is. */
+/** The upper bound on the length of names under any policy, so that sizes are known before the policy is. */
 export const nameLengthLimit = 64
-/** docs/protocol/names.md, "Registrations". */
+/** The maximum number of devices of a name. See docs/protocol/names.md, "Registrations". */
 export const devicesMax = 8
 export const homeNodesMax = 3
-/** Eight devices, three homes, the longest name: 596 bytes; the rest is room for a recovery key. */
+/**
+ * With eight devices, three home nodes and the longest name, a registration has 596 bytes. The rest is reserved for a
+ * recovery key.
+ */
 export const registrationBytesMax = 800
-/** A registration with two signatures and its counter. */
+/** Fits a registration with two signatures and its proof-of-work counter. */
 export const signedRegistrationBytesMax = 1_000
 
-/** Votes of one flush. */
+/** The maximum number of votes that are signed as one batch. */
 export const batchVotesMax = 64
-/** Hashes beside the way from one of 64 leaves to the root. */
+/** The length of a Merkle path in a batch of 64 votes. */
 export const batchPathLengthMax = 6
-/** A vote, or the signed part of a proposal. */
+/** The maximum size of a vote, or of the signed part of a proposal. */
 export const voteBytesMax = 128
 export const voteBatchBytesMax = 10_240
-/** Members of one epoch. Certificates grow with it. */
+/** The maximum number of members in an epoch. The size of certificates grows with it. */
 export const membersMax = 64
-/** Where other nodes reach one: a few networks, each by number and by name. */
+/** The maximum number of libp2p addresses of a node: enough for a few networks, each by IP address and by host name. */
 export const multiaddrsMax = 8
 export const multiaddrLengthMax = 256
-/** 64 members with 1,000 bytes each: two keys, and addresses. */
+/** Fits 64 members with 1,000 bytes each, for two keys and their addresses. */
 export const manifestBytesMax = 65_536
-/** A manifest with approvals and precommits of all members. */
+/** Fits a manifest with the approvals and precommits of all members. */
 export const certifiedManifestBytesMax = 131_072
-/** q of 64 members, each a signature and six hashes. */
+/** Fits the precommits of a quorum of 64 members, each with a signature and six hashes. */
 export const certificateBytesMax = 24_576
 export const presenceBytesMax = 4_096
 export const signedPresenceBytesMax = 4_200
-/** Members, and nodes of the federation's own mixnet, each with a key and three counts. */
+/** Fits all members and all nodes of the federation's own mixnet, each with a key and three numbers. */
 export const qualityReportBytesMax = 65_536
 export const signedQualityReportBytesMax = 65_664
-/** Nodes that one member names for that mixnet, and those of which it has. */
+/**
+ * The maximum number of nym-nodes that one member lists for the federation's own mixnet. `nymNodesMax` limits the
+ * total.
+ */
 export const namedNymNodesMax = 64
 export const nymNodesMax = 1_024
 export const hostLengthMax = 253
 export const nymNodeListBytesMax = 20_480
 export const signedNymNodeListBytesMax = 20_600
 export const absenceBytesMax = 256
-/** First names that one member vouches for in a day: each other member remembers all of a week. */
+/** The maximum number of vouchers that one member issues per day. Every other member stores a week's worth of them. */
 export const vouchersOfDayMax = 200
 export const voucherBytesMax = 128
 export const signedVoucherBytesMax = 200
-/** An invitation code, and the beginning of the key of the member where it is good. */
+/**
+ * The size of an invitation code's secret. `invitationNodeBytes` is the size of its prefix of the issuing member's node
+ * key.
+ */
 export const invitationSecretBytes = 16
 export const invitationNodeBytes = 6
-/** Codes that a name leaves at its home node in a month. */
+/** The maximum number of invitation codes that a name may deposit at its home node per month. */
 export const invitationsOfMonthMax = 3
-/** The larger kind of claim: a manifest and the approvals of 64 members. */
+/** Fits the larger kind of claim: a manifest with the approvals of 64 members. */
 export const claimBytesMax = 73_728
-/** A proposal with its claim and the prevotes of its valid round. */
+/** Fits a proposal with its claim and the prevotes of its valid round. */
 export const proposalBytesMax = 98_304
 export const closingBytesMax = 256
-/** What a stream carries of a CLOSE at once: some 70 of the largest locks, 15,000 certified slots. */
+/**
+ * The maximum size of one part of an epoch close's content: about 70 of the largest locks, or 15,000 certified slots.
+ */
 export const closingPartBytesMax = 1_048_576
-/** Two signed statements, or a CLOSE with four paths of up to 53 hashes. */
+/** Fits two signed statements, or an epoch close with four Merkle paths of up to 53 hashes. */
 export const evidenceBytesMax = 12_288
-/** Hashes beside the way to a root over as many leaves as a number can count. */
+/** The length of a Merkle path in a tree of 2^53 leaves, the most that a JavaScript number can count. */
 export const pathLengthMax = 53
 
-/** What a client may send at once: the largest envelope and what goes with it, 65,726 bytes. */
+/** The maximum size of a request. A Send with the largest envelope has 65,726 bytes. */
 export const requestBytesMax = 66_560
-/** Of requests that carry no envelope, no key packages and no piece of a file; the largest registration has 897 bytes. */
+/**
+ * The maximum size of a request that carries no envelope, key packages, file chunk or poll. The largest registration
+ * has 897 bytes.
+ */
 export const smallRequestBytesMax = 4_096
-/** A message is known by its recipient and 16 random bytes. */
+/** The size of a message id. A message is identified by its recipient and this random id. */
 export const messageIdBytes = 16
 export const receiptKeyBytes = 32
-/** What a name gives its contacts, so that its home nodes keep room for their letters. */
+/**
+ * The size of a contact token. A name gives it to its contacts, so that its home nodes reserve mailbox space for their
+ * envelopes.
+ */
 export const contactWordBytes = 16
-/** The present one and the one before, which not all contacts have replaced yet. */
+/**
+ * The number of contact tokens that are valid at once: the current one, and the previous one, which some contacts still
+ * use.
+ */
 export const contactWordsMax = 2
-/** What a mailbox keeps of a message: a text of some ten pages, or the welcome to a group of about 150 devices. */
+/**
+ * The maximum size of an envelope in a mailbox: about ten pages of text, or the Welcome to a group of about 150
+ * devices.
+ */
 export const envelopeBytesMax = 65_536
-/** The random id of a group as its commits are ordered by. */
+/** The size of `CommitOrder.group`, the random id under which the sequencer orders a group's commits. */
 export const orderGroupBytes = 32
-/** Messages that are acknowledged at once. */
+/** The maximum number of messages in one Acknowledge request. */
 export const acknowledgedMax = 64
-/** An MLS key package is some 450 bytes. */
+/** The maximum size of an MLS key package. A typical one has about 450 bytes. */
 export const keyPackageBytesMax = 2_048
-/** Key packages that are published at once. */
+/** The maximum number of key packages that are published in one request. */
 export const keyPackagesMax = 32
-/** Ninety days: whoever is away for longer is written to by the last resort. */
+/** Ninety days. A device that is offline for longer is added to groups with its last-resort key package. */
 export const keyPackageLifetimeSecondsMax = 7_776_000
-/** A file on a shelf is known by 32 random bytes: whoever knows them can take it. */
+/** The size of the random id of a file in a node's blob store. Any client that knows the id can download the file. */
 export const fileIdBytes = 32
-/** With its name and id it fits a request, and 41 reply packets. */
+/** The maximum size of a file chunk. With the name and file id it fits into one request, and into 41 reply packets. */
 export const pieceBytesMax = 65_000
-/** 12 MiB in pieces of 12 KiB, which lose least where links do. */
+/**
+ * The maximum number of chunks of a file. It allows 12 MiB in chunks of 12 KiB, the size that works best on lossy
+ * links.
+ */
 export const filePiecesMax = 1_024
-/** Some three minutes through the public mixnet, each way. */
+/** The maximum size of a file. Uploading or downloading it through the public mixnet takes about three minutes. */
 export const fileBytesMax = 12 * 1_024 * 1_024
-/** A sleeping page is rung by a number that nobody can guess. */
+/** The size of a push token, the unguessable value under which a push relay stores a browser's push address. */
 export const ringNumberBytes = 32
-/** A number, with its tag and length. */
+/** The size of a push frame between nodes: a push token with its protobuf tag and length. */
 export const ringFrameBytes = 34
-/** Where a browser's maker takes rings: those of Windows have some 500 characters, all others fewer. */
+/**
+ * The maximum length of a push address, the URL at a browser's push service. Those of Windows have about 500
+ * characters, and all others fewer.
+ */
 export const pushAddressLengthMax = 2_000
-/** The key by which that maker knows the node that rings: P-256, SEC1 uncompressed, as browsers take it. */
+/**
+ * The size of the VAPID key by which a push service knows the push relay: P-256, SEC1 uncompressed, as browsers expect
+ * it.
+ */
 export const ringKeyBytes = 65
-/** Names of one Lookup: about as many certificates as one reply packet carries in a small federation. */
+/**
+ * The maximum number of names in one Lookup. In a small federation, about this many certificates fit into one reply
+ * packet.
+ */
 export const lookupNamesMax = 4
-/** What a node may answer at once: manifests and presence come in several packets. */
+/** The maximum size of a response. Responses with manifests or presences span several packets. */
 export const responseBytesMax = 262_144
-/** The user bytes of one mixnet reply packet, measured (docs/protocol/requests.md, "Reply blocks"). */
+/** The measured payload of one mixnet reply packet (docs/protocol/requests.md, "Reply blocks"). */
 export const replyPacketBytes = 1_604
 /**
- * Single-use reply blocks that a node has of a client in a session, as both count on: what is asked in a session makes
- * up for those that were used.
+ * The number of single-use reply blocks that a node holds for a client during a session. Both sides rely on this
+ * number: each request in the session replaces the blocks that were used.
  */
 export const replyBlocksKept = 10
-/** The longest sentence in a refusal. */
+/** The maximum length of the error message in a refusal. */
 export const sentenceLengthMax = 500
 export const versionLengthMax = 64
-/** Two base58 keys and a gateway's: 44 + 1 + 44 + 1 + 44, with room for other carriers. */
+/** A Nym address has three base58 keys (44 + 1 + 44 + 1 + 44 characters). The rest allows for other transports. */
 export const mixnetAddressLengthMax = 256
 
-/** Proof of work beyond this is a mistake in a policy, not a price. */
+/** The most proof of work that a policy may require. A higher value can only be a mistake. */
 export const admissionBitsMax = 40
-/** The last moment that a Date can name, some 273,000 years from now; whoever shows a later one fails. */
+/** The latest time that a Date can represent, about 273,000 years from now. Formatting a later time would throw. */
 export const timeMsMax = 8_640_000_000_000_000
-/** Ten years: no policy needs more, and sums stay far from 2^53. */
+/** Ten years. No policy needs a longer duration, and sums of times stay far below 2^53. */
 export const durationMsMax = 315_576_000_000
 
-/** Ranges that are asked about at once: their answer is one message. */
+/** The maximum number of ranges in one set reconciliation request. One message answers all of them. */
 export const askedRangesMax = 64
-/** Ranges of one message: every one that was asked about, split; some 40 KB of digests. */
+/**
+ * The maximum number of ranges in a reconciliation answer: every requested range split into 16, about 40 KB of digests.
+ */
 export const messageRangesMax = 1_024
-/** Pairs of one range in a message, where the asker has nothing. */
+/** The maximum number of (slot, id) pairs that an answer lists for a range in which the requester has none. */
 export const rangePairsMax = 32
-/** Pairs of one message: every range that was asked about, listed; 140 KB. */
+/** The maximum number of (slot, id) pairs in a reconciliation answer: a full list for every requested range, 140 KB. */
 export const messagePairsMax = 2_048
-/** Pairs that are listed where the asker has some: sixteen digests cost as much as nine pairs. */
+/**
+ * The maximum number of (slot, id) pairs that an answer lists for a range in which the requester has some. Splitting
+ * the range into 16 digests costs as much as nine pairs.
+ */
 export const listedPairsMax = 8
-/** Certificates that are asked for at once: some 300 KB in a federation of four. */
+/** The maximum number of certificates that a node requests at once: about 300 KB in a federation of four. */
 export const wantedSlotsMax = 256
-/** Certificates of one message: some 75 KB in a federation of four, 1.5 MB at most. */
+/** The maximum number of certificates in one message: about 75 KB in a federation of four, and 1.5 MB at most. */
 export const messageCertificatesMax = 64
-/** Pairs of its own that a node reads in order to compare a range. */
+/** The maximum number of its own (slot, id) pairs that a node reads to compare a range. */
 export const comparedPairsMax = 256
 
-/** One message of a client on a relay stream: the largest envelope and what goes with it. */
+/** The maximum size of a frame on a relay stream: the largest envelope with its metadata. */
 export const relayFrameBytesMax = 66_560
-/** Messages of one frame between nodes: a turn of a driver has 256 inputs, and says a few things of each. */
+/**
+ * The maximum number of messages in a frame between nodes. One turn of the consensus driver handles 256 inputs, and
+ * sends a few messages for each.
+ */
 export const frameMessagesMax = 1_024
-/** A frame is closed once it holds so much: what waits behind it waits a millisecond or two. */
+/**
+ * The size at which a sender stops adding messages to a frame. Later frames then wait only a millisecond or two behind
+ * it.
+ */
 export const frameBytesTarget = 65_536
-/** On gossip: the largest message, a certified manifest, beside a frame that is about to be closed. */
+/** The maximum size of a gossip frame: an almost full frame plus the largest gossiped message, a certified manifest. */
 export const gossipFrameBytesMax = 262_144
-/** On a stream: the largest message, a part of a cover, beside a frame that is about to be closed. */
+/**
+ * The maximum size of a stream frame: an almost full frame plus the largest message, a part of an epoch close's
+ * content.
+ */
 export const streamFrameBytesMax = 1_179_648
-/** A message between nodes: a part of a cover with the CLOSE that it belongs to. */
+/** The maximum size of a message between nodes: an epoch close with one part of its content. */
 export const peerMessageBytesMax = 1_052_672
-/** Votes that are sent together, each with its proof: q prevotes and precommits of some rounds. */
+/**
+ * The maximum number of votes with proofs in one message: enough for quorums of prevotes and precommits from several
+ * rounds.
+ */
 export const votesMax = 256
-/** Of a part of a cover: 575 KB of pairs, or 40 of the largest locks. */
+/**
+ * The maximum number of certified slots (575 KB) in one part of an epoch close's content. `partLocksMax` does the same
+ * for locks.
+ */
 export const partCertifiedMax = 8_192
 export const partLocksMax = 40
-/** Parts of one cover, asked for and held until all are there: what a CLOSE over two million names covers. */
+/**
+ * The maximum number of parts of an epoch close's content, enough for two million names. The receiver buffers them
+ * until all have arrived.
+ */
 export const coverPartsMax = 256
 
 // ---- envelopes
 /**
- * Sizes that envelopes have. An answer with one of the smallest fits one reply packet; the largest leaves
- * room for what a Send says beside it.
+ * The sizes to which envelopes are padded. A response with one envelope of the smallest size fits into one reply
+ * packet. The largest size leaves space for the other fields of a Send.
  */
 export const envelopeBuckets: readonly number[] = [1_400, 2_900, 6_000, 12_000, 24_000, 65_000]
 export const groupIdBytes = 32
-/** Devices of one group: a Welcome to all of them, some 450 bytes each, still fits an envelope. */
+/**
+ * The maximum number of devices in a group. A Welcome for all of them, at about 450 bytes each, still fits into an
+ * envelope.
+ */
 export const groupDevicesMax = 100
-/** 90 days: a device that stayed away longer publishes new ones first. */
+/** The maximum lifetime of a key package, 90 days. A device that was offline for longer first publishes new ones. */
 export const keyPackageLifetimeMsMax = 7_776_000_000
-/** In UTF-16 units, as it is shown in one line. */
+/** The maximum length of a group's title in UTF-16 units. It is shown on one line. */
 export const groupTitleLengthMax = 64
-/** The longest title in UTF-8, the longest name and a node key. */
+/**
+ * The maximum size of a group's metadata (`GroupFacts`): the longest title in UTF-8, the longest name and a node key.
+ */
 export const groupFactsBytesMax = 320
-/** In UTF-16 units: also in the longest characters it fits an envelope. */
+/** The maximum length of a message's text in UTF-16 units. It fits into an envelope even at three bytes per unit. */
 export const textLengthMax = 16_000
-/** A text of the longest characters (three bytes of UTF-8 for each unit of UTF-16). */
+/** The maximum size of an encoded `Content`. It fits the longest text at three bytes of UTF-8 per UTF-16 unit. */
 export const contentBytesMax = 49_152
 export const receiptIdsMax = 64
-/** What happened in a group, in one line. */
+/** The maximum length of a system message, which describes an event in a group on one line. */
 export const noteLengthMax = 200
 export const fileKeyBytes = 32
 export const filePreviewBytesMax = 2_048
 export const fileNameLengthMax = 200
 export const fileTypeLengthMax = 100
-/** Words beside a file: with its preview and its name they still fit a content. */
+/** The maximum length of a file's caption. With the file's preview and name it still fits into `contentBytesMax`. */
 export const fileWordsLengthMax = 15_000
-/** What somebody calls himself, in UTF-16 units, as the name is shown in one line. */
+/** The maximum length of a user's display name in UTF-16 units. It is shown on one line. */
 export const displayNameLengthMax = 40
-/** With the rest of its message it fits an envelope of 12,000 bytes, also for eight devices. */
+/**
+ * The maximum size of a profile picture. Its message then fits into an envelope of 12,000 bytes, even for eight
+ * devices.
+ */
 export const profilePictureBytesMax = 10_000
-/** Of such a picture: it is shown small, and a larger one costs whoever shows it more memory than bytes. */
+/**
+ * The maximum width and height of a profile picture. It is shown small, and a larger one would cost the viewer much
+ * memory even if its file is small.
+ */
 export const profilePixelsMax = 512
 export const epochAuthenticatorBytes = 32
-/** With the longest name. */
+/** Fits a `RejoinClaim` with the longest name. */
 export const rejoinClaimBytesMax = 224
-/** The claim and its signature. */
+/** Fits a `RejoinClaim` and its signature. */
 export const rejoinRequestBytesMax = 320
-/** What a group's link is worth: whoever has it can ask to be let in. */
+/** The size of the secret in a group's join link. Any user who knows it can request to join. */
 export const linkSecretBytes = 16
-/** With the longest name. */
+/** Fits the signed part of a join request (`KnockClaim` on the wire) with the longest name. */
 export const knockClaimBytesMax = 160
-/** The claim and its signature. */
+/** Fits a join request (`Knock` on the wire): the signed part and its signature. */
 export const knockBytesMax = 240
 
 // ---- polls
@@ -229,34 +304,40 @@ export const questionLengthMax = 300
 export const choicesMin = 2
 export const choicesMax = 10
 export const choiceLengthMax = 100
-/** A question and ten choices of three bytes a unit, and the longest name. */
+/** Fits a question and ten choices at three bytes per UTF-16 unit, and the longest name. */
 export const pollHeadBytesMax = 4_120
-/** A year: what members keep for a poll has an end. */
+/** A poll runs for at most a year, so that members do not store its data forever. */
 export const pollDaysMax = 366
-/** A hundred years: no name is older. */
+/** The highest minimum age that a poll may require of names: a hundred years, which no name exceeds. */
 export const ageDaysMax = 36_500
-/** Each day of a pass has a key of its own by each member. */
+/** The maximum number of days of a pass. Each member generates a separate key for each day. */
 export const passDaysMax = 31
-/** Keys of one answer. */
+/** The maximum number of poll keys in one response. */
 export const pollKeysMax = 31
-/** A pass of 31 days with 10 members, or a vote with 64. */
+/** Fits a pass of 31 days with 10 members, or a vote with 64 members. */
 export const pollFileBytesMax = 65_536
 export const blsKeyBytes = 48
 export const keyProofBytes = 80
 export const blsSignatureBytes = 96
-/** A bit for each member. */
+/** The size of a ticket's set of signers, with one bit per member. */
 export const signersBytes = 8
 export const ballotBytesMax = 320
-/** Of one answer: some 180 KB. */
+/** The maximum number of ballots in one response, about 180 KB. */
 export const ballotsReadMax = 600
 export const ballotIdsReadMax = 6_000
 
 // ---- nymCHAT
-/** What Python's websockets take of one frame (docs/protocol/nym.md, "The websocket of nym-client"). */
+/** The largest frame that Python's websockets library accepts (docs/protocol/nym.md, "The websocket of nym-client"). */
 export const nymchatFrameBytesMax = 1_048_576
-/** Of JSON that nymCHAT's clients write there are five levels. */
+/** The maximum nesting depth of JSON. nymCHAT's clients use five levels. */
 export const nymchatDepthMax = 64
-/** Values of one JSON text: theirs hold some twenty, and each costs far more memory than bytes. */
+/**
+ * The maximum number of values in one JSON text. nymCHAT's texts have about twenty, and a parsed value takes far more
+ * memory than its text.
+ */
 export const nymchatValuesMax = 10_000
-/** Whoever is heard so long after a message left for it has got it: longer than a reply needs through the mixnet. */
+/**
+ * A message counts as delivered if its recipient is heard from at least this long after it was sent. That is longer
+ * than a reply takes through the mixnet.
+ */
 export const nymchatConfirmMs = 10_000

@@ -1,10 +1,13 @@
 /**
- * Reads and writes messages by a table of their fields. The build of the chat page puts such tables in the place of the
- * generated code, which is faster, but takes ten times as long to load (tools/short-messages.mjs).
+ * A small table-driven protobuf codec. The build of the chat page uses such tables in place of the generated code,
+ * which runs faster but takes ten times as long to load (tools/short-messages.mjs).
  */
 import { decodeText, encodeText } from './basics/text-coding.js'
 
-/** A message is another table; `uint64` loses digits beyond 2^53, which `expectInteger` refuses. */
+/**
+ * A field's type: a scalar, or the codec of a nested message. `uint64` loses precision beyond 2^53, which
+ * `expectInteger` refuses.
+ */
 type Type = 'bytes' | 'string' | 'bool' | 'uint32' | 'uint64' | ShortMessage
 
 interface Field {
@@ -12,7 +15,10 @@ interface Field {
   readonly name: string
   readonly type: Type
   readonly isRepeated?: boolean
-  /** Written even if it is zero or empty. Of the fields with the same word here, a message has one at most. */
+  /**
+   * The name of the field's `oneof`. A message has at most one field of each `oneof`, and it is written even if it is
+   * zero or empty.
+   */
   readonly choice?: string
 }
 
@@ -39,7 +45,11 @@ export const oneOf = (choice: string, number: number, name: string, type: Type):
   choice,
 })
 
-/** @param list the fields by rising number; asked for when first needed, since messages contain each other */
+/**
+ * Creates the codec for a message type.
+ * @param list Returns the fields, sorted by number. It is called on first use, because message types refer to each
+ *   other.
+ */
 export function message(list: () => readonly Field[]): ShortMessage {
   let known: readonly Field[] | undefined
   const fields = () => {
@@ -56,7 +66,7 @@ const [varint, eightBytes, delimited, fourBytes] = [0, 1, 2, 5]
 
 const isNumber = (type: Type) => type === 'uint32' || type === 'uint64' || type === 'bool'
 
-/** What a field is without having been set. */
+/** Returns the default value of a field that is not set. */
 function emptyOf({ type, isRepeated, choice }: Field): unknown {
   if (isRepeated) return []
   if (choice !== undefined || typeof type === 'object') return null
@@ -68,7 +78,10 @@ class ShortWriter {
   #bytes = new Uint8Array(1_024)
   #length = 0
 
-  /** @param shared the result is a view, which counts until the next `reset` */
+  /**
+   * Returns the written bytes.
+   * @param shared If true, the result is a view that is valid only until the next `reset`.
+   */
   finish(shared?: boolean): Uint8Array {
     const written = this.#bytes.subarray(0, this.#length)
     return shared ? written : written.slice()
@@ -124,7 +137,7 @@ class ShortWriter {
     this.#length += bytes.length
   }
 
-  /** Writes something, and then puts its length before it. */
+  /** Calls `write`, then inserts the length of its output before that output. */
   #measured(write: () => void): void {
     const start = this.#length
     write()
@@ -163,7 +176,10 @@ class ShortReader {
     this.#bytes = bytes
   }
 
-  /** Passes over what it does not know. @throws Error for what is no message */
+  /**
+   * Decodes a message, skipping unknown fields.
+   * @throws Error if the bytes are not a valid message.
+   */
   message(fields: readonly Field[]): Content {
     const content: Content = {}
     for (const field of fields) content[field.name] = emptyOf(field)

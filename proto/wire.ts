@@ -1,2 +1,2 @@
-/** The generated messages. Import them from here and nowhere else. */
+/** The generated protobuf messages. Import them only through this file. */
 export * from './generated/rookery.js'

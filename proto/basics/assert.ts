@@ -1,13 +1,14 @@
 /**
- * States what must be true at a place, or must not, whatever others have said. A failing one is a fault of the
- * program: nobody catches it, and the node stops rather than contradict itself.
+ * Assertions of invariants that must hold whatever peers have sent. A failed assertion is a bug. It is never caught, so
+ * the node stops rather than contradict itself.
  */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError'
 }
 
 /**
- * @param sentence what holds, or never happens
+ * Throws unless an invariant holds.
+ * @param invariant Describes what is always true, or never happens.
  * @throws AssertionError
  */
 export function assert(holds: boolean, sentence: string): asserts holds {

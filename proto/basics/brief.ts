@@ -1,21 +1,21 @@
-/** What somebody typed, in a sentence about it: as much as a person needs to know it again, however long it is. */
+/** Shortens user input for error messages, keeping enough for the user to recognise it. */
 
 const quotedLengthMax = 80
 const sentenceLengthMax = 2_000
 
-/** In quotes, with what cannot be seen written out. */
+/** Returns a shortened value for an error message. A string is put in quotes, with control characters escaped. */
 export function quoted(value: unknown): string {
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? String(value))
   const shown = brief(text, quotedLengthMax)
   return typeof value === 'string' ? JSON.stringify(shown) : shown
 }
 
-/** For errors: whoever makes one need not think of texts of a hundred megabytes. */
+/** Limits the length of an error message, so that code that builds one need not guard against huge input. */
 export function briefSentence(sentence: string): string {
   return brief(sentence, sentenceLengthMax)
 }
 
-/** The beginning and the end, of which the end is a quarter. */
+/** Shortens a text by replacing its middle with an ellipsis. A quarter of the result comes from the end of the text. */
 export function brief(text: string, lengthMax = quotedLengthMax): string {
   if (text.length <= lengthMax) return text
   const endLength = Math.floor(lengthMax / 4)

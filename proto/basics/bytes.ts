@@ -2,7 +2,10 @@ import { concatBytes, hexToBytes as fromHex, bytesToHex as joinedHex } from '@no
 
 export { concatBytes }
 
-/** @throws RangeError for what is no hex, whatever this platform's own function throws */
+/**
+ * Decodes hexadecimal text.
+ * @throws RangeError for invalid input, whichever error the platform's own decoder throws.
+ */
 export function hexToBytes(hex: string): Uint8Array {
   try {
     return fromHex(hex)
@@ -24,12 +27,15 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return true
 }
 
-/** Of so many bytes, four are compared at once: a quarter of the time, after some 300 ns for the two views. */
+/**
+ * The length from which `equalBytes` compares four bytes at a time. That takes a quarter of the time, but creating the
+ * two views costs about 300 ns.
+ */
 const wordsMin = 256
 
 /**
- * Lower-case hex. Short texts are made of their characters in one go: one that is joined out of pieces costs a map
- * five times as much to look up, and most of these are keys.
+ * Encodes bytes as lower-case hex. Short strings are built from character codes in one call, because most are used as
+ * map keys, and a concatenated string takes five times as long to look up.
  */
 export function bytesToHex(bytes: Uint8Array): string {
   const { length } = bytes
@@ -50,10 +56,10 @@ export function bytesToHex(bytes: Uint8Array): string {
 
 const atOnceMax = 64
 const hexDigits = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0))
-/** Written to again and again. */
+/** Reusable buffers of character codes, indexed by the number of input bytes. */
 const codesOfLength: number[][] = []
 
-/** Lexicographic, as `Array.prototype.sort` wants it. */
+/** Compares bytes lexicographically, as a comparator for `Array.prototype.sort`. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length)
   for (let i = 0; i < common; i++) {
@@ -63,9 +69,9 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length
 }
 
-/** Big-endian, as every integer inside signed or hashed bytes that is not protobuf. */
+/** Encodes a 32-bit integer as big-endian, like all integers in signed or hashed bytes outside protobuf. */
 export function uint32Bytes(value: number): Uint8Array {
-  // No DataView: asking a small array for its buffer moves it out of the heap, which is slow.
+  // Avoid DataView: accessing the buffer of a small array moves it off the heap, which is slow.
   const bytes = new Uint8Array(4)
   for (let i = 0; i < 4; i++) bytes[i] = value >>> (24 - 8 * i)
   return bytes
@@ -77,7 +83,7 @@ export function uint64Bytes(value: number): Uint8Array {
   return bytes
 }
 
-/** ASCII text to bytes; proto must not reach for TextEncoder, which pure rules do not have. */
+/** Encodes ASCII text without TextEncoder, which is not available to the pure consensus rules. */
 export function asciiBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length)
   for (let i = 0; i < text.length; i++) {
@@ -88,7 +94,7 @@ export function asciiBytes(text: string): Uint8Array {
   return bytes
 }
 
-/** Without the class Buffer, whose subarrays would be Buffers too. Shares the memory. */
+/** Returns a plain Uint8Array over the same memory. The subarrays of a Buffer would otherwise be Buffers too. */
 export function plainBytes(bytes: Uint8Array): Uint8Array {
   if (Object.getPrototypeOf(bytes) === Uint8Array.prototype) return bytes
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)

@@ -1,22 +1,26 @@
-/** What somebody may give to a function, told in a sentence to those whom no compiler tells. */
+/** Runtime validation of function arguments, with readable errors for callers that do not use a type checker. */
 import { brief } from './brief.js'
 
-/** Something of a wrong kind was given, or an option that there is not. */
+/** An argument has the wrong type, or contains an unknown option. */
 export class InputError extends TypeError {
   override readonly name = 'InputError'
 }
 
 export interface InputKind {
   /**
-   * @param name what was given, as the beginning of a sentence: `'to' of send()`
-   * @returns it as it is used @throws InputError
+   * Validates a value and returns it in the form in which it is used.
+   * @param name Names the argument at the start of an error message, such as `'to' of send()`.
+   * @throws InputError
    */
   readonly take: (value: unknown, name: string) => unknown
 }
 
 export type InputKinds = Readonly<Record<string, InputKind>>
 
-/** @param what the end of a sentence: `text` */
+/**
+ * Creates a validator from a predicate.
+ * @param what The expected type as it follows "must be" in an error message, such as `text`.
+ */
 function kindOf(what: string, isOne: (value: unknown) => boolean): InputKind {
   return {
     take(value, name) {
@@ -57,7 +61,7 @@ export const number = kindOf(
   (value) => typeof value === 'number' && !Number.isNaN(value),
 )
 
-/** Zero and more, also without an end. */
+/** Accepts a non-negative integer or `Infinity`. */
 export const count = kindOf('a whole number from 0', (value) => {
   return typeof value === 'number' && value >= 0 && (Number.isInteger(value) || value === Infinity)
 })
@@ -67,10 +71,10 @@ export const signal = kindOf('an AbortSignal', (value) => {
   return typeof aborted === 'boolean' && typeof addEventListener === 'function'
 })
 
-/** Timers end at once when they are set for longer. */
+/** The longest delay that timers support. With a longer one they fire immediately. */
 const timerMsMax = 2 ** 31 - 1
 
-/** Time that is over already may be given, too. */
+/** Accepts a duration and caps it at `timerMsMax`. A negative duration, which has already elapsed, is valid. */
 export const milliseconds: InputKind = {
   take(value, name) {
     if (typeof value === 'number' && !Number.isNaN(value)) return Math.min(value, timerMsMax)
@@ -106,8 +110,9 @@ export function listOf(kind: InputKind): InputKind {
 }
 
 /**
- * Options by name. One that is null counts as left out.
- * @param elsewhere names that are taken and not looked at: programs give the same options to several functions
+ * Creates a validator for an options object. An option that is null counts as omitted.
+ * @param passThrough Names of options that are accepted unchecked, because applications pass the same object to several
+ *   functions.
  */
 export function options(kinds: InputKinds, elsewhere: readonly string[] = []): InputKind {
   return {
@@ -129,7 +134,7 @@ export function options(kinds: InputKinds, elsewhere: readonly string[] = []): I
   }
 }
 
-/** For a sentence. What it is may be a secret. */
+/** Describes a value's type for an error message. It never quotes strings or objects, which may be secret. */
 function typeNameOf(value: unknown): string {
   if (value === null) return 'null'
   if (Array.isArray(value)) return 'a list'

@@ -1,12 +1,12 @@
 /**
- * Sets protobufjs up, before the generated code looks at it:
- * - 64-bit fields are numbers instead of Long objects. `expectInteger` refuses those that lost digits.
- * - Bytes are plain Uint8Arrays in Node too, as in browsers: a Buffer's `slice` does not copy.
- * - Unknown fields are dropped, so that the exact decoder sees that something is missing.
+ * Configures protobufjs before the generated code uses it:
+ * - 64-bit fields are numbers instead of Long objects. `expectInteger` refuses those that have lost precision.
+ * - Bytes are plain Uint8Arrays in Node.js too, as in browsers, because a Buffer's `slice` does not copy.
+ * - Unknown fields are dropped, so that `decodeExact` notices them when it encodes the message again.
  */
 import protobuf from 'protobufjs/minimal.js'
 
-// The library's own ways to run without `long` and Buffer, which its types declare as always present.
+// protobufjs supports running without `long` and Buffer, but its types declare both as always present.
 const settings = protobuf.util as { Long: unknown; Buffer: unknown }
 settings.Long = null
 settings.Buffer = null

@@ -1,6 +1,6 @@
 /**
- * What somebody has copied out of a mail, a chat or a document, in ordinary letters: without what cannot be seen,
- * with what links write as `%40`, with one kind of line break, and without the marks by which mail quotes mail.
+ * Normalises text that was copied from an email, a chat or a document. It applies NFKC, removes invisible characters,
+ * decodes URL escapes such as `%40`, unifies line breaks, and strips email quoting marks.
  */
 export function pastedText(text: string): string {
   return text

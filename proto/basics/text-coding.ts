@@ -1,4 +1,6 @@
-/** UTF-8, as every platform has it beside the language. The types of this room know only the language. */
+/**
+ * UTF-8 encoding and decoding. Every runtime has these classes, but `proto` is compiled with the ECMAScript types only.
+ */
 interface Platform {
   readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly TextDecoder: new (
@@ -15,7 +17,10 @@ export function encodeText(text: string): Uint8Array {
   return encoder.encode(text)
 }
 
-/** @throws TypeError for what is no UTF-8 */
+/**
+ * Decodes UTF-8.
+ * @throws TypeError for invalid UTF-8.
+ */
 export function decodeText(bytes: Uint8Array): string {
   return decoder.decode(bytes)
 }

@@ -1,5 +1,7 @@
 /**
- * CLOSE: a member's last word in an epoch, and the locks and certificates it covers. docs/protocol/epochs.md, "CLOSE".
+ * The epoch close (CLOSE): a member's final statement in an epoch. It commits to the member's certificates and locks,
+ * which are its content. On the wire an epoch close is called `closing`, and its content `cover`. See
+ * docs/protocol/epochs.md, "CLOSE".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectInteger, expectLength, expectPresent } from '../codec.js'
@@ -31,13 +33,15 @@ import { GrowingTree, leafHash } from './merkle.js'
 import { isSortedBySlot, treeOf } from './sorted-tree.js'
 import { proofToWire, readProof, type VoteProof } from './votes.js'
 
-/** One decision: the slot and the id of the registration that was certified for it. */
+/** A decided slot, with the id of the registration that was certified for it. */
 export interface CertifiedSlot {
   readonly slot: Uint8Array
   readonly id: Uint8Array
 }
 
-/** What a member is locked on in an undecided slot, with the q prevotes that prove it. */
+/**
+ * The registration on which a member is locked in an undecided slot, with the quorum of prevotes that proves the lock.
+ */
 export interface Lock {
   readonly registration: Registration
   readonly epoch: number
@@ -45,28 +49,30 @@ export interface Lock {
   readonly prevotes: readonly VoteProof[]
 }
 
-/** A lock as the tree of locks holds it. */
+/** The summary of a lock that forms a leaf in the Merkle tree of locks. */
 export interface LockEntry {
   readonly slot: Uint8Array
   readonly epoch: number
   readonly round: number
-  /** Of the whole lock. */
+  /** The hash of the whole `Lock`. */
   readonly hash: Uint8Array
 }
 
-/** An array, or what lies packed in memory or on disk: there may be millions. */
+/**
+ * A list of certified slots. There may be millions, so it can be packed in memory or on disk instead of being an array.
+ */
 export interface CertifiedList extends Iterable<CertifiedSlot> {
   readonly length: number
   slice(from: number, to: number): readonly CertifiedSlot[]
 }
 
-/** All that a CLOSE covers, each by rising slot. */
+/** The content of an epoch close: the member's certified slots and locks, both sorted by slot. */
 export interface Cover {
   readonly certified: CertifiedList
   readonly locks: readonly Lock[]
 }
 
-/** The same, or a part of it, as it travels. */
+/** The content of an epoch close, or a part of it, in the form in which it is sent. */
 export interface ClosingCover extends Cover {
   readonly certified: readonly CertifiedSlot[]
 }
@@ -74,7 +80,7 @@ export interface ClosingCover extends Cover {
 export interface ClosingContent {
   readonly federationId: Uint8Array
   readonly epoch: number
-  /** Index in the epoch's manifest. */
+  /** The member's index in the epoch's manifest. */
   readonly member: number
   readonly certifiedRoot: Uint8Array
   readonly certifiedCount: number
@@ -91,7 +97,7 @@ export interface Closing extends ClosingContent {
 export function certifiedLeaf({ slot, id }: CertifiedSlot): Uint8Array {
   if (slot.length !== hashBytes || id.length !== hashBytes)
     throw new RangeError('Not a slot and id')
-  // What protobuf makes of two fields of 32 bytes: there is a leaf for each name.
+  // Write the protobuf encoding of the two 32-byte fields directly. This runs once for every name, so it must be fast.
   pairBytes.set(slot, 2)
   pairBytes.set(id, 4 + hashBytes)
   return leafHash('certified-leaf', pairBytes)
@@ -125,14 +131,20 @@ type CoverSummary = Pick<
   'certifiedRoot' | 'certifiedCount' | 'locksRoot' | 'locksCount'
 >
 
-/** Roots and counts of what a CLOSE covers. @throws RangeError unless both are by rising slot */
+/**
+ * Returns the Merkle roots and counts of an epoch close's content.
+ * @throws RangeError unless both lists are sorted by slot.
+ */
 export function coverSummary({ certified, locks }: Cover): CoverSummary {
   const names = new CertifiedSum()
   for (const pair of certified) names.add(pair)
   return summaryOf(names, locks)
 }
 
-/** @throws RangeError unless both are by rising slot */
+/**
+ * Like `summariseCloseContent`, for certified slots that are already hashed.
+ * @throws RangeError unless both lists are sorted by slot.
+ */
 export function summaryOf(names: CertifiedSum, locks: readonly Lock[]): CoverSummary {
   const entries = locks.map(lockEntry)
   if (!names.isSorted || !isSortedBySlot(entries)) {
@@ -147,7 +159,7 @@ export function summaryOf(names: CertifiedSum, locks: readonly Lock[]): CoverSum
   }
 }
 
-/** Root and order of certified slots that are added one after another. */
+/** Computes the Merkle root of certified slots that are added one by one, and tracks whether they are sorted. */
 export class CertifiedSum {
   readonly #tree = new GrowingTree()
   #last: Uint8Array | undefined
@@ -166,7 +178,10 @@ export class CertifiedSum {
   }
 }
 
-/** @param signer holds the voting key of the epoch, which its caller then erases */
+/**
+ * Signs an epoch close.
+ * @param signer Holds the voting key of the epoch. The caller erases that key afterwards.
+ */
 export function signClosing(content: ClosingContent, signer: Signer): Closing {
   const bytes = encode(wire.Closing, content)
   return { ...content, bytes, signature: signer.sign(domainBytes('closing', bytes)) }
@@ -180,12 +195,18 @@ export function encodeClosing(one: Closing): Uint8Array {
   return encode(wire.SignedClosing, closingToWire(one))
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a signed epoch close, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeClosing(bytes: Uint8Array): Closing {
   return readClosing(decodeExact(wire.SignedClosing, bytes, 2 * closingBytesMax, 'Signed closing'))
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Converts a signed epoch close from its wire form, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readClosing(signed: wire.SignedClosing.$Properties | null | undefined): Closing {
   const { closing, signature } = expectPresent(signed, 'Signed closing')
   const bytes = closing ?? new Uint8Array()
@@ -204,7 +225,7 @@ export function readClosing(signed: wire.SignedClosing.$Properties | null | unde
 }
 
 /**
- * Checks the signature; what it covers is checked by `verifyCover`.
+ * Verifies the signature of an epoch close. `verifyCloseContent` checks its content.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
 export function verifyClosing(
@@ -216,9 +237,11 @@ export function verifyClosing(
 }
 
 /**
- * Checks what was fetched for a CLOSE: it hashes to the signed roots, stands by rising slot, locks
- * nothing that is certified, and every lock is proved. A CLOSE counts only after this (docs/protocol/epochs.md,
- * "Content of a CLOSE"). Not checked: the certificates behind `certified`, and what registrations supersede.
+ * Verifies the fetched content of an epoch close: it hashes to the signed roots, it is sorted by slot, no certified
+ * slot is also locked, and every lock is proved. An epoch close counts only after this check (docs/protocol/epochs.md,
+ * "Content of a CLOSE").
+ *
+ * It does not check the certificates that `certified` refers to, nor the predecessors of the registrations.
  * @throws RefusedError `malformed`, `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
 export function verifyCover<Covered extends Cover>(
@@ -235,7 +258,10 @@ export function verifyCover<Covered extends Cover>(
   for (let step = checking.next(); ; step = checking.next()) if (step.done) return step.value
 }
 
-/** `verifyCover` that pauses after each `atOnce` names, or locks that cost as much. */
+/**
+ * Like `verifyCloseContent`, but yields after every `atOnce` certified slots, or after a number of locks that costs as
+ * much.
+ */
 export function* checkCover<Covered extends Cover>(
   closing: Verified<Closing>,
   cover: Covered,
@@ -246,7 +272,7 @@ export function* checkCover<Covered extends Cover>(
   }: { readonly chain: ManifestChain; readonly signatures: Signatures; readonly atOnce: number },
 ): Generator<undefined, Verified<Covered>, unknown> {
   const { certified, locks } = cover
-  // Before anything is hashed: whoever sends somebody's CLOSE chooses how much comes with it.
+  // Compare the counts before hashing anything, because any peer can forward an epoch close with content of any size.
   if (certified.length !== closing.certifiedCount || locks.length !== closing.locksCount) {
     throw otherCover()
   }
@@ -277,7 +303,10 @@ export function* checkCover<Covered extends Cover>(
   return verified(cover)
 }
 
-/** A lock has some four signatures, each as dear as the hashes of so many names. */
+/**
+ * The cost of verifying a lock, in hashed names. A lock has about four signatures, which are far more expensive than
+ * hashes.
+ */
 const namesOfLock = 256
 
 function otherCover(): RefusedError {
@@ -285,7 +314,7 @@ function otherCover(): RefusedError {
 }
 
 /**
- * Checks the owner's signature and the q prevotes of a lock.
+ * Verifies the owner's signature and the quorum of prevotes of a lock.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`, `malformed`
  */
 export function verifyLock(
@@ -306,7 +335,7 @@ export function verifyLock(
   return verified(lock)
 }
 
-/** Any run of what a CLOSE covers. */
+/** Encodes any consecutive part of an epoch close's content. */
 export function encodeClosingPart({ certified, locks }: ClosingCover): Uint8Array {
   return encode(wire.ClosingPart, {
     certified: certified.map(({ slot, id }) => ({ slot, id })),
@@ -314,7 +343,10 @@ export function encodeClosingPart({ certified, locks }: ClosingCover): Uint8Arra
   })
 }
 
-/** @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration` */
+/**
+ * Decodes a part of an epoch close's content.
+ * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
+ */
 export function decodeClosingPart(bytes: Uint8Array): ClosingCover {
   const one = decodeExact(wire.ClosingPart, bytes, closingPartBytesMax, 'Closing part')
   return { certified: one.certified.map(readCertifiedSlot), locks: one.locks.map(readLock) }

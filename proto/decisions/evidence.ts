@@ -1,14 +1,15 @@
 /**
- * Evidence: two signed statements that no honest member makes together. Anyone checks it offline, and it
- * exposes one member of one epoch. docs/protocol/deciding.md, "Evidence".
+ * Evidence of misbehaviour: two signed statements that an honest member never makes together. It can be verified
+ * offline, and exposes one member of one epoch. See docs/protocol/deciding.md, "Evidence".
  *
- * Why it frames nobody: every statement in it names its federation and is signed by a voting key, which
- * belongs to one member in one epoch. An honest member votes once per (slot, epoch, round, phase),
- * proposes once per (slot, epoch, round) and closes once, each durable before it is sent. It writes a
- * non-nil precommit together with a lock of that round, never lowers or drops a lock while the slot is
- * undecided, and its CLOSE covers all of its locks and certificates, sorted. The order of a vote
- * and a CLOSE proves nothing, and a precommit of another epoch neither: between epochs a member may have
- * re-joined without its disk.
+ * Evidence cannot frame an honest member. Every statement names its federation and is signed by a voting key, which
+ * belongs to one member in one epoch. An honest member votes once per (slot, epoch, round, phase), proposes once per
+ * (slot, epoch, round) and closes the epoch once, and stores each statement before sending it. It stores a non-nil
+ * precommit together with a lock of that round, and never lowers or drops a lock while the slot is undecided. Its epoch
+ * close contains all of its locks and certificates, sorted.
+ *
+ * The order of a vote and an epoch close proves nothing. Neither does a precommit from another epoch, because a member
+ * may have rejoined without its disk between epochs.
  */
 import { equalBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectInteger, expectPath, expectPresent } from '../codec.js'
@@ -55,18 +56,18 @@ export type Evidence =
   | { readonly kind: 'closings'; readonly first: Closing; readonly second: Closing }
   | ({ readonly kind: 'hidden-lock' } & HiddenLock)
 
-/** Whom evidence exposes. One such statement per (epoch, member) is enough to keep. */
+/** The member that a piece of evidence exposes. It is enough to keep one per epoch and member. */
 export interface Exposure {
   readonly epoch: number
-  /** Index in that epoch's manifest. */
+  /** The member's index in that epoch's manifest. */
   readonly member: number
   readonly nodeKey: Uint8Array
   readonly kind: Evidence['kind']
 }
 
 /**
- * Shows that a CLOSE leaves out what its member precommitted.
- * @param cover all that the CLOSE covers, as `verifyCover` takes it
+ * Builds evidence that an epoch close omits a value that its member precommitted.
+ * @param content The complete content of the epoch close, as for `verifyCloseContent`.
  */
 export function hiddenLock(closing: Closing, cover: Cover, precommit: ProvenVote): Evidence {
   const { slot } = precommit.vote
@@ -76,8 +77,9 @@ export function hiddenLock(closing: Closing, cover: Cover, precommit: ProvenVote
 }
 
 /**
- * @throws RefusedError `malformed` when the statements do not contradict each other, `bad-signature`,
- *   `wrong-federation`, `unknown-epoch`
+ * Verifies evidence and returns the member that it exposes.
+ * @throws RefusedError `malformed` if the statements do not contradict each other, `bad-signature`, `wrong-federation`,
+ *   `unknown-epoch`
  */
 export function verifyEvidence(
   evidence: Evidence,
@@ -173,7 +175,8 @@ function hidLock(
   ) {
     throw noContradiction('precommit and closing')
   }
-  // Whoever closes e knows the manifest of e+1: its slot is certified by the chain, not in the set.
+  // A member that closes epoch e knows the manifest of e+1. The manifest chain certifies that slot, so it is rightly
+  // missing from the certified set.
   if (equalBytes(vote.slot, manifestSlot(closing.federationId, closing.epoch + 1))) {
     throw noContradiction('precommit of the next manifest and closing')
   }
@@ -245,7 +248,10 @@ function placedToWire<Entry extends object>({ entry, index, path }: Placed<Entry
   return { entry: { ...entry }, index, path: [...path] }
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes evidence, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeEvidence(bytes: Uint8Array): Evidence {
   const one = decodeExact(wire.Evidence, bytes, evidenceBytesMax, 'Evidence')
   if (one.votes) {

@@ -1,4 +1,4 @@
-/** Merkle trees as in RFC 6962 section 2.1, with a domain of their own in each leaf. */
+/** Merkle trees as in RFC 6962, section 2.1, with a domain separator in each leaf. */
 
 import { equalBytes } from '../basics/bytes.js'
 import { hashBytes } from '../limits.js'
@@ -8,7 +8,7 @@ import { type Domain, domainPrefix } from '../signatures/signing.js'
 const leafPrefix = Uint8Array.of(0)
 const nodePrefix = Uint8Array.of(1)
 
-/** SHA-256(0x00 || domain || leaf): 32 bytes. */
+/** Returns SHA-256(0x00 || domain || leaf), which has 32 bytes. */
 export function leafHash(domain: Domain, leaf: Uint8Array): Uint8Array {
   return sha256OfParts(leafPrefix, domainPrefix(domain), leaf)
 }
@@ -17,14 +17,14 @@ function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
   return sha256OfParts(nodePrefix, left, right)
 }
 
-/** The largest power of two smaller than count (count > 1). */
+/** Returns the largest power of two below `count`, which must be greater than 1. */
 function splitOf(count: number): number {
   let split = 1
   while (split * 2 < count) split *= 2
   return split
 }
 
-/** Root over leaf hashes; of none the hash of the empty string. */
+/** Returns the root of a list of leaf hashes. The root of an empty list is the hash of the empty string. */
 export function merkleRoot(leaves: readonly Uint8Array[]): Uint8Array {
   return leaves.length === 0 ? sha256(new Uint8Array()) : rootOfRange(leaves, 0, leaves.length)
 }
@@ -41,12 +41,18 @@ function leafAt(leaves: readonly Uint8Array[], index: number): Uint8Array {
   return leaf
 }
 
-/** The same root of leaves that come one after another: of a million, some twenty hashes are kept. */
+/**
+ * Computes the same root as `merkleRoot` from leaves that are added one by one. It keeps at most about twenty hashes
+ * for a million leaves.
+ */
 export class GrowingTree {
-  /** Whole trees from left to right, each with as many leaves as a smaller power of two. */
+  /** The perfect subtrees from left to right. Their sizes are decreasing powers of two. */
   readonly #whole: { readonly size: number; readonly root: Uint8Array }[] = []
 
-  /** @param leaf as `leafHash` gives it */
+  /**
+   * Appends a leaf.
+   * @param leaf A hash from `leafHash`.
+   */
   add(leaf: Uint8Array): void {
     let [size, root] = [1, leaf]
     for (let left = this.#whole.at(-1); left?.size === size; left = this.#whole.at(-1)) {
@@ -66,7 +72,7 @@ export class GrowingTree {
   }
 }
 
-/** The root over at least one leaf hash and the path of every leaf, in one pass. */
+/** Returns the root and the path of every leaf, computed in one pass. There must be at least one leaf hash. */
 export function merkleTree(leaves: readonly Uint8Array[]): {
   root: Uint8Array
   paths: Uint8Array[][]
@@ -83,7 +89,7 @@ export function merkleTree(leaves: readonly Uint8Array[]): {
   return { root: climb(0, leaves.length), paths }
 }
 
-/** Hashes beside the way from leaf `index` to the root, from the leaf up. */
+/** Returns the Merkle path of the leaf at `index`: the sibling hashes from the leaf up to the root. */
 export function merklePath(leaves: readonly Uint8Array[], index: number): Uint8Array[] {
   leafAt(leaves, index)
   const path: Uint8Array[] = []
@@ -98,8 +104,8 @@ export function merklePath(leaves: readonly Uint8Array[], index: number): Uint8A
 }
 
 /**
- * The root that a leaf hash and its path lead to; undefined when the path has not exactly the length
- * that (index, count) demands.
+ * Computes the root from a leaf hash and its path. Returns undefined unless the path has exactly the length that
+ * `index` and `count` require.
  */
 export function rootFromPath(
   leaf: Uint8Array,

@@ -1,6 +1,6 @@
 /**
- * Proposals of rounds 1 and later, and the offers in which gossip carries them. docs/protocol/deciding.md, "Votes and
- * batches".
+ * Proposals for rounds 1 and later, and the offers in which they are gossiped. See docs/protocol/deciding.md, "Votes
+ * and batches".
  */
 import { equalBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
@@ -23,26 +23,26 @@ export interface ProposalContent {
   readonly federationId: Uint8Array
   readonly epoch: number
   readonly slot: Uint8Array
-  /** 1 or more: round 0 has no leader. */
+  /** The round, at least 1. Round 0 has no leader, and so no proposal. */
   readonly round: number
   readonly value: Uint8Array
-  /** An earlier round in which q members prevoted the value. */
+  /** An earlier round in which a quorum prevoted the value, if there is one. */
   readonly validRound?: RoundId | undefined
 }
 
 export interface Proposal extends ProposalContent {
   /** The exact signed bytes. */
   readonly bytes: Uint8Array
-  /** Index in the epoch's manifest: whose voting key has signed. */
+  /** The proposer's index in the epoch's manifest. Its voting key has signed the proposal. */
   readonly member: number
   readonly signature: Uint8Array
 }
 
 export interface ProposalOffer {
   readonly proposal: Proposal
-  /** Of the valid round; none without one. */
+  /** The prevotes that prove `validRound`. Empty if the proposal has no valid round. */
   readonly prevotes: readonly VoteProof[]
-  /** Undefined: the receiver asks for it. */
+  /** The proposed claim. If it is undefined, the receiver requests it separately. */
   readonly claim?: Claim | undefined
 }
 
@@ -64,7 +64,10 @@ export function proposalToWire(one: Proposal): wire.SignedProposal.$Properties {
   return { proposal: one.bytes, member: one.member, signature: one.signature }
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Converts a signed proposal from its wire form, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readProposal(signed: wire.SignedProposal.$Properties | null | undefined): Proposal {
   const { proposal, member, signature } = expectPresent(signed, 'Signed proposal')
   const bytes = proposal ?? new Uint8Array()
@@ -91,7 +94,7 @@ export function readProposal(signed: wire.SignedProposal.$Properties | null | un
 }
 
 /**
- * Checks the signature. Not checked: that this member is the round's proposer (cluster/rules).
+ * Verifies the signature of a proposal. Whether the signer is the round's proposer is checked in cluster/rules.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
 export function verifyProposal(
@@ -110,7 +113,10 @@ export function encodeProposalOffer({ proposal, prevotes, claim }: ProposalOffer
   })
 }
 
-/** @throws RefusedError `malformed`, `oversized`, and what claims throw */
+/**
+ * Decodes a proposal offer, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`, and the errors of `readClaim`
+ */
 export function decodeProposalOffer(bytes: Uint8Array): ProposalOffer {
   const one = decodeExact(wire.ProposalOffer, bytes, proposalBytesMax, 'Proposal offer')
   const proposal = readProposal(one.proposal)
@@ -131,8 +137,8 @@ export function decodeProposalOffer(bytes: Uint8Array): ProposalOffer {
 }
 
 /**
- * Checks the proposal's signature and the q prevotes of its valid round. Not checked: its claim
- * (`verifyClaim`), and whose turn it is.
+ * Verifies the proposal's signature and the quorum of prevotes for its valid round. It does not check the claim (see
+ * `verifyClaim`), nor that the signer is the round's proposer.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`, `malformed`
  */
 export function verifyProposalOffer(

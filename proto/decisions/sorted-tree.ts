@@ -1,7 +1,7 @@
 /**
- * Merkle trees over entries sorted by slot. Two neighbours show that nothing stands between them, so an
- * absence is proved without the rest. Whoever signs an unsorted tree can be shown both to hold a slot and
- * not to: that harms only itself (docs/protocol/deciding.md, "Evidence").
+ * Merkle trees over entries that are sorted by slot. Two adjacent entries prove that no slot lies between them, so
+ * absence can be proved without the rest of the tree. If a member signs an unsorted tree, a slot can be proved both
+ * present and absent, which harms only that member (docs/protocol/deciding.md, "Evidence").
  */
 import { compareBytes, equalBytes } from '../basics/bytes.js'
 import { merklePath, merkleRoot, pathLeadsTo } from './merkle.js'
@@ -16,7 +16,7 @@ export interface Placed<Entry> {
   readonly path: readonly Uint8Array[]
 }
 
-/** How the entries of one kind of tree become leaf hashes. */
+/** A function that computes the leaf hash of an entry, for one kind of tree. */
 export type LeafOf<Entry> = (entry: Entry) => Uint8Array
 
 export interface SignedTree {
@@ -32,8 +32,9 @@ export function isSortedBySlot(entries: readonly SlotEntry[]): boolean {
 }
 
 /**
- * The entry of a slot if there is one, else its neighbours: what `provesEntry` or `provesAbsence` takes.
- * @param entries sorted by slot
+ * Returns the inclusion proof for a slot's entry, for `provesEntry`. If the slot has no entry, returns the proofs for
+ * its neighbours, for `provesAbsence`.
+ * @param entries All entries, sorted by slot.
  */
 export function placesOf<Entry extends SlotEntry>(
   slot: Uint8Array,
@@ -66,7 +67,7 @@ export function provesEntry<Entry extends SlotEntry>(
   return pathLeadsTo(root, leafOf(entry), index, count, path)
 }
 
-/** Whether these neighbours show that a sorted tree has no entry for the slot. */
+/** Whether the inclusion proofs of these neighbours show that a sorted tree has no entry for the slot. */
 export function provesAbsence<Entry extends SlotEntry>(
   tree: SignedTree,
   neighbours: readonly Placed<Entry>[],

@@ -1,4 +1,4 @@
-/** Votes and their batches. docs/protocol/deciding.md, "Votes and batches". */
+/** Consensus votes, and the batches in which they are signed. See docs/protocol/deciding.md, "Votes and batches". */
 import { equalBytes } from '../basics/bytes.js'
 import {
   decodeExact,
@@ -31,13 +31,13 @@ export interface Vote {
   readonly slot: Uint8Array
   readonly round: number
   readonly phase: Phase
-  /** Id of a registration or manifest; undefined: nil. */
+  /** The id of a registration or manifest. Undefined for a nil vote. */
   readonly value: Uint8Array | undefined
 }
 
-/** One vote's way to the signature of its batch. */
+/** The Merkle path and batch signature that prove a single vote. */
 export interface VoteProof {
-  /** Index in the epoch's manifest. */
+  /** The voter's index in the epoch's manifest. */
   readonly member: number
   readonly batchNumber: number
   readonly leafCount: number
@@ -46,7 +46,7 @@ export interface VoteProof {
   readonly signature: Uint8Array
 }
 
-/** A vote that stands alone. */
+/** A vote with its proof, which can be verified without the rest of its batch. */
 export interface ProvenVote {
   readonly vote: Vote
   readonly proof: VoteProof
@@ -61,10 +61,10 @@ export interface VoteBatch {
   readonly signature: Uint8Array
 }
 
-/** A vote is signed, sent, stored and hashed in one encoding, several times each. */
+/** Caches the encoding of each vote, which is needed several times for signing, sending, storing and hashing. */
 const encodings = new WeakMap<Vote, Uint8Array>()
 
-/** @returns bytes that are shared: not to be changed */
+/** Encodes a vote. The returned bytes are cached and must not be modified. */
 export function encodeVote(vote: Vote): Uint8Array {
   const known = encodings.get(vote)
   if (known !== undefined) return known
@@ -80,7 +80,10 @@ export function encodeVote(vote: Vote): Uint8Array {
   return bytes
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a vote.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeVote(bytes: Uint8Array): Vote {
   const one = decodeExact(wire.Vote, bytes, voteBytesMax, 'Vote')
   if (one.phase !== wire.Phase.PREVOTE && one.phase !== wire.Phase.PRECOMMIT) {
@@ -106,14 +109,14 @@ interface BatchHeader {
   readonly root: Uint8Array
 }
 
-/** What the voting key signs for a whole batch. */
+/** Returns the bytes that the voting key signs for a whole batch. */
 function batchSigningBytes(header: BatchHeader): Uint8Array {
   return domainBytes('vote-batch', encode(wire.VoteBatchHeader, header))
 }
 
 /**
- * Signs one flush of votes: all of one federation and epoch, at least one, at most `batchVotesMax`.
- * @returns the batch, and for each vote the proof that lets it stand alone
+ * Signs 1 to `batchVotesMax` votes as one batch. All must have the same federation and epoch.
+ * @returns The batch, and for each vote the proof with which it can be verified alone.
  */
 export function signBatch(
   votes: readonly Vote[],
@@ -156,7 +159,7 @@ export function encodeBatch(batch: VoteBatch): Uint8Array {
 }
 
 /**
- * Reads a batch as gossip carries it.
+ * Decodes a gossiped batch, without verifying it.
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeBatch(bytes: Uint8Array): VoteBatch {
@@ -175,7 +178,7 @@ export function decodeBatch(bytes: Uint8Array): VoteBatch {
 }
 
 /**
- * Checks the batch's one signature. Its leaves still stand alone: take them from `standingVotes`.
+ * Verifies the signature of a batch. Each vote must still be judged on its own, so get the votes from `provenVotesOf`.
  * @throws RefusedError `bad-signature`
  */
 export function verifyBatch(
@@ -188,15 +191,15 @@ export function verifyBatch(
 }
 
 /**
- * The votes of a verified batch, each with the proof that lets it stand alone. A leaf of another epoch or
- * federation than its batch is no vote and is left out; it spoils nothing beside it.
+ * Returns the votes of a verified batch, each with its proof. A vote whose epoch or federation differs from the batch's
+ * is left out, and the other votes still count.
  */
 export function standingVotes(batch: Verified<VoteBatch>): ProvenVote[] {
   return votesWith(batch, merkleTree(leavesOf(batch)).paths)
 }
 
 /**
- * `verifyBatch` and `standingVotes` with one tree for both.
+ * Combines `verifyBatch` and `provenVotesOf`, building the Merkle tree only once.
  * @throws RefusedError `bad-signature`
  */
 export function openBatch(
@@ -271,7 +274,10 @@ export function proofToWire(proof: VoteProof): wire.VoteProof.$Properties {
   }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a vote proof from its wire form, without verifying it.
+ * @throws RefusedError `malformed`
+ */
 export function readProof(one: wire.VoteProof.$Properties): VoteProof {
   const leafCount = one.leafCount ?? 0
   const leafIndex = one.leafIndex ?? 0
@@ -292,7 +298,10 @@ export function provenVoteToWire({ vote, proof }: ProvenVote): wire.ProvenVote.$
   return { vote: encodeVote(vote), proof: proofToWire(proof) }
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Converts a vote and its proof from their wire form, without verifying them.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readProvenVote(one: wire.ProvenVote.$Properties | null | undefined): ProvenVote {
   const { vote, proof } = expectPresent(one, 'Proven vote')
   return {

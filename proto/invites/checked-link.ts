@@ -1,6 +1,6 @@
 /**
- * Links that are found in whatever somebody pastes: `rookery-group:` or `rookery-poll:`, and base32 (RFC 4648, without padding) of a content
- * and 4 bytes of checksum, which is of the federation too.
+ * Checksummed links that can be found in pasted text. A link is `rookery-group:` or `rookery-poll:`, followed by the
+ * unpadded base32 (RFC 4648) of its content and a 4-byte checksum. The checksum also covers the federation id.
  */
 import { base32nopad } from '@scure/base'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
@@ -22,8 +22,9 @@ export function formatLink(kind: LinkKind, federationId: Uint8Array, content: Ui
 }
 
 /**
- * @param lengthOf how many bytes a link that begins with these letters has, with its checksum
- * @returns the content @throws RefusedError `malformed`, saying what is wrong
+ * Finds a link in pasted text, verifies its checksum and returns its content.
+ * @param lengthOf Returns the length in bytes, with the checksum, of a link that begins with the given base32 letters.
+ * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function readLink(
   kind: LinkKind,
@@ -45,7 +46,7 @@ export function readLink(
   throw malformed('This link has a typo, or belongs to another community.')
 }
 
-/** Empty: there is no such text, and no checksum that would fit it. */
+/** Decodes base32. Invalid input gives an empty array, which then fails the checksum. */
 function bytesIn(letters: string): Uint8Array {
   try {
     return base32nopad.decode(letters.toUpperCase())

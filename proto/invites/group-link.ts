@@ -1,10 +1,14 @@
 /**
- * The link of a group, for whoever is to come in: `rookery-group:` and base32 (RFC 4648, without padding) of
+ * The join link of a group: `rookery-group:`, followed by the unpadded base32 (RFC 4648) of these fields:
+ * - the total length (1 byte)
+ * - the secret (16 bytes)
+ * - the group's mark (8 bytes)
+ * - the number of names (1 byte), then each name preceded by its length
+ * - the title
+ * - a checksum (4 bytes), which also covers the federation id
  *
- *     length of all (1 byte) | secret (16) | mark of the group (8) | names (1) | each with its length | title | checksum (4)
- *
- * The checksum is of the federation too. The mark tells which group a newcomer has asked for, once it is in it; nobody finds the
- * group's id by it.
+ * The mark lets a newcomer who has been added to a group recognise it as the one from the link. It does not reveal the
+ * group id.
  */
 import { asciiBytes, concatBytes } from '../basics/bytes.js'
 import { decodeText, encodeText } from '../basics/text-coding.js'
@@ -15,13 +19,13 @@ import { sha256OfParts } from '../signatures/sha256.js'
 import { checkBytes, formatLink, readLink } from './checked-link.js'
 
 export interface GroupLink {
-  /** 16 random bytes: whoever has them can ask to come in. */
+  /** The link's secret of 16 random bytes. Any user who knows it can request to join. */
   readonly secret: Uint8Array
-  /** `markOf` the group. */
+  /** A short hash that identifies the group, from `groupMarkOf`. */
   readonly mark: Uint8Array
-  /** Members who can be asked, the first one first: 1 to 3. */
+  /** The 1 to 3 members to whom a join request can be sent, in order of preference. */
   readonly names: readonly string[]
-  /** What the group was called; a long one is cut off. */
+  /** The group's title when the link was made, truncated if it is long. */
   readonly title: string
 }
 
@@ -44,7 +48,7 @@ export function formatGroupLink(federationId: Uint8Array, link: GroupLink): stri
   return formatLink('group', federationId, concatBytes(length, head, title))
 }
 
-/** As many whole characters as there is room for. */
+/** Encodes as many whole characters of the title as fit into `bytesFree` bytes. */
 function cutOff(title: string, room: number): Uint8Array {
   const characters = [...title]
   while (encodeText(characters.join('')).length > room) characters.pop()
@@ -52,9 +56,9 @@ function cutOff(title: string, room: number): Uint8Array {
 }
 
 /**
- * Finds the link in what was pasted: with line breaks in it, with words around it, or in the address of a page. Not checked: whether
- * the title could deceive its reader.
- * @throws RefusedError `malformed`, saying what is wrong
+ * Finds and parses a join link in pasted text. The link may contain line breaks, be surrounded by other text, or be
+ * part of a URL. The title is not checked for deceptive characters.
+ * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parseGroupLink(federationId: Uint8Array, text: string): GroupLink {
   return contentOf(readLink('group', federationId, text, lengthIn))
@@ -87,7 +91,10 @@ function textOf(bytes: Uint8Array): string {
   }
 }
 
-/** Of what its first two letters begin; what is cut off before says nothing. */
+/**
+ * Reads the link's length byte from its first two base32 letters. With fewer letters it returns the maximum, so that
+ * the link counts as truncated.
+ */
 function lengthIn(letters: string): number {
   const [high = -1, low = -1] = [...letters.slice(0, 2)].map((one) => alphabet.indexOf(one))
   return low === -1 ? bytesMax : (high << 3) | (low >> 2)

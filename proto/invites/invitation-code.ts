@@ -1,9 +1,9 @@
 /**
- * Invitation codes, with which a newcomer gets a name where names are by invitation: base32 (RFC 4648) of
- *
- *     secret (16) | beginning of the key of the member where it is good (6) | checksum (3)
- *
- * which are 40 letters and digits. The checksum is the beginning of SHA-256 over a domain and all bytes before it.
+ * Invitation codes, with which a newcomer registers a name in a federation where names are by invitation. A code has 40
+ * letters and digits, which are the base32 (RFC 4648) of:
+ * - a secret (16 bytes)
+ * - a prefix of the issuing member's node key (6 bytes)
+ * - a checksum (3 bytes): a prefix of the SHA-256 over a domain and all preceding bytes
  */
 import { base32 } from '@scure/base'
 import { concatBytes, equalBytes } from '../basics/bytes.js'
@@ -11,25 +11,28 @@ import { invitationNodeBytes, invitationSecretBytes } from '../limits.js'
 import { domainHash } from '../signatures/signing.js'
 
 export interface InvitationCode {
-  /** 16 random bytes, which only whoever is invited shows to the member. */
+  /** The secret of 16 random bytes, which the invited user presents to the issuing member. */
   readonly secret: Uint8Array
-  /** The beginning of the member's node key. */
+  /** The first bytes of the issuing member's node key. */
   readonly node: Uint8Array
 }
 
 const checksumBytes = 3
 export const invitationCodeLength = 40
 
-/** @param nodeKey of the member where it is good, or its beginning */
+/**
+ * Formats an invitation code.
+ * @param nodeKey The node key of the member that accepts the code, or a prefix of it.
+ */
 export function formatInvitationCode(secret: Uint8Array, nodeKey: Uint8Array): string {
   const content = concatBytes(secret, nodeKey.subarray(0, invitationNodeBytes))
   return base32.encode(concatBytes(content, checksumOf(content)))
 }
 
 /**
- * Reads a code as somebody types it: in letters of any case, with spaces or hyphens in it. Digits that the code does not
- * have are the letters that look like them.
- * @returns undefined for what is no whole code
+ * Parses a typed code, ignoring case, spaces and hyphens. The digits 0, 1 and 8, which base32 lacks, are read as O, I
+ * and B.
+ * @returns Undefined unless the text is a complete code with a valid checksum.
  */
 export function parseInvitationCode(text: string): InvitationCode | undefined {
   const letters = plainCode(text)
@@ -43,13 +46,13 @@ export function parseInvitationCode(text: string): InvitationCode | undefined {
   }
 }
 
-/** As it is printed. */
+/** Converts a typed code to its printed form: upper case, without spaces, hyphens or look-alike digits. */
 export function plainCode(text: string): string {
   const letters = text.replace(/[\s-]/g, '').toUpperCase()
   return letters.replace(/0/g, 'O').replace(/1/g, 'I').replace(/8/g, 'B')
 }
 
-/** What the member keeps of a code: its disk lets nobody in. */
+/** Returns the hash that the member stores in place of a code, so that its disk reveals no usable codes. */
 export function invitationHash(secret: Uint8Array): Uint8Array {
   return domainHash('invitation', secret)
 }

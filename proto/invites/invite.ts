@@ -1,7 +1,9 @@
 /**
- * Invites: `rookery:<federation id>@<mixnet address>[,<mixnet address>...][-<invitation code>]`. Programs of before read
- * them as far as the code, which says who may register a name where names are by invitation.
- * docs/protocol/requests.md, "Invites": Hello without a known epoch returns the genesis, which must hash to the id.
+ * Invites to a federation: `rookery:<federation id>@<mixnet address>[,<mixnet address>...][-<invitation code>]`. The
+ * code allows registering a name where names are by invitation. Older clients read an invite only up to the code.
+ *
+ * A client's first Hello, which names no known epoch, returns the genesis, and that must hash to the federation id. See
+ * docs/protocol/requests.md, "Invites".
  */
 import { quoted } from '../basics/brief.js'
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
@@ -14,34 +16,43 @@ import { parseShortInvite } from './short-invite.js'
 
 export interface Invite {
   readonly federationId: Uint8Array
-  /** At least one. */
+  /** The mixnet addresses of nodes, at least one. */
   readonly addresses: readonly string[]
-  /** As it is printed: invitation-code.ts. `formatInvite` leaves it out, for it is good once. */
+  /**
+   * The invitation code in its printed form (see invitation-code.ts). `formatInvite` omits it, because it can be used
+   * only once.
+   */
   readonly code?: string | undefined
 }
 
 const scheme = 'rookery:'
 
-/** Where a community's web site has its invite, so that the site's name is enough (RFC 8615). */
+/**
+ * The well-known path (RFC 8615) at which a community's website serves its invite, so that users need only the site's
+ * name.
+ */
 export const inviteFilePath = '/.well-known/rookery-invite'
 
 export function formatInvite({ federationId, addresses }: Invite): string {
   return `${scheme}${bytesToHex(federationId)}@${addresses.join(',')}`
 }
 
-/** @param invite in its long or its short form */
+/**
+ * Appends an invitation code to an invite.
+ * @param invite An invite in its long or short form.
+ */
 export function withInvitationCode(invite: string, code: string): string {
   return `${invite}-${code}`
 }
 
 /**
- * Finds the invite in what somebody has pasted or typed: long or short, with line breaks in it, in quotes, or with
- * words around it.
- * @throws RefusedError `malformed`, saying which part is wrong
+ * Finds and parses a long or short invite in pasted or typed text. The invite may contain line breaks, and be
+ * surrounded by quotes or other text.
+ * @throws RefusedError `malformed`, with a message that says which part is wrong.
  */
 export function parseInvite(text: string): Invite {
   const plain = pastedText(text)
-  // Somebody may write of Rookery before the invite begins.
+  // The text may mention "Rookery:" before the actual invite, so try each occurrence.
   const begins = [...plain.matchAll(/rookery:/gi)].slice(0, beginningsMax)
   if (begins.length === 0) {
     const isDevice = /rookery-device:/i.test(plain)
@@ -57,25 +68,32 @@ export function parseInvite(text: string): Invite {
   return exactInvite(tails.at(-1) ?? '')
 }
 
-/** @throws RefusedError when the code is not whole: without it its reader could join, and get no name */
+/**
+ * Adds the invitation code that follows an invite, if there is one.
+ * @throws RefusedError if the code is incomplete. The user could otherwise join the federation but not register a name.
+ */
 function withCodeIn(tail: string, invite: Invite): Invite {
   const [, gap = '', rest] =
     /^[\s/]*[0-9A-Za-z.@,\s]*?[0-9A-Za-z](\s*)-([0-9A-Za-z\s]*)/.exec(tail) ?? []
   if (rest === undefined) return invite
   const code = plainCode(rest).slice(0, invitationCodeLength)
   if (parseInvitationCode(code) !== undefined) return { ...invite, code }
-  // Somebody goes on writing.
+  // Whitespace next to the hyphen means that ordinary text follows, not a code.
   if (gap !== '' || (rest !== '' && /^\s/.test(rest))) return invite
   throw malformed('The code at the end of this invite is cut off or has a typo. Copy all of it.')
 }
 
 const beginningsMax = 20
-/** The most addresses that there may be, each of the greatest length, with commas between. */
+/**
+ * The length of the longest invite after its scheme: the federation id and the most addresses of the greatest length,
+ * with separators.
+ */
 const charactersMax = 2 * hashBytes + 1 + inviteAddressesMax * (mixnetAddressLengthMax + 1)
 
 /**
- * Puts pieces together until they are an invite of Nym's addresses, whose ends are known. Beyond that a line break or
- * a comma leads on, and a space or an empty line does not: there somebody goes on writing.
+ * Joins fragments separated by whitespace until they form an invite with Nym addresses, whose ends can be recognised.
+ * After that, only a single line break or a comma continues the invite. A space or an empty line means that ordinary
+ * text follows.
  */
 function wholeInvite(tail: string): Invite | undefined {
   const [, run = ''] = /^[\s/]*([0-9A-Za-z.@,\s]*)/.exec(tail) ?? []
@@ -92,7 +110,7 @@ function wholeInvite(tail: string): Invite | undefined {
   return whole
 }
 
-/** A sentence may end behind an invite. */
+/** Removes trailing punctuation, since an invite may end a sentence. */
 function withoutStops(text: string): string {
   let end = text.length
   while ('.,@'.includes(text.charAt(end - 1)) && end > 0) end--
@@ -107,7 +125,10 @@ function longInvite(text: string): Invite | undefined {
   return { federationId: hexToBytes(id.toLowerCase()), addresses }
 }
 
-/** With addresses of any network, exactly as it is written. @throws RefusedError */
+/**
+ * Parses an invite exactly as written, accepting the addresses of any transport.
+ * @throws RefusedError `malformed`
+ */
 function exactInvite(whole: string): Invite {
   const code = whole.trim().slice(-invitationCodeLength)
   const hasCode =
@@ -141,13 +162,13 @@ const cutOff = 'This one seems to be cut off. Copy all of it.'
 function idFault(text: string): string {
   const sentence = `The federation id of an invite must have ${2 * hashBytes} hex digits.`
   if (text.includes('@')) return sentence
-  // A short one has more letters than that, and no '@'.
+  // A short invite has no '@', and more letters than a federation id has digits.
   return /^[A-Z2-7\s]{65,}$/i.test(text)
     ? 'This invite is cut off or has a typo. Copy all of it.'
     : `${sentence} ${cutOff}`
 }
 
-/** Whether it begins with a whole key, as Nym's addresses do, and is none. */
+/** Whether an address begins with a complete key, as Nym addresses do, but is not a complete Nym address. */
 function isCutOff(address: string): boolean {
   return /^[1-9A-HJ-NP-Za-km-z]{32,44}([.@]|$)/.test(address) && mixnetKeysOf(address) === undefined
 }

@@ -1,4 +1,4 @@
-/** Addresses of the Nym mixnet as text: `<identity>.<encryption>@<gateway>`, each base58 of 32 bytes. */
+/** Nym mixnet addresses as text: `<identity>.<encryption>@<gateway>`. Each part is the base58 of a 32-byte key. */
 import { base58 } from '@scure/base'
 import { pastedText } from '../basics/pasted-text.js'
 
@@ -12,7 +12,10 @@ export type MixnetKeys = readonly [
   gateway: Uint8Array,
 ]
 
-/** Undefined for other text. The keys are not checked to be curve points. */
+/**
+ * Returns the three keys of a Nym address, or undefined for any other text. It does not check that they are curve
+ * points.
+ */
 export function mixnetKeysOf(address: string): MixnetKeys | undefined {
   const parts =
     form
@@ -29,8 +32,8 @@ export function mixnetAddressOf([identity, encryption, gateway]: MixnetKeys): st
 }
 
 /**
- * The address in what somebody has typed or pasted: with spaces or line breaks in it, or in quotes. Undefined: there
- * is no whole one.
+ * Extracts a mixnet address from typed or pasted text, ignoring whitespace and surrounding quotes. Returns undefined if
+ * there is no complete address.
  */
 export function pastedAddress(text: string): string | undefined {
   const joined = pastedText(text).replace(/\s/g, '')
@@ -38,7 +41,7 @@ export function pastedAddress(text: string): string | undefined {
   return address !== undefined && mixnetKeysOf(address) ? address : undefined
 }
 
-/** The part of a mixnet address that says where its owner is. */
+/** Returns the gateway part of a mixnet address, which says where its owner is connected. */
 export function gatewayOf(address: string): string | undefined {
   return address.split('@')[1]
 }

@@ -1,25 +1,27 @@
 /**
- * The link of a poll, or of a service's passes, for everybody: `rookery-poll:` and base32 (RFC 4648, without padding) of
+ * The public link to a poll, or to a service's passes: `rookery-poll:`, followed by the unpadded base32 (RFC 4648) of
+ * the poll file's hash (32 bytes) and a checksum (4 bytes), which also covers the federation id.
  *
- *     hash of the poll file (32 bytes) | checksum (4)
- *
- * The checksum is of the federation too. Whoever has the link gets the file from any member, and knows by the hash that it is the one
- * that all others read.
+ * A client fetches the file from any member. The hash assures it that all other voters read the same file.
  */
 import { hashBytes } from '../limits.js'
 import { checkBytes, formatLink, readLink, schemeOf } from './checked-link.js'
 
 export const pollScheme = schemeOf('poll')
 
-/** @param fileHash of the poll file */
+/**
+ * Formats the link to a poll.
+ * @param fileHash The hash of the poll file.
+ */
 export function formatPollLink(federationId: Uint8Array, fileHash: Uint8Array): string {
   return formatLink('poll', federationId, fileHash)
 }
 
 /**
- * Finds the link in what was pasted: with line breaks in it, with words around it, or in the address of a page.
- * @returns the hash of the poll file
- * @throws RefusedError `malformed`, saying what is wrong
+ * Finds and parses a poll link in pasted text. The link may contain line breaks, be surrounded by other text, or be
+ * part of a URL.
+ * @returns The hash of the poll file.
+ * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parsePollLink(federationId: Uint8Array, text: string): Uint8Array {
   return readLink('poll', federationId, text, () => hashBytes + checkBytes)

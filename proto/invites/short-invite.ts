@@ -1,11 +1,11 @@
 /**
- * The short form of an invite, for QR codes, and for whoever must type it: `ROOKERY:` and base32 (RFC 4648, without
- * padding) of
+ * The short form of an invite, for QR codes and for typing: `ROOKERY:`, followed by the unpadded base32 (RFC 4648) of:
+ * - the version, which is 1 (1 byte)
+ * - the federation id (32 bytes)
+ * - the identity, encryption and gateway keys of each address (96 bytes per address)
+ * - a checksum (3 bytes): a prefix of the SHA-256 over a domain and all preceding bytes
  *
- *     version (1 byte, 1) | federation id (32) | for each address identity, encryption and gateway key (96) | checksum (3)
- *
- * The checksum is the beginning of SHA-256 over a domain and all bytes before it. In capital letters and digits a QR
- * code has more room than in any other text.
+ * It uses only capital letters and digits, which QR codes store more compactly than other text.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { base32nopad } from '@scure/base'
@@ -21,7 +21,7 @@ const checksumBytes = 3
 const frameBytes = 1 + hashBytes + checksumBytes
 const checksumDomain = utf8ToBytes('rookery short invite\n')
 
-/** @returns undefined when an address is none of the Nym mixnet */
+/** Formats a short invite. Returns undefined if one of the addresses is not a Nym address. */
 export function formatShortInvite(invite: {
   readonly federationId: Uint8Array
   readonly addresses: readonly string[]
@@ -36,9 +36,8 @@ export function formatShortInvite(invite: {
 }
 
 /**
- * Reads what stands behind the scheme, in letters of any case; digits that the code does not have are the letters
- * that look like them.
- * @returns undefined for what is no whole short invite
+ * Parses the text after the scheme, ignoring case. The digits 0, 1 and 8, which base32 lacks, are read as O, I and B.
+ * @returns Undefined unless the text is a complete short invite with a valid checksum.
  */
 export function parseShortInvite(
   text: string,
@@ -58,7 +57,7 @@ export function parseShortInvite(
   return { federationId: content.slice(1, 1 + hashBytes), addresses }
 }
 
-/** Of a whole one with so many letters; undefined: none has. */
+/** Returns the decoded size of a short invite with this many letters, or undefined if no invite has that length. */
 function shortInviteBytes(letters: number): number | undefined {
   const bytes = Math.floor((letters * 5) / 8)
   const addresses = (bytes - frameBytes) / addressBytes
@@ -70,7 +69,7 @@ function decoded(letters: string): Uint8Array | undefined {
   try {
     return base32nopad.decode(letters)
   } catch {
-    // Its last letter says more than a whole byte needs: a slip.
+    // The last letter has non-zero padding bits, so it is a typo.
     return undefined
   }
 }

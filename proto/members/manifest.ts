@@ -1,4 +1,4 @@
-/** Manifests: who decides, in which epoch, under which policy. docs/protocol/epochs.md, "Manifests". */
+/** Manifests, which list the members and the policy of an epoch. See docs/protocol/epochs.md, "Manifests". */
 
 import { bytesToHex, equalBytes, plainBytes, uint32Bytes } from '../basics/bytes.js'
 import { counted } from '../basics/count-with-noun.js'
@@ -24,19 +24,22 @@ export { type Policy, policyFault }
 
 export interface Member {
   readonly nodeKey: Uint8Array
-  /** Of this epoch; undefined: announced none in time and cannot vote in it. */
+  /**
+   * The member's voting key for this epoch. Undefined if it announced none in time, in which case it cannot vote in the
+   * epoch.
+   */
   readonly votingKey: Uint8Array | undefined
   readonly multiaddrs: readonly string[]
 }
 
 export interface ManifestContent {
-  /** Undefined in the genesis, whose hash it is. */
+  /** Undefined in the genesis, because the federation id is the hash of the genesis. */
   readonly federationId?: Uint8Array | undefined
   readonly epoch: number
   readonly previous?: Uint8Array | undefined
   readonly members: readonly Member[]
   readonly policy: Policy
-  /** 32 bytes in the genesis. */
+  /** 32 random bytes, in the genesis only. */
   readonly random?: Uint8Array | undefined
 }
 
@@ -44,7 +47,7 @@ export interface Manifest extends ManifestContent {
   readonly bytes: Uint8Array
   readonly id: Uint8Array
   readonly federationId: Uint8Array
-  /** How many members decide. */
+  /** The number of members that form a quorum. */
   readonly quorum: number
 }
 
@@ -56,24 +59,27 @@ export interface Approval {
 /** A manifest with the approvals that make it a valid claim. */
 export interface ApprovedManifest {
   readonly manifest: Manifest
-  /** By rising member: of all members (genesis), or of q members of the epoch before. */
+  /**
+   * Sorted by member index. All members approve the genesis, and a quorum of the previous epoch approves a later
+   * manifest.
+   */
   readonly approvals: readonly Approval[]
 }
 
-/** After the genesis also the decision in its slot. */
+/** An approved manifest with the precommits that decided its slot. The genesis has no precommits. */
 export interface CertifiedManifest extends ApprovedManifest {
   readonly round: number
   readonly precommits: readonly VoteProof[]
 }
 
-/** All manifests from the genesis to the newest known, each verified against the one before. */
+/** All manifests from the genesis to the newest known one, each verified against its predecessor. */
 export type ManifestChain = readonly [CertifiedManifest, ...CertifiedManifest[]]
 
 export function manifestSlot(federationId: Uint8Array, epoch: number): Uint8Array {
   return domainHash('manifest-slot', federationId, uint32Bytes(epoch))
 }
 
-/** SHA-256 of the unsigned genesis bytes. */
+/** Returns the federation id: the SHA-256 of the unsigned genesis manifest. */
 export function federationIdOf(genesisBytes: Uint8Array): Uint8Array {
   return sha256(genesisBytes)
 }
@@ -95,7 +101,7 @@ export function encodeManifest(content: ManifestContent): Uint8Array {
 }
 
 /**
- * Reads a manifest and checks its shape and policy, not its approvals.
+ * Decodes a manifest and validates its shape and policy. It does not check approvals.
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeManifest(received: Uint8Array): Manifest {
@@ -112,7 +118,7 @@ export function decodeManifest(received: Uint8Array): Manifest {
   ])
   const voters = members.filter(({ votingKey }) => votingKey !== undefined).length
   if (voters < quorumOf(members.length)) {
-    // Not even the next manifest could be decided: the federation would be dead for ever.
+    // Without a quorum of voters not even the next manifest could be decided, so the federation would be stuck forever.
     throw new RefusedError('malformed', 'Manifest: fewer members can vote than decide.')
   }
   if (new Set(keys.map(bytesToHex)).size < keys.length) {
@@ -147,7 +153,7 @@ function readMember(one: wire.Member.$Properties): Member {
   }
 }
 
-/** What a member's operator signs to approve exactly these bytes, with the node key. */
+/** Returns the bytes that a member's operator signs with the node key to approve exactly this manifest. */
 export function approvalSigningBytes(federationId: Uint8Array, bytes: Uint8Array): Uint8Array {
   return domainBytes('manifest', federationId, bytes)
 }
@@ -182,14 +188,20 @@ export function approvedManifestToWire(one: ApprovedManifest): wire.ApprovedMani
   }
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a certified manifest, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeCertifiedManifest(bytes: Uint8Array): CertifiedManifest {
   return readCertifiedManifest(
     decodeExact(wire.CertifiedManifest, bytes, certifiedManifestBytesMax, 'Certified manifest'),
   )
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Converts a certified manifest from its wire form, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readCertifiedManifest(one: wire.CertifiedManifest.$Properties): CertifiedManifest {
   const precommits = one.precommits ?? []
   if (precommits.length > membersMax) {
@@ -202,7 +214,10 @@ export function readCertifiedManifest(one: wire.CertifiedManifest.$Properties): 
   }
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Converts an approved manifest from its wire form, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readApprovedManifest(
   one: wire.ApprovedManifest.$Properties | null | undefined,
 ): ApprovedManifest {
@@ -220,7 +235,8 @@ export function readApprovedManifest(
 }
 
 /**
- * Opens a genesis: it must hash to the pinned federation id and be signed by all its members.
+ * Verifies a genesis and returns the chain that begins with it. It must hash to the pinned federation id and be signed
+ * by all its members.
  * @throws RefusedError `wrong-federation`, `bad-signature`, `malformed`
  */
 export function openGenesis(
@@ -240,8 +256,8 @@ export function openGenesis(
 }
 
 /**
- * Adds the next epoch's manifest: approved as `verifyApprovedManifest` says, and precommitted by q members
- * of the epoch before.
+ * Returns the chain with the next epoch's manifest appended. The manifest must pass `verifyApprovedManifest`, and be
+ * precommitted by a quorum of the previous epoch.
  * @throws RefusedError `wrong-federation`, `malformed`, `bad-signature`
  */
 export function extendChain(
@@ -266,8 +282,8 @@ export function extendChain(
 }
 
 /**
- * Checks a manifest as a claim: it names the one before as its predecessor, brings no voting key that an
- * earlier one listed, and q members of the epoch before approve it. The chain may have gone on.
+ * Verifies a manifest as a claim: it names the previous manifest as its predecessor, reuses no voting key of an earlier
+ * manifest, and is approved by a quorum of the previous epoch. The chain may already contain later epochs.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `malformed`, `bad-signature`
  */
 export function verifyApprovedManifest(
@@ -296,7 +312,10 @@ function notFollowing(manifest: Manifest, epoch: number): RefusedError {
   return new RefusedError('malformed', `Manifest ${manifest.epoch} does not follow ${epoch}.`)
 }
 
-/** The key by which a member votes, proposes and closes in an epoch, if it can. */
+/**
+ * Returns the key with which a member signs its votes, proposals and epoch close, or undefined if it cannot vote in
+ * this epoch.
+ */
 export function votingKeyOf(manifest: Manifest, member: number): Uint8Array | undefined {
   return manifest.members[member]?.votingKey
 }
@@ -310,7 +329,7 @@ interface MemberStatement {
 }
 
 /**
- * Checks that a proposal or closing is signed by the voting key of its member and epoch.
+ * Verifies that a proposal or epoch close is signed with its member's voting key for that epoch.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
 export function verifyMemberStatement<Statement extends MemberStatement>(
@@ -328,7 +347,10 @@ export function verifyMemberStatement<Statement extends MemberStatement>(
   return verified(one)
 }
 
-/** @throws RefusedError `wrong-federation` */
+/**
+ * Checks that a federation id is the one of this chain.
+ * @throws RefusedError `wrong-federation`
+ */
 export function expectFederation(
   federationId: Uint8Array,
   chain: ManifestChain,
@@ -365,7 +387,7 @@ function expectApprovals(
 }
 
 /**
- * Checks that q members of `epoch` cast exactly this vote.
+ * Verifies that a quorum of the members of `epoch` cast exactly this vote.
  * @throws RefusedError `bad-signature`, `malformed`
  */
 export function expectQuorum(
@@ -396,7 +418,10 @@ export function newestOf(chain: ManifestChain): CertifiedManifest {
   return chain.at(-1) ?? chain[0]
 }
 
-/** The manifest of an epoch. @throws RefusedError `unknown-epoch` */
+/**
+ * Returns the manifest of an epoch.
+ * @throws RefusedError `unknown-epoch`
+ */
 export function manifestOf(chain: ManifestChain, epoch: number): Manifest {
   const one = chain[epoch]
   if (one === undefined) {

@@ -1,6 +1,6 @@
 /**
- * The mix nodes and gateways that a member names for a mixnet of the federation's own, signed by its node key.
- * docs/protocol/nym.md, "The federation's own mixnet".
+ * The list of mix nodes and gateways that a member contributes to the federation's own mixnet, signed with its node
+ * key. See docs/protocol/nym.md, "The federation's own mixnet".
  */
 import {
   decodeExact,
@@ -24,23 +24,23 @@ import { type Signatures, type Signer, type Verified, verified } from '../signat
 import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 
-/** Where a nym-node answers over HTTP, and the key by which it is known. */
+/** The identity key and HTTP address of a nym-node. */
 export interface NamedNymNode {
-  /** 32 bytes: Ed25519. */
+  /** The nym-node's Ed25519 identity key, 32 bytes. */
   readonly identity: Uint8Array
   /** A host name, or an IP address without brackets. */
   readonly host: string
   readonly httpPort: number
-  /** Or else a mix node. */
+  /** True for a gateway, and false for a mix node. */
   readonly isGateway: boolean
 }
 
 export interface NymNodeListContent {
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
-  /** A later list of the same member has a higher one. */
+  /** The sequence number. A later list from the same member has a higher one. */
   readonly number: number
-  /** By rising identity, each once. */
+  /** Sorted by identity, without duplicates. */
   readonly nodes: readonly NamedNymNode[]
 }
 
@@ -58,7 +58,10 @@ export function encodeNymNodeList({ bytes, signature }: NymNodeList): Uint8Array
   return encode(wire.SignedNymNodeList, { list: bytes, signature })
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a signed list of nym-nodes, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeNymNodeList(encoded: Uint8Array): NymNodeList {
   const what = 'Signed list of nym-nodes'
   const signed = decodeExact(wire.SignedNymNodeList, encoded, signedNymNodeListBytesMax, what)
@@ -91,7 +94,7 @@ function readNode(node: wire.NamedNymNode.$Properties): NamedNymNode {
   throw new RefusedError('malformed', 'Nym-node: not at a host and a port.')
 }
 
-/** Whether it is a host name or an IP address in its usual form; whether anybody is there is not asked. */
+/** Whether the text has the syntax of a host name or an IP address. It does not check that the host exists. */
 export function isHost(text: string): boolean {
   if (text.length > hostLengthMax) return false
   if (text.includes(':')) return /^(?=.*:.*:)[\da-f:]{2,39}$/.test(text)
@@ -99,7 +102,8 @@ export function isHost(text: string): boolean {
 }
 
 /**
- * Checks the signature of the member that it names. Not checked: its federation, and who that node is.
+ * Verifies the signature against the node key in the list. It does not check the federation, nor that the signer is a
+ * member.
  * @throws RefusedError `bad-signature`
  */
 export function verifyNymNodeList(one: NymNodeList, signatures: Signatures): Verified<NymNodeList> {

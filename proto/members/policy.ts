@@ -1,4 +1,6 @@
-/** The policy of an epoch: what a manifest rules beside its members. docs/protocol/epochs.md, "Manifests". */
+/**
+ * The policy of an epoch: the rules that a manifest sets besides its members. See docs/protocol/epochs.md, "Manifests".
+ */
 import { expectInteger, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { admissionBitsMax, durationMsMax, nameLengthLimit } from '../limits.js'
@@ -7,19 +9,20 @@ import type * as wire from '../wire.js'
 
 export interface Policy {
   readonly names: NameGrammar
-  /** Leading zero bits of work for a registration. */
+  /** The number of leading zero bits that a registration's proof of work must have. */
   readonly admissionBits: number
-  /** From a RETIRE to the next CLAIM of its name. */
+  /** How long after a RETIRE the name stays reserved, before another owner can CLAIM it. */
   readonly quarantineMs: number
   /** How long mailboxes keep a message. */
   readonly retentionMs: number
-  /** Whether the first claim of a name needs a member's voucher; absent: no. */
+  /** Set if the first claim of a name needs a voucher from a member. */
   readonly isByInvitation?: true | undefined
 }
 
 /**
- * Released programs refuse unknown fields, and take any number of milliseconds. So those beyond whole seconds say that
- * names are by invitation: nobody chooses a quarantine that ends like this one.
+ * A quarantine that ends in this number of milliseconds signals on the wire that names are by invitation. A new field
+ * is not possible, because released versions refuse unknown fields. They accept any duration, and no operator would
+ * choose such a one.
  */
 const invitationMark = 111
 const secondMs = 1_000
@@ -35,7 +38,10 @@ export function policyToWire(policy: Policy): wire.Policy.$Properties {
   }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a policy from its wire form and validates it.
+ * @throws RefusedError `malformed`
+ */
 export function readPolicy(one: wire.Policy.$Properties | null | undefined): Policy {
   const policy = expectPresent(one, 'Policy')
   const names = expectPresent(policy.names, 'Name grammar')
@@ -57,7 +63,7 @@ export function readPolicy(one: wire.Policy.$Properties | null | undefined): Pol
   return read
 }
 
-/** What is impossible about a policy, or undefined. */
+/** Returns the reason why a policy is invalid, or undefined if it is valid. */
 export function policyFault({
   names,
   admissionBits,

@@ -1,5 +1,6 @@
 /**
- * What a node says about itself, signed by its node key. docs/protocol/requests.md, "Getting to know the federation".
+ * Presence: a node's announcement of its addresses and state, signed with its node key. See docs/protocol/requests.md,
+ * "Getting to know the federation".
  */
 import {
   decodeExact,
@@ -81,14 +82,20 @@ export function encodePresence(one: Presence): Uint8Array {
   return encode(wire.SignedPresence, presenceToWire(one))
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a signed presence, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodePresence(bytes: Uint8Array): Presence {
   return readPresence(
     decodeExact(wire.SignedPresence, bytes, signedPresenceBytesMax, 'Signed presence'),
   )
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Converts a signed presence from its wire form, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readPresence(signed: wire.SignedPresence.$Properties | null | undefined): Presence {
   const { presence, signature } = expectPresent(signed, 'Signed presence')
   const bytes = presence ?? new Uint8Array()
@@ -125,7 +132,8 @@ export function readPresence(signed: wire.SignedPresence.$Properties | null | un
 }
 
 /**
- * Checks the signature of the node that it names. Not checked: its federation, and who that node is.
+ * Verifies the signature against the node key in the presence. It does not check the federation, nor which node the key
+ * belongs to.
  * @throws RefusedError `bad-signature`
  */
 export function verifyPresence(one: Presence, signatures: Signatures): Verified<Presence> {

@@ -1,6 +1,6 @@
 /**
- * How well the mixnet brings requests from one node to others, as that node has measured it, signed by its node key.
- * docs/protocol/peer-wire.md, "Quality of service".
+ * Quality reports: a node's measurements of how well its requests reach other nodes through the mixnet, signed with its
+ * node key. See docs/protocol/peer-wire.md, "Quality of service".
  */
 import {
   decodeExact,
@@ -24,12 +24,14 @@ import { type Signatures, type Signer, type Verified, verified } from '../signat
 import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 
-/** Requests to one node within the last hour; to a mix node or gateway, the latest ones. */
+/**
+ * Statistics of the requests to one node in the last hour. For a mix node or gateway, they cover the latest requests.
+ */
 export interface MeasuredNode {
   readonly nodeKey: Uint8Array
   readonly asked: number
   readonly answered: number
-  /** The median of those that were answered; 0: none was. */
+  /** The median round-trip time of the answered requests, or 0 if none was answered. */
   readonly roundTripMs: number
 }
 
@@ -37,9 +39,9 @@ export interface QualityReportContent {
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
   readonly issuedAtMs: number
-  /** By rising key, each once. */
+  /** The measured members, sorted by node key, without duplicates. */
   readonly nodes: readonly MeasuredNode[]
-  /** Mix nodes and gateways of the federation's own mixnet, by rising identity. */
+  /** The mix nodes and gateways of the federation's own mixnet, sorted by identity. */
   readonly nymNodes: readonly MeasuredNode[]
 }
 
@@ -58,7 +60,10 @@ export function encodeQualityReport({ bytes, signature }: QualityReport): Uint8A
   return encode(wire.SignedQualityReport, { report: bytes, signature })
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a signed quality report, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeQualityReport(encoded: Uint8Array): QualityReport {
   const what = 'Signed quality report'
   const signed = decodeExact(wire.SignedQualityReport, encoded, signedQualityReportBytesMax, what)
@@ -95,7 +100,8 @@ function readNode(node: wire.MeasuredNode.$Properties): MeasuredNode {
 }
 
 /**
- * Checks the signature of the node that it names. Not checked: its federation, and who that node is.
+ * Verifies the signature against the node key in the report. It does not check the federation, nor which node the key
+ * belongs to.
  * @throws RefusedError `bad-signature`
  */
 export function verifyQualityReport(

@@ -1,6 +1,6 @@
 /**
- * Vouchers: where names are by invitation, a member's word that one registration may be the first of its name.
- * docs/protocol/names.md, "Vouchers".
+ * Vouchers. Where names are by invitation, a member signs one to allow a particular registration as the first claim of
+ * its name. See docs/protocol/names.md, "Vouchers".
  */
 import { decodeExact, encode, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -18,11 +18,11 @@ import * as wire from '../wire.js'
 
 export interface VoucherContent {
   readonly federationId: Uint8Array
-  /** Of the member that vouches. */
+  /** The node key of the member that issued the voucher. */
   readonly nodeKey: Uint8Array
-  /** Since 1970, in UTC: `dayOf`. */
+  /** The day of issue, in UTC days since 1970 (see `dayOf`). */
   readonly day: number
-  /** From 1 to `vouchersOfDayMax`. A member gives each number of a day to one registration. */
+  /** A serial number from 1 to `vouchersPerDayMax`. A member uses each number for only one registration per day. */
   readonly number: number
   readonly registrationId: Uint8Array
 }
@@ -43,7 +43,10 @@ export function encodeVoucher({ bytes, signature }: Voucher): Uint8Array {
   return encode(wire.SignedVoucher, { voucher: bytes, signature })
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a signed voucher, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeVoucher(encoded: Uint8Array): Voucher {
   const signed = decodeExact(wire.SignedVoucher, encoded, signedVoucherBytesMax, 'Signed voucher')
   const { voucher: bytes, signature } = signed
@@ -63,7 +66,8 @@ export function decodeVoucher(encoded: Uint8Array): Voucher {
 }
 
 /**
- * Checks the signature of the node that it names. Not checked: its federation, its day, and whether that node is a member.
+ * Verifies the signature against the node key in the voucher. It does not check the federation, the day, or that the
+ * signer is a member.
  * @throws RefusedError `bad-signature`
  */
 export function verifyVoucher(one: Voucher, signatures: Signatures): Verified<Voucher> {

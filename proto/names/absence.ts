@@ -1,4 +1,4 @@
-/** A node's signed statement that it knows no registration of a name. docs/protocol/names.md, "Asking a quorum". */
+/** A node's signed statement that it knows no registration of a name. See docs/protocol/names.md, "Asking a quorum". */
 import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -35,7 +35,10 @@ export function absenceToWire(one: Absence): wire.SignedAbsence.$Properties {
   return { absence: one.bytes, signature: one.signature }
 }
 
-/** @throws RefusedError `malformed`, `oversized`, `invalid-name` */
+/**
+ * Converts a signed absence from its wire form, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`, `invalid-name`
+ */
 export function readAbsence(signed: wire.SignedAbsence.$Properties | null | undefined): Absence {
   const { absence, signature } = expectPresent(signed, 'Signed absence')
   const bytes = absence ?? new Uint8Array()
@@ -52,7 +55,8 @@ export function readAbsence(signed: wire.SignedAbsence.$Properties | null | unde
 }
 
 /**
- * Checks the signature of the node that it names. Not checked: who that node is, and what it answers.
+ * Verifies the signature against the node key in the absence. It does not check which node that is, nor which request
+ * the absence answers.
  * @throws RefusedError `bad-signature`
  */
 export function verifyAbsence(one: Absence, signatures: Signatures): Verified<Absence> {

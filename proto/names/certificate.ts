@@ -1,6 +1,6 @@
 /**
- * Certificates: a registration that q members precommitted; anyone checks them offline. docs/protocol/names.md,
- * "Certificates".
+ * Certificates: registrations that a quorum of members has precommitted. They can be verified offline. See
+ * docs/protocol/names.md, "Certificates".
  */
 
 import { plainBytes } from '../basics/bytes.js'
@@ -23,10 +23,10 @@ import {
   verifyRegistration,
 } from './registration.js'
 
-/** A registration of a name, with the votes of the members that decided it: anybody can verify it. */
+/** A registration of a name, with the votes of the members that decided it. It can be verified offline. */
 export interface Certificate {
   readonly registration: Registration
-  /** Of the precommits, which may be later than the one that the registration names. */
+  /** The epoch of the precommits, which may be later than the epoch that the registration names. */
   readonly epoch: number
   readonly round: number
   readonly precommits: readonly VoteProof[]
@@ -45,20 +45,27 @@ export function encodeCertificate(one: Certificate): Uint8Array {
   return encode(wire.Certificate, certificateToWire(one))
 }
 
-/** @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration` */
+/**
+ * Decodes a certificate, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
+ */
 export function decodeCertificate(bytes: Uint8Array): Certificate {
   return readCertificate(decodeExact(wire.Certificate, bytes, certificateBytesMax, 'Certificate'))
 }
 
 /**
- * What `decodeCertificate` has taken before, in this program: that it is exact is not looked at again.
- * @throws RefusedError as `decodeCertificate`
+ * Decodes bytes that `decodeCertificate` has already accepted in this process, skipping the check for canonical
+ * encoding.
+ * @throws RefusedError as `decodeCertificate` does.
  */
 export function decodeCertificateAgain(bytes: Uint8Array): Certificate {
   return readCertificate(wire.Certificate.decode(plainBytes(bytes)))
 }
 
-/** @throws RefusedError as `decodeCertificate` */
+/**
+ * Converts a certificate from its wire form, without verifying it.
+ * @throws RefusedError as `decodeCertificate` does.
+ */
 export function readCertificate(one: wire.Certificate.$Properties | null | undefined): Certificate {
   const { registration, epoch, round, precommits } = expectPresent(one, 'Certificate')
   if ((precommits?.length ?? 0) > membersMax) {
@@ -72,7 +79,7 @@ export function readCertificate(one: wire.Certificate.$Properties | null | undef
   }
 }
 
-/** The vote that every precommit of this certificate must be. */
+/** Returns the vote that every precommit of this certificate must prove. */
 export function certifiedVote({ registration, epoch, round }: Certificate): Vote {
   return {
     federationId: registration.federationId,
@@ -85,10 +92,10 @@ export function certifiedVote({ registration, epoch, round }: Certificate): Vote
 }
 
 /**
- * Verifies a certificate offline: its federation, the owner's signature, and exactly q precommits of one
- * (epoch, round) by members of that epoch. Not checked: that it is the newest of its name.
- * @throws RefusedError `wrong-federation`, `unknown-epoch` (fetch newer manifests and try again),
- *   `bad-signature`, `malformed`
+ * Verifies a certificate offline: its federation, the owner's signature, and exactly a quorum of precommits from one
+ * epoch and round. It does not check that the certificate is the newest for its name.
+ * @throws RefusedError `wrong-federation`, `unknown-epoch` (fetch newer manifests and try again), `bad-signature`,
+ *   `malformed`
  */
 export function openCertificate(
   certificate: Certificate,
@@ -101,8 +108,8 @@ export function openCertificate(
 }
 
 /**
- * All of `openCertificate` but the owner's signature, for a registration of which it was verified.
- * @throws RefusedError as `openCertificate`
+ * Makes all checks of `openCertificate` except the owner's signature, for a registration that is already verified.
+ * @throws RefusedError as `openCertificate` does.
  */
 export function expectPrecommits(
   certificate: Certificate,

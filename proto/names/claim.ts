@@ -1,4 +1,6 @@
-/** Claims: what can be decided in a slot, a name's registration or the next manifest. docs/protocol/deciding.md. */
+/**
+ * Claims: the candidates for a slot, either a name's registration or the next manifest. See docs/protocol/deciding.md.
+ */
 import { decodeExact, encode, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { claimBytesMax } from '../limits.js'
@@ -29,7 +31,7 @@ export function claimSlot(claim: Claim): Uint8Array {
   return manifestSlot(claim.manifest.federationId, claim.manifest.epoch)
 }
 
-/** The value that votes for this claim name. */
+/** Returns the claim's id, which votes for the claim carry as their value. */
 export function claimId(claim: Claim): Uint8Array {
   return claim.kind === 'registration' ? claim.registration.id : claim.manifest.id
 }
@@ -43,12 +45,18 @@ export function encodeClaim(claim: Claim): Uint8Array {
   return encode(wire.Claim, claimToWire(claim))
 }
 
-/** @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration` */
+/**
+ * Decodes a claim, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
+ */
 export function decodeClaim(bytes: Uint8Array): Claim {
   return readClaim(decodeExact(wire.Claim, bytes, claimBytesMax, 'Claim'))
 }
 
-/** @throws RefusedError as `decodeClaim` */
+/**
+ * Converts a claim from its wire form, without verifying it.
+ * @throws RefusedError as `decodeClaim` does.
+ */
 export function readClaim(one: wire.Claim.$Properties | null | undefined): Claim {
   const { registration, manifest } = expectPresent(one, 'Claim')
   if (registration) return { kind: 'registration', registration: readRegistration(registration) }
@@ -58,9 +66,9 @@ export function readClaim(one: wire.Claim.$Properties | null | undefined): Claim
 }
 
 /**
- * Checks what a claim carries itself: the owner's signature, or q approvals of a manifest that follows
- * its predecessor. Not checked: what depends on certified registrations, work, grammar and time
- * (cluster/rules).
+ * Verifies the signatures in a claim: the owner's for a registration, or a quorum of approvals for a manifest, which
+ * must also follow its predecessor. Proof of work, grammar, timing and earlier registrations are checked in
+ * cluster/rules.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`, `malformed`
  */
 export function verifyClaim(

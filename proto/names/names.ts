@@ -1,24 +1,30 @@
-/** Names: fixed normalisation, and a grammar that is policy. docs/protocol/names.md, "Normal form and grammar". */
+/**
+ * Usernames. Their normalisation is fixed, and their grammar is set by the policy. See docs/protocol/names.md, "Normal
+ * form and grammar".
+ */
 import { RefusedError } from '../errors.js'
 import { nameLengthLimit } from '../limits.js'
 
 export interface NameGrammar {
   readonly lengthMin: number
   readonly lengthMax: number
-  /** Characters that may stand single and inside: a subset of '-', '.', '_', ascending. */
+  /**
+   * The allowed separators: a subset of '-', '.', '_', in this order. They may not begin or end a name, or follow each
+   * other.
+   */
   readonly separators: string
 }
 
 export const defaultNameGrammar: NameGrammar = { lengthMin: 2, lengthMax: 32, separators: '-._' }
 
-/** What a policy may allow at most: no name outside of it was ever registered anywhere. */
+/** The most permissive grammar that a policy can set. No federation can have registered a name outside it. */
 export const widestNameGrammar: NameGrammar = {
   lengthMin: 1,
   lengthMax: nameLengthLimit,
   separators: '-._',
 }
 
-/** Spaces, characters that do not show, and an `@` come along when a name is copied. */
+/** Removes the surrounding spaces, invisible characters and leading `@` that come along when a name is copied. */
 export function copiedName(text: string): string {
   return text
     .replace(/\p{Cf}/gu, '')
@@ -26,14 +32,14 @@ export function copiedName(text: string): string {
     .replace(/^@/, '')
 }
 
-/** What somebody means who types `@Bob`, whether or not it can be a name. */
+/** Cleans up and lower-cases typed input, so that `@Bob` becomes `bob`. The result need not be a valid name. */
 export function meantName(text: string): string {
   return copiedName(text).replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }
 
 /**
- * The name that somebody means who types `@Bob`, in normal form.
- * @throws RefusedError `invalid-name` for what no federation can have registered, saying what a name may be
+ * Parses typed input such as `@Bob` into a name in normal form.
+ * @throws RefusedError `invalid-name` if no federation could have registered the name. The message states the rules.
  */
 export function typedName(text: string): string {
   const name = meantName(text)
@@ -46,8 +52,9 @@ export function typedName(text: string): string {
 }
 
 /**
- * The normal form of what a user typed: ASCII lower-case, for ever. Only it travels.
- * @throws RefusedError `invalid-name` for anything beyond ASCII
+ * Returns the normal form of a name, which is lower-case ASCII. This rule never changes, and only the normal form is
+ * sent.
+ * @throws RefusedError `invalid-name` for anything but visible ASCII.
  */
 export function normaliseName(text: string): string {
   for (const character of text) {
@@ -61,15 +68,17 @@ export function normaliseName(text: string): string {
   return text.replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }
 
-/** Which rule of a grammar a name breaks. */
+/** The rule of a grammar that a name breaks. */
 export type NameFault =
   | { readonly kind: 'short' | 'long'; readonly length: number; readonly limit: number }
-  /** character: one that no name has; begin, end: a separator that stands there. */
+  /**
+   * `character` is a character that is not allowed. `begin` and `end` are a separator at the start or end of the name.
+   */
   | { readonly kind: 'character' | 'begin' | 'end'; readonly character: string }
-  /** Two separators, one after the other. */
+  /** Two consecutive separators. */
   | { readonly kind: 'pair'; readonly pair: string }
 
-/** What is wrong with a name (in normal form), or undefined when it is inside a grammar. */
+/** Returns the rule that a name in normal form breaks, or undefined if it fits the grammar. */
 export function findNameFault(name: string, grammar: NameGrammar): NameFault | undefined {
   const { length } = name
   if (length < grammar.lengthMin) return { kind: 'short', length, limit: grammar.lengthMin }
@@ -88,7 +97,7 @@ export function findNameFault(name: string, grammar: NameGrammar): NameFault | u
   return undefined
 }
 
-/** Why a name (in normal form) is outside a grammar, as a sentence, or undefined when it is inside. */
+/** Returns an error message if a name in normal form breaks the grammar, and undefined otherwise. */
 export function nameFault(name: string, grammar: NameGrammar): string | undefined {
   const fault = findNameFault(name, grammar)
   const separators = [...grammar.separators].map((one) => `'${one}'`).join(', ')
@@ -109,7 +118,10 @@ export function nameFault(name: string, grammar: NameGrammar): string | undefine
   }
 }
 
-/** @throws RefusedError `invalid-name`, saying which rule is broken */
+/**
+ * Returns the name if it fits the grammar.
+ * @throws RefusedError `invalid-name`, with a message that says which rule is broken.
+ */
 export function expectName(name: string, grammar: NameGrammar): string {
   const fault = nameFault(name, grammar)
   if (fault !== undefined) throw new RefusedError('invalid-name', fault)
@@ -117,7 +129,7 @@ export function expectName(name: string, grammar: NameGrammar): string {
 }
 
 /**
- * A name as it travels, whatever the grammar of its time.
+ * Checks that a received name is in normal form. No grammar is applied, because the name may date from another policy.
  * @throws RefusedError `invalid-name`
  */
 export function expectNormalName(name: string): string {

@@ -1,16 +1,16 @@
 /**
- * Admission by proof of work: leading zero bits of SHA-256(domain, federation id, name, sequence, owner
- * key, nonce, counter). docs/protocol/names.md, "Proof of work".
+ * Proof of work for registrations: SHA-256(domain, federation id, name, sequence, owner key, nonce, counter) must have
+ * enough leading zero bits. See docs/protocol/names.md, "Proof of work".
  *
- * The sequence is in it so that every registration of a name costs its own work, whatever its nonce. The
- * epoch is not: a registration that is signed again for a new epoch keeps the work that it has.
+ * The sequence is hashed so that every registration of a name needs its own work, whatever its nonce. The epoch is not
+ * hashed, so a registration that is signed again for a new epoch keeps its work.
  */
 import { asciiBytes, uint32Bytes, uint64Bytes } from '../basics/bytes.js'
 import { sha256 } from '../signatures/sha256.js'
 import { domainBytes } from '../signatures/signing.js'
 import type { RegistrationContent } from './registration.js'
 
-/** What of a registration its work is for. */
+/** The fields of a registration that its proof of work covers. */
 export type Worked = Pick<
   RegistrationContent,
   'federationId' | 'name' | 'sequence' | 'ownerKey' | 'nonce'
@@ -31,15 +31,15 @@ function workBytes(worked: Worked, counter: number): Uint8Array {
   )
 }
 
-/** How many leading zero bits the work for this counter has. */
+/** Returns the number of leading zero bits that this counter achieves. */
 export function workBits(worked: Worked, counter: number): number {
   return leadingZeroBits(sha256(workBytes(worked, counter)))
 }
 
 /**
- * Looks for a counter that gives enough bits, one slice at a time so that its caller stays responsive.
- * @param first where to begin, so that several can share the search
- * @yields undefined after each slice without success, then returns the counter
+ * Searches for a counter that achieves `bits` leading zero bits, and returns it. It yields after each unsuccessful
+ * slice, so that the caller stays responsive.
+ * @param first The first counter to try, so that several workers can share the search.
  */
 export function* findWork(
   worked: Worked,

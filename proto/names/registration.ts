@@ -1,4 +1,7 @@
-/** Registrations: what an owner says about a name. docs/protocol/names.md, "Registrations". */
+/**
+ * Registrations: an owner's signed statement of a name's keys, devices and home nodes. See docs/protocol/names.md,
+ * "Registrations".
+ */
 import { asciiBytes, bytesToHex, uint32Bytes } from '../basics/bytes.js'
 import {
   decodeExact,
@@ -35,7 +38,7 @@ export interface RegistrationContent {
   readonly epoch: number
   readonly name: string
   readonly sequence: number
-  /** Id of the registration that this supersedes; undefined at sequence 0. */
+  /** The id of the registration that this one supersedes. Undefined at sequence 0. */
   readonly previous?: Uint8Array | undefined
   readonly action: Action
   readonly scheme: Scheme
@@ -46,15 +49,15 @@ export interface RegistrationContent {
   readonly nonce: Uint8Array
 }
 
-/** A decoded registration with everything that travels beside it. */
+/** A decoded registration with its signatures and proof-of-work counter. */
 export interface Registration extends RegistrationContent {
   /** The exact signed bytes. */
   readonly bytes: Uint8Array
-  /** SHA-256(domain, bytes): names this statement, whatever its signature looks like. */
+  /** SHA-256(domain, bytes). It identifies the registration independently of its signature. */
   readonly id: Uint8Array
   readonly slot: Uint8Array
   readonly signature: Uint8Array
-  /** By the superseded owner key; only a rotate has one. */
+  /** The signature of the previous owner key. Only a key rotation has one. */
   readonly previousSignature?: Uint8Array | undefined
   readonly admissionCounter: number
 }
@@ -75,7 +78,7 @@ function keyOf<Key, Value>(map: ReadonlyMap<Key, Value>, value: Value, what: str
   throw new RefusedError('invalid-registration', `${what}: unknown value ${value}.`)
 }
 
-/** The slot of a name's s-th registration: what can be decided only once. */
+/** Returns the slot for a name's registration with this sequence number. Consensus decides each slot only once. */
 export function nameSlot(federationId: Uint8Array, name: string, sequence: number): Uint8Array {
   return domainHash('slot', federationId, uint32Bytes(sequence), asciiBytes(name))
 }
@@ -85,14 +88,14 @@ export function registrationId(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * What the owner signs. A nymCHAT client can only sign text of 32 hex digits, so its nonce commits to
- * the bytes (docs/protocol/nymchat.md, "A node as server").
+ * Returns the bytes that the owner signs. A nymCHAT client can only sign a nonce of 32 hex digits, so in that scheme
+ * the nonce is a hash of the registration (docs/protocol/nymchat.md, "A node as server").
  */
 export function registrationSigningBytes(bytes: Uint8Array, scheme: Scheme): Uint8Array {
   return scheme === 'nymchat' ? asciiBytes(nymchatNonce(bytes)) : domainBytes('registration', bytes)
 }
 
-/** The nonce that a nymCHAT client is asked to sign for these registration bytes: 32 hex digits. */
+/** Returns the nonce of 32 hex digits that a nymCHAT client is asked to sign for this registration. */
 export function nymchatNonce(bytes: Uint8Array): string {
   return bytesToHex(domainHash('nymchat', bytes).subarray(0, 16))
 }
@@ -115,7 +118,7 @@ export function encodeRegistration(content: RegistrationContent): Uint8Array {
   })
 }
 
-/** Signs with the owner's key, and for a rotate with the superseded one too. */
+/** Signs a registration with the owner key and, for a key rotation, also with the previous owner key. */
 export function signRegistration(
   content: RegistrationContent,
   owner: Signer,
@@ -145,7 +148,10 @@ export function encodeSignedRegistration(one: Registration): Uint8Array {
   return encode(wire.SignedRegistration, registrationToWire(one))
 }
 
-/** @throws RefusedError as `readRegistration` */
+/**
+ * Decodes a signed registration, without verifying it.
+ * @throws RefusedError as `readRegistration` does.
+ */
 export function decodeSignedRegistration(bytes: Uint8Array): Registration {
   return readRegistration(
     decodeExact(wire.SignedRegistration, bytes, signedRegistrationBytesMax, 'Signed registration'),
@@ -153,8 +159,8 @@ export function decodeSignedRegistration(bytes: Uint8Array): Registration {
 }
 
 /**
- * Reads a registration and checks its shape: lengths, counts, the normal form of its name, and what
- * its action and scheme demand. Checks no signature, work, grammar or predecessor.
+ * Converts a registration from its wire form and validates its shape: lengths, counts, the normal form of its name, and
+ * the requirements of its action and scheme. It does not check signatures, proof of work, grammar or the predecessor.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
  */
 export function readRegistration(
@@ -242,8 +248,8 @@ function repeats(keys: readonly Uint8Array[]): boolean {
 }
 
 /**
- * Checks the owner's signature. That a rotation carries the superseded key's too is checked by whoever
- * knows the superseded registration (cluster/rules/validity.ts).
+ * Verifies the owner's signature. The second signature of a key rotation is checked in cluster/rules/validity.ts, which
+ * knows the superseded registration.
  * @throws RefusedError `bad-signature`
  */
 export function verifyRegistration(
@@ -258,8 +264,8 @@ export function verifyRegistration(
 }
 
 /**
- * Whether this is a rotation that the superseded owner key has signed too, over the same bytes: whoever had that key has
- * replaced it.
+ * Whether this is a key rotation that `supersededKey` has also signed, which proves that the holder of that key
+ * authorised it.
  */
 export function isRotationBy(
   one: Registration,
@@ -272,7 +278,7 @@ export function isRotationBy(
   return signatures.verifyP256(supersededKey, message, previousSignature)
 }
 
-/** The keys that may log in: the devices, or without any the owner key itself. */
+/** Returns the keys that may log in: the device keys, or the owner key if no device is listed. */
 export function loginKeys(one: Pick<Registration, 'devices' | 'ownerKey'>): readonly Uint8Array[] {
   return one.devices.length > 0 ? one.devices : [one.ownerKey]
 }

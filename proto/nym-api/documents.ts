@@ -1,6 +1,6 @@
 /**
- * The JSON documents of Nym's API that its clients and nodes read. docs/protocol/nym.md, "nym-api", and
- * test/vectors/nym-sdk.json, httpSamples.
+ * The JSON documents of Nym's API that Nym clients and nodes read. See docs/protocol/nym.md, "nym-api", and
+ * `httpSamples` in test/vectors/nym-sdk.json.
  */
 import { base58 } from '@scure/base'
 import { type Epoch, type EpochOrigin, initialEpochId } from './epochs.js'
@@ -9,30 +9,30 @@ export interface ListedNode {
   readonly id: number
   readonly role: NodeRole
   readonly identity: Uint8Array
-  /** Of the current rotation. */
+  /** The node's Sphinx key for the current key rotation. */
   readonly sphinxKey: Uint8Array
-  /** Packets name the first one. */
+  /** The node's IP addresses. Packets are routed to the first one. */
   readonly ipAddresses: readonly string[]
   readonly mixPort: number
-  /** Of a gateway. */
+  /** The endpoint that clients connect to. Only gateways have one. */
   readonly entry?: EntryPlace | undefined
-  /** 0 to 1. */
+  /** The node's performance score, from 0 to 1. */
   readonly performance: number
-  /** The key by which nodes encrypt what they send it, as it tells that itself. */
+  /** The Noise key with which other nodes encrypt traffic to this node, in the form in which the node reports it. */
   readonly noiseKey?: unknown
 }
 
-/** A mix on standby is in no layer. */
+/** A node's role in the topology. A mix node on standby belongs to no layer. */
 export type NodeRole = 'gateway' | 'standby' | { readonly mixLayer: number }
 
-/** Clients take wss wherever it is offered. */
+/** A gateway's websocket endpoint. Clients use the TLS port (wss) whenever one is offered. */
 export interface EntryPlace {
   readonly hostname: string | null
   readonly port: number
   readonly tlsPort: number | null
 }
 
-/** Everything that the documents are made of, at one moment: clients refuse a topology that does not fit together. */
+/** A snapshot of all data from which the documents are built. Clients refuse a topology that is not consistent. */
 export interface NetworkView {
   readonly nodes: readonly ListedNode[]
   readonly epoch: Epoch
@@ -40,24 +40,24 @@ export interface NetworkView {
   readonly nowMs: number
 }
 
-/** What comes with a question. */
+/** The parameters of an API request. */
 export interface Asked {
-  /** From 0. */
+  /** The requested page, counted from 0. */
   readonly page: number
-  /** As it was parsed: nothing about it is checked. */
+  /** The parsed request body, which has not been validated. */
   readonly body?: unknown
 }
 
 export interface NymApiDocument {
   readonly method: 'GET' | 'POST'
-  /** Below the base URL. */
+  /** The path relative to the API's base URL. */
   readonly path: string
   readonly answer: (view: NetworkView, asked: Asked) => unknown
 }
 
 /**
- * Browsers ask first about every request, because the SDK names a content type on its GETs. The answer is the
- * same for everybody: none of these documents is secret. docs/protocol/nym.md, "nym-api".
+ * The CORS headers. Browsers send a preflight for every request, because Nym's SDK sets a content type on its GET
+ * requests. All origins are allowed, since none of these documents is secret. See docs/protocol/nym.md, "nym-api".
  */
 export const crossOriginHeaders = {
   'access-control-allow-origin': '*',
@@ -65,7 +65,7 @@ export const crossOriginHeaders = {
   'access-control-allow-methods': 'GET, POST, OPTIONS',
 }
 
-/** @param text of the query; odd ones mean the first page */
+/** Parses the page number from a query parameter. An invalid value means the first page. */
 export function pageNumber(text: unknown): number {
   const page = Number(text ?? 0)
   return Number.isSafeInteger(page) && page > 0 ? page : 0
@@ -85,7 +85,7 @@ const post = (path: string, answer: NymApiDocument['answer']): NymApiDocument =>
   answer,
 })
 
-/** Clients read the first four, Nym's own nodes all of them. */
+/** All documents that are served. Nym clients read the first four, and nym-nodes read all of them. */
 export const nymApiDocuments: readonly NymApiDocument[] = [
   get('v1/epoch/key-rotation-info', keyRotationInfo),
   get('v1/nym-nodes/rewarded-set', rewardedSet),
@@ -99,7 +99,7 @@ export const nymApiDocuments: readonly NymApiDocument[] = [
     'v2/unstable/nym-nodes/semi-skimmed',
     listOf(() => true, semiSkimmed),
   ),
-  // Where nodes stand in the world is not known here.
+  // These lists are empty, because the geographic locations of nodes are not known here.
   get('v1/nym-nodes/described', () => pageOf([], 0)),
   get('v2/nym-nodes/described', () => pageOf([], 0)),
   post('v1/nym-nodes/refresh-described', () => null),
@@ -121,7 +121,7 @@ function listOf(
   })
 }
 
-/** Everything fits on page 0; later pages are empty. */
+/** Wraps a list in the API's pagination format. Page 0 holds all items, and later pages are empty. */
 function pageOf(data: readonly unknown[], page: number) {
   const shown = page === 0 ? data : []
   return { pagination: { total: data.length, page, size: shown.length }, data: shown }
@@ -189,7 +189,9 @@ function keyRotationInfo({ epoch, origin }: NetworkView) {
   }
 }
 
-/** A node asks before it sends packets to an address that it does not know. */
+/**
+ * Maps IP addresses to node ids. A nym-node requests this before it sends packets to an address that it does not know.
+ */
 function byAddresses({ nodes }: NetworkView, { body }: Asked) {
   const { addresses } = (body ?? {}) as { readonly addresses?: unknown }
   const asked = Array.isArray(addresses) ? addresses.map(String) : []

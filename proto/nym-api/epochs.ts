@@ -1,9 +1,11 @@
-/** Epochs of a Nym network, and the rotations of mix keys that they belong to. docs/protocol/nym.md, "nym-api". */
+/**
+ * The epochs of a Nym network, and the rotations of mix keys to which they belong. See docs/protocol/nym.md, "nym-api".
+ */
 
-/** A rotation with which a count begins: all that follows comes from the clock. */
+/** The key rotation from which epochs are counted. All later epochs and rotations follow from the clock. */
 export interface EpochOrigin {
   readonly rotationId: number
-  /** Its first epoch. */
+  /** The first epoch of that rotation. */
   readonly epochId: number
   readonly startMs: number
   readonly epochMs: number
@@ -14,13 +16,13 @@ export interface Epoch {
   readonly id: number
   readonly startMs: number
   readonly rotationId: number
-  /** Of the rotation. */
+  /** The first epoch of this epoch's key rotation. */
   readonly firstEpochId: number
   readonly isFirst: boolean
   readonly isLast: boolean
 }
 
-/** The epoch of a moment; one before the origin counts as its first. */
+/** Returns the epoch at a given time. A time before the origin gives the origin's first epoch. */
 export function epochAt(origin: EpochOrigin, nowMs: number): Epoch {
   const { epochMs, rotationEpochs } = origin
   const passed = Math.max(0, Math.floor((nowMs - origin.startMs) / epochMs))
@@ -36,7 +38,7 @@ export function epochAt(origin: EpochOrigin, nowMs: number): Epoch {
   }
 }
 
-/** The epoch with which rotation 0 would have begun: rotation = (epoch - this) / epochs of a rotation. */
+/** Returns the epoch in which rotation 0 would have begun, so that rotation = (epoch - result) / `rotationEpochs`. */
 export function initialEpochId({ epochId, rotationId, rotationEpochs }: EpochOrigin): number {
   return epochId - rotationId * rotationEpochs
 }

@@ -1,4 +1,7 @@
-/** What a server answers, to the letter: clients compare texts. docs/protocol/nymchat.md, "What servers answer". */
+/**
+ * The exact responses of a nymCHAT server. Clients compare them as strings. See docs/protocol/nymchat.md, "What servers
+ * answer".
+ */
 
 export const success = 'success'
 export const noUserFound = 'No user found'
@@ -10,7 +13,7 @@ export const registrationErrors = {
   nothingPending: 'error: no pending registration for sender',
   badSignature: 'error: signature verification failed',
   failed: 'error: database failure',
-  // The real server has nothing to work for.
+  // These are Rookery's additions. The original server needs no proof of work or invitation for a registration.
   busy: 'error: too many registrations at once, try again later',
   uninvited: 'error: new names need an invitation here, use Rookery with an invitation link',
 } as const
@@ -33,7 +36,7 @@ export const sendErrors = {
   unknownSender: 'error: unrecognized sender username',
   badSignature: 'error: invalid signature',
   unknownRecipient: 'error: recipient not found',
-  // The real server keeps no messages, so it has no words for these.
+  // These are Rookery's additions. The original server stores no messages, so it has no such errors.
   mailboxFull: 'error: mailbox of recipient is full',
   oversized: 'error: message too large',
   refused: 'error: message not accepted',

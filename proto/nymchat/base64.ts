@@ -1,4 +1,4 @@
-/** Base64 (RFC 4648 section 4), which browsers and Node have under different names. */
+/** Base64 (RFC 4648, section 4). It is implemented here because browsers and Node.js have different APIs for it. */
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
@@ -17,7 +17,7 @@ function letter(bits: number): string {
   return alphabet[bits & 63] ?? ''
 }
 
-/** Undefined for everything but the one encoding of some bytes. */
+/** Decodes base64. Returns undefined unless the text is the canonical encoding. */
 export function bytesOfBase64(text: string): Uint8Array | undefined {
   const letters = text.replace(/={1,2}$/, '')
   const bytes = new Uint8Array(Math.floor((letters.length * 6) / 8))

@@ -1,4 +1,4 @@
-/** End-to-end encryption between nymCHAT clients. docs/protocol/nymchat.md, "Encryption". */
+/** End-to-end encryption between nymCHAT clients. See docs/protocol/nymchat.md, "Encryption". */
 import { gcm } from '@noble/ciphers/aes.js'
 import { p256 } from '@noble/curves/nist.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
@@ -23,26 +23,26 @@ const ivBytes = 12
 const tagBytes = 16
 const keyInfo = asciiBytes('ECDH session key')
 
-/** What of a message is random: fresh for each. */
+/** The random inputs for encrypting a message. They must be fresh for every message. */
 export interface MessageSecrets {
-  /** P-256 scalar, 32 bytes. */
+  /** A P-256 scalar of 32 bytes. */
   readonly ephemeralPrivateKey: Uint8Array
-  /** 16 bytes. */
+  /** The HKDF salt, 16 bytes. */
   readonly salt: Uint8Array
-  /** 12 bytes. */
+  /** The AES-GCM nonce, 12 bytes. */
   readonly iv: Uint8Array
 }
 
-/** What a message says: a text, or the sender's own mixnet address. */
+/** The plaintext of a message: chat text, or a handshake with the sender's own mixnet address. */
 export type MessageContent =
   | { readonly kind: 'chat'; readonly text: string }
   | { readonly kind: 'handshake'; readonly address: string }
 
 /**
- * Encrypts for a key, signs as its sender.
- * @param recipientKey SEC1 compressed, 33 bytes
- * @returns the `body` of a message
- * @throws RefusedError `malformed` for a key that is none, and a text with a lone surrogate
+ * Encrypts content for the recipient and signs it as the sender.
+ * @param recipientKey SEC1 compressed, 33 bytes.
+ * @returns The `body` of a message.
+ * @throws RefusedError `malformed` for an invalid key, or a text with a lone surrogate.
  */
 export function sealBody(
   content: MessageContent,
@@ -58,8 +58,8 @@ export function sealBody(
 }
 
 /**
- * Checks the signature, then decrypts. Bound to nothing: who it is for, and when, is not in it.
- * @param senderKey SEC1 compressed
+ * Verifies the signature of a message body, then decrypts it. The signature covers neither the recipient nor a time.
+ * @param senderKey SEC1 compressed.
  * @throws RefusedError `malformed`, `bad-signature`
  */
 export function openBody(
@@ -80,7 +80,10 @@ export function openBody(
   return parseContent(text)
 }
 
-/** @throws RefusedError `malformed` for a key that is none */
+/**
+ * Encrypts a payload with an ephemeral ECDH key and AES-GCM.
+ * @throws RefusedError `malformed` for an invalid key.
+ */
 export function encryptPayload(
   plaintext: Uint8Array,
   recipientKey: Uint8Array,
@@ -100,7 +103,10 @@ export function encryptPayload(
   })
 }
 
-/** @throws RefusedError `malformed`, also when it is encrypted for another key or was changed */
+/**
+ * Decrypts a payload.
+ * @throws RefusedError `malformed`, also if it was encrypted for another key or has been modified.
+ */
 export function decryptPayload(payload: JsonObject, privateKey: Uint8Array): Uint8Array {
   const pem = payload.get('ephemeralPublicKey')
   const body = payload.get('encryptedBody')
@@ -116,7 +122,7 @@ export function decryptPayload(payload: JsonObject, privateKey: Uint8Array): Uin
   }
 }
 
-/** HKDF-SHA256 over the x coordinate of the shared point. */
+/** Derives the message key with HKDF-SHA256 from the x coordinate of the ECDH shared point. */
 function sessionKey(privateKey: Uint8Array, publicKey: Uint8Array, salt: Uint8Array): Uint8Array {
   let shared: Uint8Array
   try {
@@ -140,7 +146,7 @@ function contentText(content: MessageContent): string {
   return pythonJson(jsonObject({ type: { digits: type }, message }))
 }
 
-/** Type 1 is a handshake; whatever else, as nymCHAT has it, is chat. */
+/** Parses a decrypted message. As in nymCHAT, type 1 is a handshake and any other type is chat. */
 function parseContent(text: string): MessageContent {
   const said = parseJsonObject(text)
   const [type, message] = [said.get('type'), said.get('message')]

@@ -1,12 +1,12 @@
-/** The envelopes between clients and a server. docs/protocol/nymchat.md, "Frames". */
+/** The JSON frames between nymCHAT clients and a server. See docs/protocol/nymchat.md, "Frames". */
 import { RefusedError } from '../errors.js'
 import { type JsonValue, jsonObject, parseJsonObject, pythonJson } from './json.js'
 
-/** What a server says, before it is signed; `action` and `context` go together. */
+/** A server's reply before it is signed. Only certain combinations of `action` and `context` are used. */
 export interface Reply {
   readonly action: ReplyAction
   readonly context: ReplyContext
-  /** A bare word, a sentence, or JSON text. */
+  /** A status word such as `success`, an error message, or JSON text. */
   readonly content: string
 }
 
@@ -18,21 +18,27 @@ export type ReplyAction =
   | 'incomingMessage'
 export type ReplyContext = 'registration' | 'login' | 'query' | 'chat'
 
-/** @param signature by the server over `content`: DER in hex */
+/**
+ * Serialises a server's reply.
+ * @param signature The server's signature over `content`, as DER in hex.
+ */
 export function replyText({ action, context, content }: Reply, signature: string): string {
   return pythonJson(jsonObject({ action, content, context, signature }))
 }
 
-/** A server's envelope as it comes: action and context of any text. */
+/** A server's reply as received. Its `action` and `context` may be any string. */
 export interface ReceivedReply {
   readonly action: string
   readonly context: string
   readonly content: string
-  /** Of any form: no client of nymCHAT knows its server's key. */
+  /** The unchecked signature, in any form. nymCHAT clients do not know their server's key. */
   readonly signature: JsonValue | undefined
 }
 
-/** @throws RefusedError `oversized`, `malformed` when a field is missing or no text */
+/**
+ * Parses a server's reply.
+ * @throws RefusedError `oversized`, or `malformed` if a field is missing or is not a string.
+ */
 export function parseReply(text: string): ReceivedReply {
   const frame = parseJsonObject(text)
   const [action, context] = [frame.get('action'), frame.get('context')]
@@ -43,24 +49,30 @@ export function parseReply(text: string): ReceivedReply {
   return { action, context, content, signature: frame.get('signature') }
 }
 
-/** The nonce of a challenge: 32 lower-case hex digits, and nothing else may be signed for one. */
+/**
+ * Serialises the content of a challenge. The nonce has 32 lower-case hex digits, and a client must sign nothing else as
+ * a challenge.
+ */
 export function nonceText(nonce: string): string {
   return pythonJson(jsonObject({ nonce }))
 }
 
-/** @throws RefusedError `malformed` for every other form of nonce */
+/**
+ * Extracts the nonce from a challenge.
+ * @throws RefusedError `malformed` unless it has exactly 32 lower-case hex digits.
+ */
 export function parseNonce(content: string): string {
   const nonce = parseJsonObject(content).get('nonce')
   if (typeof nonce === 'string' && /^[0-9a-f]{32}$/.test(nonce)) return nonce
   throw new RefusedError('malformed', 'The challenge is no nonce of 32 hex digits.')
 }
 
-/** What a query is answered with when somebody has the name. */
+/** Serialises the response to a query for a name that is registered. */
 export function foundText(username: string, publicKey: string): string {
   return pythonJson(jsonObject({ username, publicKey }))
 }
 
-/** What clients say. @returns the text of a frame */
+/** Builders for the frames that clients send. Each returns the frame's JSON text. */
 export const clientFrames = {
   register: (usernym: string, publicKey: string) =>
     pythonJson(jsonObject({ action: 'register', usernym, publicKey })),
@@ -72,7 +84,7 @@ export const clientFrames = {
   query: (username: string) => pythonJson(jsonObject({ action: 'query', username })),
   send: (content: string, signature: string) =>
     pythonJson(jsonObject({ action: 'send', content, signature })),
-  /** Straight to a contact's mixnet address, with what would be the content of a `send`. */
+  /** Builds a frame that goes straight to a contact's mixnet address. Its content is the same as for `send`. */
   direct: (content: string, signature: string) =>
     pythonJson(jsonObject({ action: 'incomingMessage', content, context: 'chat', signature })),
 } as const

@@ -1,26 +1,29 @@
 /**
  * JSON as Python reads and writes it (docs/protocol/nymchat.md, "Frames"). The signature inside a message covers
- * Python's form of a parsed object, so member order, the digits of numbers and escapes must come out as they went in:
- * `JSON.parse` moves members that look like numbers, and rounds.
+ * Python's serialisation of a parsed object, so member order, the digits of numbers and escapes must survive a round
+ * trip. `JSON.parse` cannot be used: it reorders members whose names look like numbers, and it rounds numbers.
  */
 import { RefusedError } from '../errors.js'
 import { nymchatDepthMax, nymchatFrameBytesMax, nymchatValuesMax } from '../limits.js'
 
-/** A number as it was written. */
+/** A JSON number, kept exactly as it was written. */
 export interface JsonNumber {
   readonly digits: string
 }
 
-/** In order of appearance; of a repeated member the last value counts, at the first one's place. */
+/**
+ * A JSON object with its members in order of appearance. A repeated member has its last value, at the position of its
+ * first occurrence.
+ */
 export type JsonObject = ReadonlyMap<string, JsonValue>
 
 export type JsonValue = null | boolean | string | JsonNumber | readonly JsonValue[] | JsonObject
 
 /**
- * Parses one JSON text. Strings may hold lone surrogates, as in Python: whoever needs bytes of one asks
- * `utf8Of`. NaN and Infinity, which Python takes, are refused.
- * @throws RefusedError `oversized`; `malformed`, also when it is nested deeper than `nymchatDepthMax` or
- *   holds more than `nymchatValuesMax` values
+ * Parses one JSON text. As in Python, strings may contain lone surrogates, so use `utf8Of` to convert them to bytes.
+ * NaN and Infinity, which Python accepts, are refused.
+ * @throws RefusedError `oversized` or `malformed`, the latter also if the text is nested deeper than `nymchatDepthMax`
+ *   or has more than `nymchatValuesMax` values.
  */
 export function parseJson(text: string): JsonValue {
   if (text.length > nymchatFrameBytesMax) {
@@ -33,7 +36,10 @@ export function parseJson(text: string): JsonValue {
   return value
 }
 
-/** @throws RefusedError as `parseJson`, and `malformed` for a JSON text that is no object */
+/**
+ * Parses a JSON object.
+ * @throws RefusedError as `parseJson` does, and `malformed` for any other JSON value.
+ */
 export function parseJsonObject(text: string): JsonObject {
   const value = parseJson(text)
   if (isJsonObject(value)) return value
@@ -44,7 +50,7 @@ export function isJsonObject(value: JsonValue | undefined): value is JsonObject 
   return value instanceof Map
 }
 
-/** What Python's `not value` says: absent, null, false, zero, or empty. */
+/** Whether Python's `not value` would be true: the value is absent, null, false, zero or empty. */
 export function isFalsy(value: JsonValue | undefined): boolean {
   if (value === undefined || value === null || value === false || value === '') return true
   if (value === true || typeof value === 'string') return false
@@ -57,7 +63,10 @@ export function jsonObject(members: { readonly [name: string]: JsonValue }): Jso
   return new Map(Object.entries(members))
 }
 
-/** `json.dumps` with its defaults: ASCII, `", "` and `": "`, members in their order. */
+/**
+ * Serialises like Python's `json.dumps` with its defaults: ASCII only, `", "` and `": "` as separators, and members in
+ * order.
+ */
 export function pythonJson(value: JsonValue): string {
   if (value === null) return 'null'
   if (typeof value === 'boolean') return value ? 'true' : 'false'
@@ -145,7 +154,7 @@ function readArray(reader: Reader, depth: number): JsonValue[] {
   throw malformed(reader)
 }
 
-/** Passes over a sign, with the space before it, if it comes next. */
+/** Skips whitespace, then consumes `character` if it comes next. Returns whether it did. */
 function takes(reader: Reader, sign: string): boolean {
   skipSpace(reader)
   if (reader.text[reader.at] !== sign) return false
@@ -199,7 +208,7 @@ function readString(reader: Reader): string {
       reader.at += 1
       return read
     }
-    // Beyond the end the code is NaN, which no comparison holds for.
+    // Past the end of the text the code is NaN, which also fails this comparison.
     if (!(code >= spaceCode)) throw malformed(reader)
     if (code === backslashCode) {
       read += text.slice(from, reader.at) + readEscape(reader)

@@ -1,6 +1,6 @@
 /**
- * A message between two names: its content, as its sender signs it, as a server forwards it, and as a
- * mailbox keeps it. docs/protocol/nymchat.md, "Mailboxes".
+ * A nymCHAT message between two names, in its three forms: as the sender signs it, as a server forwards it, and as a
+ * mailbox stores it. See docs/protocol/nymchat.md, "Mailboxes".
  */
 import { concatBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
@@ -14,19 +14,19 @@ export interface MessageParts {
   readonly sender: string
   readonly recipient: string
   readonly body: JsonValue
-  /** PEM, at the first contact. */
+  /** The sender's public key as PEM. It is included on first contact. */
   readonly senderPublicKey?: string | undefined
 }
 
-/** `content` of a `send`, which the sender signs exactly as it is. */
+/** Serialises the `content` of a `send`. The sender signs exactly this text. */
 export function contentText({ sender, recipient, body, senderPublicKey }: MessageParts): string {
   const first = senderPublicKey === undefined ? {} : { senderPublicKey }
   return pythonJson(jsonObject({ sender, recipient, body, encrypted: true, ...first }))
 }
 
 /**
- * `content` of an `incomingMessage`: recipient, `encrypted` and the outer signature are not handed on, and
- * the order of members in `body` is, because the signature in it depends on that.
+ * Serialises the `content` of an `incomingMessage`. The recipient, `encrypted` and the outer signature are not
+ * forwarded. The order of members in `body` is preserved, because the signature inside it depends on that order.
  */
 export function forwardedText(content: JsonObject): string {
   const key = content.get('senderPublicKey')
@@ -35,23 +35,25 @@ export function forwardedText(content: JsonObject): string {
   return pythonJson(jsonObject({ sender, body, ...first }))
 }
 
-/** First byte of an envelope that holds such a message; ours begin with 1. */
+/** The first byte of an envelope that holds a nymCHAT message. Rookery's own envelopes begin with 1. */
 export const storedMessageVersion = 2
 
-/** A message as a mailbox keeps it: what a home node and the recipient need to check it once more. */
+/** A message as a mailbox stores it, with all that a home node and the recipient need to verify it again. */
 export interface StoredMessage {
   readonly sender: string
   readonly recipient: string
-  /** The exact text that is signed. */
+  /** The exact signed text. */
   readonly content: string
   readonly fields: JsonObject
-  /** By the sender's certified owner key over `content`: DER in hex. Not checked by the decoder. */
+  /**
+   * The signature of the sender's certified owner key over `content`, as DER in hex. The decoder does not verify it.
+   */
   readonly signature: string
 }
 
 /**
- * The envelope: 0x02, then the JSON text `{"content": text, "signature": hex}`.
- * @throws RefusedError `oversized` beyond `envelopeBytesMax`, `malformed` for a lone surrogate
+ * Encodes the envelope for a mailbox: 0x02, then the JSON text `{"content": text, "signature": hex}`.
+ * @throws RefusedError `oversized` beyond `envelopeBytesMax`, or `malformed` for a lone surrogate.
  */
 export function encodeStoredMessage(content: string, signature: string): Uint8Array {
   const text = utf8Of(pythonJson(jsonObject({ content, signature })))
@@ -66,7 +68,10 @@ export function isStoredMessage(envelope: Uint8Array): boolean {
   return envelope[0] === storedMessageVersion
 }
 
-/** Reads an envelope, and checks no signature. @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes an envelope, without verifying any signature.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
   const text = isStoredMessage(envelope) ? textOf(envelope.subarray(1)) : undefined
   if (text === undefined) throw incomplete()
@@ -80,9 +85,8 @@ export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
 }
 
 /**
- * The id of a message: the same for the same content and signature, so that a `send` that is repeated, by the
- * mixnet or by a thief, is delivered once. The other signature that says the same (n - s) gives the same id.
- * @returns 16 bytes
+ * Derives a message's 16-byte id from its content and signature, so that a `send` that is duplicated by the mixnet or
+ * replayed by an attacker is delivered only once. The equivalent signature (r, n - s) gives the same id.
  * @throws RefusedError `bad-signature`, `malformed`
  */
 export function storedMessageId(content: string, signature: string): Uint8Array {

@@ -1,6 +1,6 @@
 /**
- * P-256 keys as nymCHAT writes them: SubjectPublicKeyInfo (RFC 5480) of the uncompressed point as PEM, 64
- * columns, with a final newline: 178 characters. There is one PEM for each key, so a node can rebuild it.
+ * P-256 public keys in nymCHAT's format: the SubjectPublicKeyInfo (RFC 5480) of the uncompressed point, as PEM with 64
+ * columns and a final newline, 178 characters in all. Each key has exactly one such PEM, so a node can rebuild it.
  */
 import { p256 } from '@noble/curves/nist.js'
 import { concatBytes, equalBytes, hexToBytes } from '../basics/bytes.js'
@@ -8,14 +8,17 @@ import { RefusedError } from '../errors.js'
 import { ownerKeyBytes } from '../limits.js'
 import { base64Of, bytesOfBase64 } from './base64.js'
 
-/** 0x04, x, y. */
+/** The size of an uncompressed point: 0x04, x, y. */
 const pointBytes = 65
-/** SEQUENCE { SEQUENCE { ecPublicKey, prime256v1 }, BIT STRING } before the point. */
+/** The DER bytes that precede the point: SEQUENCE { SEQUENCE { ecPublicKey, prime256v1 }, BIT STRING }. */
 const prefix = hexToBytes('3059301306072a8648ce3d020106082a8648ce3d030107034200')
 const pemForm =
   /^-----BEGIN PUBLIC KEY-----\n([A-Za-z0-9+/]{64})\n([A-Za-z0-9+/]{58}==)\n-----END PUBLIC KEY-----\n$/
 
-/** @param point uncompressed, 65 bytes; not checked to be on the curve */
+/**
+ * Encodes a point as PEM.
+ * @param point Uncompressed, 65 bytes. It is not checked to be on the curve.
+ */
 export function pemOfPoint(point: Uint8Array): string {
   if (point.length !== pointBytes) throw new RangeError(`A point has ${pointBytes} bytes`)
   const body = base64Of(concatBytes(prefix, point))
@@ -23,22 +26,26 @@ export function pemOfPoint(point: Uint8Array): string {
   return `-----BEGIN PUBLIC KEY-----\n${lines.join('\n')}\n-----END PUBLIC KEY-----\n`
 }
 
-/** @param key SEC1 compressed, 33 bytes @throws RefusedError `malformed` for what is no point of the curve */
+/**
+ * Encodes a public key as PEM.
+ * @param key SEC1 compressed, 33 bytes.
+ * @throws RefusedError `malformed` if it is not a point on the curve.
+ */
 export function pemOfKey(key: Uint8Array): string {
   return pemOfPoint(pointOf(key, ownerKeyBytes).toBytes(false))
 }
 
 /**
- * @returns the key, SEC1 compressed: 33 bytes
- * @throws RefusedError `malformed` for everything but the one PEM of a point on P-256
+ * Parses a PEM and returns the key in SEC1 compressed form, 33 bytes.
+ * @throws RefusedError `malformed` unless it is the canonical PEM of a point on P-256.
  */
 export function keyOfPem(pem: string): Uint8Array {
   return pointOf(pointOfPem(pem), pointBytes).toBytes(true)
 }
 
 /**
- * @returns 65 bytes; not checked to be on the curve
- * @throws RefusedError `malformed` for everything but the one PEM of 65 bytes in the place of a point
+ * Returns the 65 bytes of the point in a PEM, without checking that the point is on the curve.
+ * @throws RefusedError `malformed` unless the PEM is in canonical form.
  */
 export function pointOfPem(pem: string): Uint8Array {
   const match = pemForm.exec(pem)

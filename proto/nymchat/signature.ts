@@ -1,6 +1,6 @@
 /**
- * Signatures as nymCHAT writes them: ECDSA on P-256 with SHA-256 over the UTF-8 of a text, ASN.1 DER, in
- * hex. docs/protocol/nymchat.md, "Frames". Everywhere else here a signature is r || s.
+ * Signatures in nymCHAT's format: ECDSA on P-256 with SHA-256 over the UTF-8 of a text, encoded as ASN.1 DER in hex.
+ * Everywhere else in Rookery a signature is r || s. See docs/protocol/nymchat.md, "Frames".
  */
 import { p256 } from '@noble/curves/nist.js'
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
@@ -9,38 +9,44 @@ import type { Signatures, Signer } from '../signatures/signatures.js'
 import type { JsonValue } from './json.js'
 import { utf8Of } from './text.js'
 
-/** SEQUENCE { INTEGER, INTEGER }: the smallest, and two numbers of 33 bytes. */
+/**
+ * Matches the hex of a DER SEQUENCE { INTEGER, INTEGER }, from the smallest possible one to one with two 33-byte
+ * numbers.
+ */
 const derForm = /^(?:[0-9a-fA-F]{2}){8,72}$/
 
-/** @param signature r || s, 64 bytes, both in [1, n-1] @returns DER in lower-case hex */
+/**
+ * Converts a signature to DER in lower-case hex.
+ * @param signature r || s, 64 bytes, with both numbers in [1, n-1].
+ */
 export function hexOfSignature(signature: Uint8Array): string {
   return bytesToHex(p256.Signature.fromBytes(signature, 'compact').toBytes('der'))
 }
 
 /**
- * Either s, either case of the digits; trailing data, padded numbers and r || s are refused.
- * @returns r || s, 64 bytes
- * @throws RefusedError `bad-signature` for what cannot be a signature
+ * Converts DER in hex to r || s, 64 bytes. It accepts low and high s, and hex digits in either case. It refuses
+ * trailing data, padded numbers and raw r || s.
+ * @throws RefusedError `bad-signature` if the text is not a well-formed signature.
  */
 export function signatureOfHex(text: JsonValue | undefined): Uint8Array {
   if (typeof text === 'string' && derForm.test(text)) {
     try {
       return p256.Signature.fromBytes(hexToBytes(text), 'der').toBytes('compact')
     } catch {
-      // Whatever is wrong with it, it is none.
+      // Every parsing failure leads to the same error below.
     }
   }
   throw new RefusedError('bad-signature', 'This is no signature: DER in hex is expected.')
 }
 
-/** The one of two signatures, (r, s) and (r, n - s), with the lower s: they say the same. */
+/** Normalises a signature to low s. The signatures (r, s) and (r, n - s) are equivalent. */
 export function lowSignature(signature: Uint8Array): Uint8Array {
   const one = p256.Signature.fromBytes(signature, 'compact')
   if (!one.hasHighS()) return signature
   return new p256.Signature(one.r, p256.Point.Fn.ORDER - one.s).toBytes('compact')
 }
 
-/** Whether a text is signed by a key; false for every text and signature of a wrong form. */
+/** Whether a text is signed with a key. A malformed text or signature gives false. */
 export function isSignedText(
   signatures: Pick<Signatures, 'verifyP256'>,
   key: Uint8Array,
@@ -59,7 +65,10 @@ export function isSignedText(
   return signatures.verifyP256(key, message, rs)
 }
 
-/** @returns DER in hex @throws RangeError for a text with a lone surrogate */
+/**
+ * Signs a text and returns the signature as DER in hex.
+ * @throws RangeError if the text has a lone surrogate.
+ */
 export function signText(signer: Signer, text: string): string {
   const message = utf8Of(text)
   if (message === undefined)

@@ -1,6 +1,7 @@
 /**
- * Tickets and ballots. A ticket is a quorum's signature of a key that none of them has seen; that key signs the choice, so a ballot
- * that somebody copies is of no use to him. A pass is a ticket by itself. docs/protocol/polls.md, "Tickets".
+ * Tickets and ballots. A ticket is a quorum's blind signature on a key that none of the members has seen. That key
+ * signs the voter's choice, so a copied ballot cannot be used for another choice. A pass is a ticket without a choice.
+ * See docs/protocol/polls.md, "Tickets".
  */
 import { bitsOf, hasBit } from '../basics/bits.js'
 import { equalBytes, uint32Bytes } from '../basics/bytes.js'
@@ -21,25 +22,25 @@ import * as wire from '../wire.js'
 import type { PollFile } from './poll-file.js'
 
 export interface Ticket {
-  /** Ed25519, made for this ticket: known by nobody before it is used. */
+  /** An Ed25519 public key generated for this ticket. Only the voter knows it until the ticket is used. */
   readonly key: Uint8Array
-  /** Of a pass: days since its first one. */
+  /** For a pass, the number of days since its first day. For a vote it is 0. */
   readonly day: number
-  /** Places in the manifest, rising. */
+  /** The signers' indices in the manifest, in ascending order. */
   readonly signers: readonly number[]
   readonly signature: Uint8Array
 }
 
 export interface Ballot {
   readonly ticket: Ticket
-  /** From 0. */
+  /** The index of the chosen option, counted from 0. */
   readonly choice: number
   readonly signature: Uint8Array
 }
 
 // ---------------------------------------------------------------- tickets
 
-/** What members sign without seeing it. */
+/** Returns the message that members sign blindly to issue a ticket. */
 export function ticketMessage(
   { hash }: Pick<PollFile, 'hash'>,
   { key, day }: Pick<Ticket, 'key' | 'day'>,
@@ -51,7 +52,10 @@ export function ticketToWire({ key, day, signers, signature }: Ticket): wire.Tic
   return { key, day, signers: bitsOf(signers, membersMax), signature }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a ticket from its wire form, without verifying it.
+ * @throws RefusedError `malformed`
+ */
 export function readTicket(one: wire.Ticket.$Properties | null | undefined): Ticket {
   const { key, day, signers, signature } = expectPresent(one, 'Ticket')
   const none = new Uint8Array()
@@ -71,7 +75,10 @@ export function voteSigningBytes({ hash }: Pick<PollFile, 'hash'>, choice: numbe
   return domainBytes('vote', hash, uint32Bytes(choice))
 }
 
-/** @param signer of the ticket's key */
+/**
+ * Creates a ballot by signing a choice.
+ * @param signer Holds the private key of the ticket.
+ */
 export function makeBallot(
   file: Pick<PollFile, 'hash'>,
   ticket: Ticket,
@@ -86,7 +93,10 @@ export function ballotToWire({ ticket, choice, signature }: Ballot): wire.Ballot
   return { ticket: ticketToWire(ticket), choice, signature }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a ballot from its wire form, without verifying it.
+ * @throws RefusedError `malformed`
+ */
 export function readBallot(one: wire.Ballot.$Properties | null | undefined): Ballot {
   const { ticket, choice, signature } = expectPresent(one, 'Ballot')
   return {
@@ -96,7 +106,10 @@ export function readBallot(one: wire.Ballot.$Properties | null | undefined): Bal
   }
 }
 
-/** 32 bytes. One vote has one id, whichever members have signed its ticket. */
+/**
+ * Returns a ballot's 32-byte id. It depends only on the ticket's key and the choice, not on which members signed the
+ * ticket.
+ */
 export function ballotId({ ticket, choice }: Pick<Ballot, 'ticket' | 'choice'>): Uint8Array {
   return domainHash('ballot', ticket.key, uint32Bytes(choice))
 }
@@ -105,19 +118,25 @@ export function encodeBallot(ballot: Ballot): Uint8Array {
   return encode(wire.Ballot, ballotToWire(ballot))
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Decodes a ballot, without verifying it.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function decodeBallot(bytes: Uint8Array): Ballot {
   return readBallot(decodeExact(wire.Ballot, bytes, ballotBytesMax, 'Ballot'))
 }
 
-// ---------------------------------------------------------------- what members say of them
+// ---------------------------------------------------------------- members' statements about ballots
 
-/** What a member signs when it has a ballot on disk. */
+/** Returns the bytes that a member signs as a receipt once it has stored a ballot on disk. */
 export function receiptSigningBytes({ hash }: Pick<PollFile, 'hash'>, id: Uint8Array): Uint8Array {
   return domainBytes('ballot', hash, id)
 }
 
-/** What a member signs after the end: all that it holds. @param ids rising */
+/**
+ * Returns the bytes that a member signs after the poll has ended, to list all ballots that it holds.
+ * @param ids The ballot ids in ascending order.
+ */
 export function heldSigningBytes(
   { hash }: Pick<PollFile, 'hash'>,
   ids: readonly Uint8Array[],
@@ -127,7 +146,10 @@ export function heldSigningBytes(
   return domainBytes('ballots', hash, uint32Bytes(ids.length), domainHash('ballots', all))
 }
 
-/** Not checked: whether they rise. @throws RefusedError `malformed` */
+/**
+ * Splits concatenated ballot ids. It does not check their order.
+ * @throws RefusedError `malformed`
+ */
 export function readIds(joined: Uint8Array): readonly Uint8Array[] {
   if (joined.length % hashBytes !== 0) {
     throw new RefusedError('malformed', 'Ids of ballots have 32 bytes each.')

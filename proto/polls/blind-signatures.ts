@@ -1,6 +1,7 @@
 /**
- * Blind BLS signatures of several signers over BLS12-381: each signs a point that tells nothing of the message, and the sum of
- * their answers, unblinded, is an ordinary BLS signature by all of them. docs/protocol/polls.md, "Tickets".
+ * Blind BLS multi-signatures over BLS12-381. Each signer signs a blinded point that reveals nothing about the message.
+ * The unblinded sum of their answers is an ordinary BLS signature by all of them. See docs/protocol/polls.md,
+ * "Tickets".
  */
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js'
 import { concatBytes } from '../basics/bytes.js'
@@ -9,12 +10,15 @@ import { RefusedError } from '../errors.js'
 import { blsKeyBytes, blsSignatureBytes, keyProofBytes } from '../limits.js'
 import { domainHash } from '../signatures/signing.js'
 
-/** RFC 9380 with the suite of Ethereum's signatures, so that every BLS library can check a ticket. */
+/**
+ * The hash-to-curve domain (RFC 9380). It is the suite of Ethereum's signatures, so that any BLS library can verify a
+ * ticket.
+ */
 const DST = 'BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_POP_'
 const keys = bls.G1.Point
 const signatures = bls.G2.Point
 const { Fr } = bls.fields
-/** Random bytes of a secret: so many that no remainder is likelier than another. */
+/** The number of random bytes from which a scalar is derived. It is large enough to make the modulo bias negligible. */
 export const scalarSeedBytes = 48
 
 type KeyPoint = InstanceType<typeof keys>
@@ -22,7 +26,7 @@ type SignaturePoint = InstanceType<typeof signatures>
 
 export interface BlindSigner {
   readonly secret: bigint
-  /** 48 bytes. */
+  /** A compressed G1 point of 48 bytes. */
   readonly publicKey: Uint8Array
 }
 
@@ -32,7 +36,7 @@ export function blindSigner(...seeds: readonly [Uint8Array, ...Uint8Array[]]): B
   return { secret, publicKey: keys.BASE.multiply(secret).toBytes() }
 }
 
-/** From 1 on. */
+/** Derives a non-zero scalar from a seed. */
 function scalarOf(seed: Uint8Array): bigint {
   return (numberOf(expectLength(seed, scalarSeedBytes, 'Seed')) % (Fr.ORDER - 1n)) + 1n
 }
@@ -44,10 +48,11 @@ function numberOf(bytes: Uint8Array): bigint {
 // ---------------------------------------------------------------- keys
 
 /**
- * Shows that somebody knows the secret of a key (Schnorr): without it, a liar could choose a key that cancels others. A BLS signature
- * of the key would not do, since blind signers sign any point.
- * @param context what the key is for
- * @param seed 48 random bytes
+ * Creates a Schnorr proof of knowledge of a key's secret. Without it, a dishonest member could choose a key that
+ * cancels the others (a rogue-key attack). A BLS signature of the key would prove nothing, because blind signers sign
+ * any point.
+ * @param context Binds the proof to the key's purpose.
+ * @param seed 48 random bytes.
  */
 export function proveKey(
   { secret, publicKey }: BlindSigner,
@@ -74,7 +79,7 @@ export function isKeyProven(
   }
   const challenge = challengeOf(context, publicKey, proof.subarray(0, blsKeyBytes))
   if (challenge === 0n) return false
-  // What everybody can see needs no constant time.
+  // All inputs are public, so constant-time multiplication is not needed.
   return keys.BASE.multiplyUnsafe(answer).equals(commitment.add(key.multiplyUnsafe(challenge)))
 }
 
@@ -82,27 +87,36 @@ function challengeOf(context: Uint8Array, key: Uint8Array, commitment: Uint8Arra
   return numberOf(domainHash('poll-key', context, key, commitment)) % Fr.ORDER
 }
 
-// ---------------------------------------------------------------- signing what is not seen
+// ---------------------------------------------------------------- blind signing
 
 export interface Blinded {
-  /** 96 bytes, which tell nothing of the message. */
+  /** The blinded point of 96 bytes, which reveals nothing about the message. */
   readonly point: Uint8Array
-  /** 32 bytes that undo it. */
+  /** The secret blinding factor of 32 bytes, which `unblind` needs. */
   readonly factor: Uint8Array
 }
 
-/** @param seed 48 random bytes */
+/**
+ * Blinds a message for signing.
+ * @param seed 48 random bytes.
+ */
 export function blind(message: Uint8Array, seed: Uint8Array): Blinded {
   const factor = scalarOf(seed)
   return { point: hashed(message).multiply(factor).toBytes(), factor: Fr.toBytes(factor) }
 }
 
-/** @throws RefusedError `malformed` for anything but a point of the group */
+/**
+ * Signs a blinded point.
+ * @throws RefusedError `malformed` unless it is a non-zero point of the subgroup.
+ */
 export function signBlinded({ secret }: BlindSigner, point: Uint8Array): Uint8Array {
   return blindedPoint(point).multiply(secret).toBytes()
 }
 
-/** @throws RefusedError `malformed` for anything but a point of the group */
+/**
+ * Validates a blinded point.
+ * @throws RefusedError `malformed` unless it is a non-zero point of the subgroup.
+ */
 export function expectBlinded(point: Uint8Array): void {
   blindedPoint(point)
 }
@@ -113,14 +127,14 @@ function blindedPoint(point: Uint8Array): SignaturePoint {
   return blinded
 }
 
-/** Whether it is what the owner of this key answers to this point. */
+/** Whether `answer` is the blind signature of `point` under this public key. */
 export function isAnswerOf(publicKey: Uint8Array, point: Uint8Array, answer: Uint8Array): boolean {
   const blinded = signaturePoint(point)
   return blinded !== undefined && isPaired([publicKey], blinded, answer)
 }
 
 /**
- * The signature by all who gave these answers.
+ * Adds the signers' answers and removes the blinding, which gives their joint signature.
  * @throws RefusedError `malformed`
  */
 export function unblind(answers: readonly Uint8Array[], { factor }: Blinded): Uint8Array {
@@ -149,11 +163,11 @@ function sumOf(answers: readonly Uint8Array[]): SignaturePoint {
   return sum
 }
 
-// ---------------------------------------------------------------- checking
+// ---------------------------------------------------------------- verification
 
 /**
- * Whether the owners of all these keys have signed the message. Their proofs were checked before.
- * Slow (some 15 ms): nodes use a native library.
+ * Whether the holders of all these BLS keys have jointly signed the message. The caller must have verified the keys'
+ * proofs. This takes about 15 ms, so nodes use a native library instead.
  */
 export function isSignedBy(
   publicKeys: readonly Uint8Array[],
@@ -183,7 +197,7 @@ function hashed(message: Uint8Array): SignaturePoint {
   return bls.G2.hashToCurve(message, { DST })
 }
 
-/** Undefined for what is not of the group, or its zero. */
+/** Decodes a public key. Returns undefined if it is the identity, or is not a point of the subgroup. */
 function keyPoint(bytes: Uint8Array): KeyPoint | undefined {
   return bytes.length === blsKeyBytes ? pointIn(() => keys.fromBytes(bytes)) : undefined
 }

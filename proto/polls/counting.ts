@@ -1,26 +1,26 @@
 /**
- * Which ballots count. Pure: whoever has the same ballots and lists gets the same numbers, and more lists never take a ballot away.
- * docs/protocol/polls.md, "Counting".
+ * Counts ballots. The count is a pure function: the same ballots and lists always give the same result, and a further
+ * list never makes a ballot late. See docs/protocol/polls.md, "Counting".
  */
 import { bytesToHex } from '../basics/bytes.js'
 import { faultsTolerated } from '../decisions/quorum.js'
 import { type Ballot, ballotId } from './ballot.js'
 
-/** What one member held when the poll ended. Its signature was checked. */
+/** The list of ballots that one member held when the poll ended. Its signature has been verified. */
 export interface HeldBallots {
-  /** Its place in the manifest. */
+  /** The member's index in the manifest. */
   readonly member: number
   readonly ids: readonly Uint8Array[]
 }
 
 export interface Count {
-  /** By choice. */
+  /** The number of votes for each choice. */
   readonly votes: readonly number[]
-  /** Ids in hex. */
+  /** The ids of the counted ballots, in hex. */
   readonly counted: ReadonlySet<string>
-  /** Ballots whose key has voted for several choices. */
+  /** The number of ballots that were discarded because their key voted for several choices. */
   readonly double: number
-  /** Ballots that too few members held when the poll ended. */
+  /** The number of ballots that were discarded because too few members held them when the poll ended. */
   readonly late: number
 }
 
@@ -29,15 +29,19 @@ export interface CountRules {
   readonly countsDouble: boolean
 }
 
-/** So many have held it that one of them is honest: liars cannot add a ballot after the end. */
+/**
+ * The standard rules. A ballot counts only if more than f members held it, so one of them is honest and dishonest
+ * members cannot add a ballot after the end. Double votes do not count.
+ */
 export const countRules: CountRules = {
   isHeldBy: (holders, members) => holders > faultsTolerated(members),
   countsDouble: false,
 }
 
 /**
- * @param ballots that are `isBallotOf` the poll
- * @param members of the poll's epoch
+ * Counts the ballots of a poll.
+ * @param ballots Ballots that have passed `isValidBallot`.
+ * @param members The number of members in the poll's epoch.
  */
 export function countBallots(
   choices: number,

@@ -1,32 +1,36 @@
 /**
- * Why names get no more tickets than they are, also if their owners are friends: a member signs only what a quorum has noted for a
- * name, and each notes one ticket for it. Without that, three names could draw at four members so that each member signs three
- * tickets and each of four tickets has three signatures. docs/protocol/polls.md, "Drawing".
+ * The first step of obtaining a ticket, which limits each name to one ticket even if several owners collude. Each
+ * member acknowledges only one blinded ticket per name, and signs only tickets that a quorum has acknowledged.
+ * Otherwise three names could spread their requests over four members, so that each member signs three tickets and four
+ * tickets get three signatures each.
+ *
+ * On the wire, obtaining a ticket is called drawing, and an acknowledgement is a note. See docs/protocol/polls.md,
+ * "Drawing".
  */
 import { asciiBytes, concatBytes, uint32Bytes } from '../basics/bytes.js'
 import type { Member } from '../members/manifest.js'
 import type { Signatures } from '../signatures/signatures.js'
 import { domainBytes } from '../signatures/signing.js'
 
-/** What a name draws. */
+/** A name's request for a ticket. */
 export interface Draw {
   readonly pollId: Uint8Array
-  /** Of a pass: days since its first one. */
+  /** For a pass, the number of days since its first day. For a vote it is 0. */
   readonly day: number
   readonly name: string
-  /** The ticket, as members see it: `blind`. */
+  /** The blinded ticket, from `blind`. Members see only this form. */
   readonly blinded: Uint8Array
 }
 
-/** A member's word that it knows no other ticket of this name. */
+/** A member's signed acknowledgement that this is the only ticket it has seen for the name. */
 export interface DrawNote {
-  /** Its place in the manifest. */
+  /** The member's index in the manifest. */
   readonly member: number
-  /** Of the node key: `noteSigningBytes`. */
+  /** The signature of the member's node key over `ticketAckSigningBytes`. */
   readonly signature: Uint8Array
 }
 
-/** Of a manifest. */
+/** The fields of a manifest that are needed to verify acknowledgements. */
 export interface NotingMembers {
   readonly members: readonly Pick<Member, 'nodeKey'>[]
   readonly quorum: number
@@ -42,8 +46,10 @@ export function noteSigningBytes(draw: Draw): Uint8Array {
 }
 
 /**
- * Whether members may sign it: two quorums share an honest member, so a name has one such ticket.
- * @param notes by rising member @param manifest of the poll's epoch
+ * Whether a quorum has acknowledged the request, so that members may sign the ticket. Any two quorums share an honest
+ * member, so this holds for at most one ticket per name.
+ * @param acks The acknowledgements, sorted by member index.
+ * @param manifest The manifest of the poll's epoch.
  */
 export function isNoted(
   draw: Draw,

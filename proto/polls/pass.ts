@@ -1,9 +1,8 @@
 /**
- * A pass as one hands it to a service: `rookery-pass:` and base64url of
+ * The text form of a pass, which a user presents to a service: `rookery-pass:`, followed by the base64url of the
+ * service's mark (5 bytes), the day (1), the key (32), the signers (8), the signature (96) and a checksum (5).
  *
- *     mark of the service (5 bytes) | day (1) | key (32) | signers (8) | signature (96) | checksum (5)
- *
- * By the mark a service tells a pass for another one from a damaged pass.
+ * The mark lets a service distinguish a pass for another service from a damaged one.
  */
 import { base64urlnopad } from '@scure/base'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
@@ -14,7 +13,7 @@ import { readTicket, type Ticket, ticketToWire } from './ballot.js'
 import type { PollFile } from './poll-file.js'
 
 export interface Pass {
-  /** `serviceMark` of what it is for. */
+  /** Identifies the service that the pass is for (see `serviceMark`). */
   readonly mark: Uint8Array
   readonly ticket: Ticket
 }
@@ -22,7 +21,7 @@ export interface Pass {
 const scheme = 'rookery-pass:'
 const markBytes = 5
 const checkBytes = 5
-/** 147 bytes. */
+/** The number of base64url characters that encode the 147 bytes of a pass. */
 const letterCount = 196
 const checkDomain = asciiBytes('rookery pass\n')
 
@@ -44,8 +43,9 @@ export function formatPass(file: Pick<PollFile, 'hash'>, ticket: Ticket): string
 }
 
 /**
- * Finds the pass in what was pasted: with line breaks in it, or with words around it. Not checked: whether members have signed it.
- * @throws RefusedError `malformed`, saying what is wrong
+ * Finds and parses a pass in pasted text. The pass may contain line breaks, or be surrounded by other text. The
+ * members' signature is not verified.
+ * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parsePass(text: string): Pass {
   const joined = pastedText(text).replace(/\s/g, '')

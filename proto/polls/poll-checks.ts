@@ -1,4 +1,4 @@
-/** What is checked of polls, tickets and ballots. Apart from reading them, since the mathematics are large. */
+/** Verifies polls, tickets and ballots. This is separate from decoding them because the BLS code is large. */
 import { equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import type { Manifest } from '../members/manifest.js'
@@ -15,10 +15,16 @@ import {
   verifyPollHead,
 } from './poll-file.js'
 
-/** Whether owners of all these keys have signed the message: `isSignedBy`, or a faster one. */
+/**
+ * A function that verifies whether the holders of all the given BLS keys have jointly signed a message. It is either
+ * the JavaScript implementation `isSignedBy` or a faster equivalent.
+ */
 export type CheckSigners = typeof isSignedBy
 
-/** @param day of a pass: since its first one */
+/**
+ * Whether a poll key is signed with this node key and has a valid proof of its secret.
+ * @param day For a pass, the number of days since its first day.
+ */
 export function isKeyOf(
   nodeKey: Uint8Array,
   poll: Pick<PollHead, 'id'>,
@@ -50,7 +56,7 @@ function isKeyProvenFor(poll: Pick<PollHead, 'id'>, day: number, { key, proof }:
 type ManifestOfPoll = Pick<Manifest, 'federationId' | 'epoch' | 'members' | 'quorum'>
 
 /**
- * Checks every signature and key against the members of its epoch. Some 6 ms a key.
+ * Verifies every signature and key in a poll file against the members of its epoch. It takes about 6 ms per key.
  * @throws RefusedError `bad-signature`, `wrong-federation`, `malformed`
  */
 export function verifyPollFile(
@@ -65,7 +71,7 @@ export function verifyPollFile(
   }
 }
 
-/** The same in steps of one key, for whoever has others to answer meanwhile. */
+/** Like `verifyPollFile`, but yields after each key, so that the caller can serve other requests meanwhile. */
 export function* verifyingPollFile(
   file: PollFile,
   manifest: ManifestOfPoll,
@@ -79,7 +85,7 @@ export function* verifyingPollFile(
   verifyPollHead(file, signatures)
   if (members.length < manifest.quorum) throw malformed('Too few members take part in this poll.')
   const keys = members.flatMap(({ member, keys }) => keys.map((key, day) => ({ member, key, day })))
-  // First what is cheap: only members can make others check a wrong proof.
+  // Check the cheap signatures first, so that only members can make a node verify an expensive invalid proof.
   for (const { member, key, day } of keys) {
     const nodeKey = manifest.members[member]?.nodeKey
     const isSigned = nodeKey !== undefined && isKeySigned(nodeKey, head, day, key, signatures)
@@ -96,7 +102,10 @@ function foreignKey(): RefusedError {
   return new RefusedError('bad-signature', 'A key of this poll is not its member’s.')
 }
 
-/** Whether a quorum has signed it. @param quorum of the poll's epoch */
+/**
+ * Whether a quorum of the poll's members has signed the ticket.
+ * @param quorum The quorum size of the poll's epoch.
+ */
 export function isTicketOf(
   file: PollFile,
   ticket: Ticket,
@@ -114,7 +123,10 @@ export function isTicketOf(
   return check(keys, ticketMessage(file, ticket), signature)
 }
 
-/** Whether it counts for this poll, if it came in time and its key votes once. */
+/**
+ * Whether a ballot is valid for this poll. To be counted, it must also have arrived in time, and its key must vote only
+ * once.
+ */
 export function isBallotOf(
   file: PollFile,
   { ticket, choice, signature }: Ballot,

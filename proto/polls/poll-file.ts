@@ -1,6 +1,6 @@
 /**
- * A poll, or the passes of a service, as everybody reads it: what is asked, by whom, and the keys that members have made for it.
- * docs/protocol/polls.md.
+ * The poll file: the public description of a poll, or of a service's passes. It holds the head (the question, the
+ * organiser and the dates) and the keys that members have generated for it. See docs/protocol/polls.md.
  */
 
 import { plainBytes, uint32Bytes } from '../basics/bytes.js'
@@ -32,22 +32,22 @@ import * as wire from '../wire.js'
 
 export interface PollHeadContent {
   readonly federationId: Uint8Array
-  /** Whose members give tickets and hold ballots. */
+  /** The epoch whose members issue tickets and store ballots. */
   readonly epoch: number
-  /** A name, and its device that signs. */
+  /** The organiser's name. `device` is the key of its device that signs the head. */
   readonly organiser: string
   readonly device: Uint8Array
   readonly kind: 'vote' | 'pass'
-  /** Of a pass: what it is for. */
+  /** The question. For a pass, it says what the pass is for. */
   readonly question: string
-  /** Of a pass: none. */
+  /** The options to vote for. A pass has none. */
   readonly choices: readonly string[]
-  /** Days since 1970 in UTC, both included: `dayOf`. */
+  /** The first day, in UTC days since 1970 (see `dayOf`). Both it and `lastDay` are included. */
   readonly firstDay: number
   readonly lastDay: number
-  /** Names younger than that get no ticket. */
+  /** The minimum age in days that a name needs to get a ticket. */
   readonly ageDays: number
-  /** 32 bytes. */
+  /** 32 random bytes. */
   readonly random: Uint8Array
 }
 
@@ -64,14 +64,14 @@ export interface SignedPollHead {
 /** A member's key for a vote, or for one day of a pass. */
 export interface PollKey {
   readonly key: Uint8Array
-  /** That the member knows its secret. */
+  /** The proof that the member knows the key's secret. */
   readonly proof: Uint8Array
-  /** Of the node key. */
+  /** The signature of the member's node key. */
   readonly signature: Uint8Array
 }
 
 export interface PollMember {
-  /** Its place in the manifest. */
+  /** The member's index in the manifest. */
   readonly member: number
   readonly keys: readonly PollKey[]
 }
@@ -79,19 +79,19 @@ export interface PollMember {
 export interface PollFile extends SignedPollHead {
   readonly members: readonly PollMember[]
   readonly bytes: Uint8Array
-  /** What its link names. */
+  /** The hash of the file, which the poll's link contains. */
   readonly hash: Uint8Array
 }
 
-/** Until when votes are taken, or passes are good. */
+/** Returns the time at which voting ends or the last passes expire, in milliseconds since 1970. */
 export function endOf({ lastDay }: Pick<PollHeadContent, 'lastDay'>): number {
   return (lastDay + 1) * dayMs
 }
 
 /**
- * Returns the last day on which a name may have been claimed to get a ticket. A name must have the minimum age when the first day
- * begins, so a name that reaches it during that day is too young.
- * @param day of a pass: days since its first one
+ * Returns the last day on which a name may have been claimed to get a ticket. A name must have the minimum age when the
+ * first day begins, so a name that reaches it during that day is too young.
+ * @param day For a pass, the number of days since its first day.
  */
 export function lastEligibleDay(
   { firstDay, ageDays }: Pick<PollHeadContent, 'firstDay' | 'ageDays'>,
@@ -105,12 +105,15 @@ export function hasKeysIn({ members }: Pick<PollFile, 'members'>, member: number
   return members.some((one) => one.member === member)
 }
 
-/** How many keys each member makes. */
+/** Returns the number of keys that each member generates: one for a vote, and one per day for a pass. */
 export function keysOf({ kind, firstDay, lastDay }: PollHeadContent): number {
   return kind === 'vote' ? 1 : lastDay - firstDay + 1
 }
 
-/** @throws RefusedError `malformed` for what readers would refuse */
+/**
+ * Encodes and validates a poll head.
+ * @throws RefusedError `malformed` if receivers would refuse it.
+ */
 export function encodePollHead(content: PollHeadContent): PollHead {
   const { kind, choices, ...others } = content
   return decodePollHead(
@@ -118,7 +121,10 @@ export function encodePollHead(content: PollHeadContent): PollHead {
   )
 }
 
-/** @throws RefusedError `malformed`, `oversized`, `invalid-name` */
+/**
+ * Decodes and validates a poll head.
+ * @throws RefusedError `malformed`, `oversized`, `invalid-name`
+ */
 export function decodePollHead(received: Uint8Array): PollHead {
   const bytes = plainBytes(received)
   const one = decodeExact(wire.PollHead, bytes, pollHeadBytesMax, 'Poll')
@@ -129,7 +135,7 @@ export function decodePollHead(received: Uint8Array): PollHead {
   const days = lastDay - firstDay + 1
   const daysMax = isPass ? passDaysMax : pollDaysMax
   if (days < 1 || days > daysMax) throw malformed(`A poll can be open for 1 to ${daysMax} days.`)
-  // Whoever showed such days would fail.
+  // Formatting a date this late would throw.
   if (endOf(one) > timeMsMax) throw malformed('This date does not exist.')
   if (ageDays > ageDaysMax)
     throw malformed(`The minimum age of names must be 0 to ${ageDaysMax} days.`)
@@ -150,13 +156,13 @@ export function decodePollHead(received: Uint8Array): PollHead {
   }
 }
 
-/** What is wrong with a question, as a sentence. Open polls have the same rule. */
+/** Returns an error message if a poll's question is invalid. Open (non-anonymous) polls follow the same rule. */
 export function questionFault(question: string): string | undefined {
   const isOne = question.trim() !== '' && question.length <= questionLengthMax
   return isOne ? undefined : `The question must have 1 to ${questionLengthMax} characters.`
 }
 
-/** The same of the choices. */
+/** Returns an error message if a poll's choices are invalid. Open (non-anonymous) polls follow the same rule. */
 export function choicesFault(choices: readonly string[]): string | undefined {
   if (choices.length < choicesMin || choices.length > choicesMax) {
     return `A poll must have ${choicesMin} to ${choicesMax} choices.`
@@ -167,13 +173,14 @@ export function choicesFault(choices: readonly string[]): string | undefined {
   return new Set(choices).size < choices.length ? 'The choices must be different.' : undefined
 }
 
-/** What the organiser's device signs. */
+/** Returns the bytes that the organiser's device signs. */
 export function pollSigningBytes({ bytes }: Pick<PollHead, 'bytes'>): Uint8Array {
   return domainBytes('poll', bytes)
 }
 
 /**
- * Checks the signature of the device that the head names. Not checked: whether that device is the organiser's.
+ * Verifies the signature against the device key in the head. It does not check that the device belongs to the
+ * organiser.
  * @throws RefusedError `bad-signature`
  */
 export function verifyPollHead(
@@ -188,12 +195,12 @@ export function verifyPollHead(
 
 // ---------------------------------------------------------------- keys
 
-/** What the proof of a key is about. */
+/** Returns the context that binds a key's proof to one poll and day. */
 export function keyContext({ id }: Pick<PollHead, 'id'>, day: number): Uint8Array {
   return domainHash('poll-key', id, uint32Bytes(day))
 }
 
-/** What the node key signs. */
+/** Returns the bytes that a member signs with its node key to certify its poll key. */
 export function pollKeySigningBytes(
   poll: Pick<PollHead, 'id'>,
   day: number,
@@ -206,7 +213,10 @@ export function pollKeyToWire({ key, proof, signature }: PollKey): PollKey {
   return { key, proof, signature }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a poll key from its wire form, without verifying it.
+ * @throws RefusedError `malformed`
+ */
 export function readPollKey(one: wire.PollKey.$Properties): PollKey {
   const none = new Uint8Array()
   return {
@@ -218,7 +228,10 @@ export function readPollKey(one: wire.PollKey.$Properties): PollKey {
 
 // ---------------------------------------------------------------- files
 
-/** @throws RefusedError `malformed` for what readers would refuse */
+/**
+ * Encodes and validates a poll file.
+ * @throws RefusedError `malformed` if receivers would refuse it.
+ */
 export function encodePollFile(
   { head, signature }: SignedPollHead,
   members: readonly PollMember[],
@@ -228,7 +241,7 @@ export function encodePollFile(
 }
 
 /**
- * Reads a file and checks its shape only: `verifyPollFile` in poll-checks.ts does the rest.
+ * Decodes a poll file and validates its shape. `verifyPollFile` in poll-checks.ts verifies its signatures and keys.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function decodePollFile(received: Uint8Array): PollFile {

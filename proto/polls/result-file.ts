@@ -1,6 +1,7 @@
 /**
- * The result of a poll as a text that anybody can count again, offline: manifests, the poll, its ballots, and what each member held at
- * the end. docs/protocol/polls.md, "The result file".
+ * The result file of a poll, from which the votes can be recounted offline. It holds the manifests, the poll file, the
+ * ballots, and each member's list of the ballots that it held at the end. See docs/protocol/polls.md, "The result
+ * file".
  */
 import { base64 } from '@scure/base'
 import { bitsOf, hasBit } from '../basics/bits.js'
@@ -23,18 +24,18 @@ import type { HeldBallots } from './counting.js'
 import { verifyPollFile } from './poll-checks.js'
 import { decodePollFile, type PollFile } from './poll-file.js'
 
-/** With its member's signature over all these ids. */
+/** A member's list of ballots, with its signature over all the ids. */
 export interface SignedList extends HeldBallots {
   readonly signature: Uint8Array
 }
 
 export interface PollResult {
-  /** From the genesis to the epoch of the poll. */
+  /** The manifests from the genesis to the poll's epoch. */
   readonly manifests: readonly CertifiedManifest[]
   readonly file: PollFile
-  /** By rising id. */
+  /** The ballots, sorted by id. */
   readonly ballots: readonly Ballot[]
-  /** Each of them has its ballot there. */
+  /** The members' lists. Every id in them has its ballot in `ballots`. */
   readonly lists: readonly SignedList[]
 }
 
@@ -52,7 +53,10 @@ interface Written {
 
 interface WrittenList {
   readonly member: number
-  /** A bit for each ballot, eight to a byte, the first in the lowest one. */
+  /**
+   * A base64 bit set with one bit per ballot, set if the member held it. The first ballot is the lowest bit of the
+   * first byte.
+   */
   readonly held: string
   readonly signature: string
 }
@@ -80,7 +84,7 @@ export function writePollResult({ manifests, file, ballots, lists }: PollResult)
 }
 
 /**
- * Reads one, and checks its shape only.
+ * Parses a result file and validates its shape, without verifying it.
  * @throws RefusedError `malformed`, `oversized`, `unsupported-version`
  */
 export function readPollResult(text: string): PollResult {
@@ -113,7 +117,7 @@ function jsonIn(text: string): Partial<Record<keyof Written, unknown>> {
     const value: unknown = JSON.parse(text)
     if (typeof value === 'object' && value !== null) return value
   } catch {
-    // Told below.
+    // The error is thrown below.
   }
   throw malformed('This is not the result file of a poll.')
 }
@@ -127,7 +131,7 @@ function bytesIn(value: unknown, what: string): Uint8Array {
   try {
     if (typeof value === 'string') return base64.decode(value)
   } catch {
-    // Told below.
+    // The error is thrown below.
   }
   throw malformed(`${what} in this result is damaged.`)
 }
@@ -151,8 +155,9 @@ function listOf(value: unknown, ids: readonly Uint8Array[]): SignedList {
 }
 
 /**
- * Checks all of it but the ballots, which take longer: `isBallotOf`.
- * @returns whose members have signed it @throws RefusedError
+ * Verifies a result except for its ballots, which take longer and are verified with `isValidBallot`.
+ * @returns The manifest whose members have signed the result.
+ * @throws RefusedError
  */
 export function verifyPollResult(result: PollResult, signatures: Signatures): Manifest {
   const { manifests, file, lists } = result
@@ -184,8 +189,8 @@ export function isSignedList(
 }
 
 /**
- * What several results of one poll say together.
- * @throws RefusedError `malformed` when they are of several polls, or there is none
+ * Merges several results of the same poll.
+ * @throws RefusedError `malformed` if they belong to different polls, or none is given.
  */
 export function joinPollResults(results: readonly PollResult[]): PollResult {
   const [first, ...others] = results

@@ -1,6 +1,7 @@
 /**
- * A word by which home nodes know letters of contacts: it goes into the id of each letter, so that earlier nodes and relays
- * notice nothing. docs/protocol/messages.md, "Room for contacts".
+ * Contact tokens, by which home nodes recognise envelopes from a name's contacts. The sender derives each message id
+ * from the token, so older nodes and relays see nothing new. On the wire and on disk a token is called a `word`. See
+ * docs/protocol/messages.md, "Room for contacts".
  */
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
@@ -11,27 +12,30 @@ import { contactWordBytes, contactWordsMax, messageIdBytes } from '../limits.js'
 import type * as wire from '../wire.js'
 
 export interface ContactWord {
-  /** 1 or more: a later word has a higher one. */
+  /** The sequence number, at least 1. A newer token has a higher one. */
   readonly number: number
-  /** 16 random bytes. */
+  /** The token itself, 16 random bytes. */
   readonly word: Uint8Array
 }
 
 export interface ContactWordsBody {
   readonly kind: 'contact-words'
-  /** Latest first, at most 2. None: the device wants to know which count. */
+  /** The tokens that the device knows, newest first, at most 2. An empty list only asks which tokens are valid. */
   readonly words: readonly ContactWord[]
 }
 
 export interface ContactWordsAnswer {
   readonly kind: 'contact-words'
-  /** Those that count from now on, latest first. */
+  /** The tokens that the node accepts after this request, newest first. */
   readonly words: readonly ContactWord[]
-  /** Letters that fit one of them were refused, since there were too many. */
+  /** Whether the node has refused envelopes with one of these tokens because there were too many. */
   readonly isFlooded: boolean
 }
 
-/** The id of a letter by somebody who knows the word. @param receiptHash of the letter: no two have the same */
+/**
+ * Derives the message id for an envelope from the recipient's contact token.
+ * @param receiptHash The envelope's receipt hash, which is unique to it.
+ */
 export function contactMessageId(
   word: Uint8Array,
   recipient: string,
@@ -42,8 +46,9 @@ export function contactMessageId(
 }
 
 /**
- * Those that count, latest first: the latest, and the one before by its number. All devices and home nodes choose alike,
- * whatever they hear of first. Two devices that make a new word at once so leave the one before to those who know it.
+ * Selects the valid tokens, newest first: the newest one, and the newest with a lower number. All devices and home
+ * nodes select the same, in whichever order they learn of tokens. If two devices create a new token at the same time,
+ * the previous token thus stays valid for the contacts who have it.
  */
 export function newestWords(words: readonly ContactWord[]): readonly ContactWord[] {
   const [latest, ...others] = [...words].sort(compareLatestFirst)
@@ -53,14 +58,14 @@ export function newestWords(words: readonly ContactWord[]): readonly ContactWord
   return before === undefined ? [latest] : [latest, before]
 }
 
-/** Of two with one number, the greater word counts as the later one. */
+/** Orders tokens newest first. Of two with the same number, the one with the greater bytes counts as newer. */
 export function compareLatestFirst(one: ContactWord, other: ContactWord): number {
   if (one.number !== other.number) return other.number - one.number
   const at = one.word.findIndex((byte, i) => byte !== other.word[i])
   return at === -1 ? 0 : (other.word[at] ?? 0) - (one.word[at] ?? 0)
 }
 
-/** Of two lists, both latest first. */
+/** Whether two lists of tokens are equal. Both must be sorted newest first. */
 export function areSameWords(one: readonly ContactWord[], other: readonly ContactWord[]): boolean {
   const isSame = (word: ContactWord, i: number) =>
     compareLatestFirst(word, other[i] as ContactWord) === 0
@@ -71,14 +76,20 @@ export function wordsToWire(words: readonly ContactWord[]): wire.ContactWord.$Pr
   return words.map(({ number, word }) => ({ number, word }))
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a contact token from its wire form.
+ * @throws RefusedError `malformed`
+ */
 export function readContactWord({ number, word }: wire.ContactWord.$Properties): ContactWord {
   if (!number) throw new RefusedError('malformed', 'A word for contacts has a number from 1 on.')
   const bytes = expectLength(word ?? new Uint8Array(), contactWordBytes, 'Word for contacts')
   return { number, word: bytes }
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a list of contact tokens from its wire form, and checks its order and length.
+ * @throws RefusedError `malformed`
+ */
 export function readContactWords(
   given: readonly wire.ContactWord.$Properties[] | null | undefined,
 ): readonly ContactWord[] {

@@ -1,6 +1,7 @@
 /**
- * Files as nodes see them: encrypted pieces on a shelf, under a random id that only sender and recipients know.
- * docs/protocol/messages.md, "Files".
+ * Requests for a node's blob store. It holds files as encrypted chunks, under a random id that only the sender and the
+ * recipients know. On the wire the blob store is called `shelf`, and a chunk `piece`. See docs/protocol/messages.md,
+ * "Files".
  */
 import { bitsOf, hasBit } from '../basics/bits.js'
 import { expectLength, expectTime } from '../codec.js'
@@ -9,18 +10,18 @@ import { fileIdBytes, filePiecesMax, pieceBytesMax } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import type * as wire from '../wire.js'
 
-/** Puts a piece of a file onto the shelf. */
+/** Uploads one chunk of a file to the blob store. */
 export interface ShelveBody {
   readonly kind: 'shelve'
-  /** Whose room it takes. */
+  /** The name whose storage quota the file counts against. */
   readonly name: string
-  /** 32 random bytes. */
+  /** The file's id, 32 random bytes. */
   readonly fileId: Uint8Array
-  /** From 0. */
+  /** The index of the chunk, counted from 0. */
   readonly number: number
-  /** Of the file: 1 to `filePiecesMax`. */
+  /** The total number of chunks in the file, from 1 to `fileChunksMax`. */
   readonly pieces: number
-  /** 1 to `pieceBytesMax` bytes. */
+  /** The encrypted chunk, 1 to `fileChunkBytesMax` bytes. */
   readonly piece: Uint8Array
 }
 
@@ -28,7 +29,7 @@ export interface TakePieceBody {
   readonly kind: 'take-piece'
   readonly fileId: Uint8Array
   readonly number: number
-  /** The most that the piece has: so many reply blocks come with the request. */
+  /** The largest size that the chunk can have. The request carries enough reply blocks for this size. */
   readonly bytesMax: number
 }
 
@@ -40,17 +41,17 @@ export interface ShelfStateBody {
 export type FileRequestBody = ShelveBody | TakePieceBody | ShelfStateBody
 
 export interface FileOnShelf {
-  /** Of each piece, whether it is there. */
+  /** For each chunk, whether the node has it. */
   readonly isThere: readonly boolean[]
-  /** By the node's clock. */
+  /** The time until which the node keeps the file, by its own clock. */
   readonly untilMs: number
 }
 
 export type FileResponseBody =
   | { readonly kind: 'shelve'; readonly untilMs: number }
-  /** Without a piece: it is not there yet, and others of the file are. */
+  /** `piece` is undefined if this chunk has not been uploaded yet, although others of the file have. */
   | { readonly kind: 'take-piece'; readonly piece?: Uint8Array | undefined }
-  /** Without a file: none has this id. */
+  /** `file` is undefined if the node has no file with this id. */
   | { readonly kind: 'shelf-state'; readonly file?: FileOnShelf | undefined }
 
 // ---------------------------------------------------------------- requests, to and from the wire
@@ -71,7 +72,7 @@ export function fileRequestToWire(body: FileRequestBody): Omit<wire.Request.$Pro
 }
 
 /**
- * @returns undefined when the request is about something else
+ * Converts a file request from its wire form. Returns undefined for any other kind of request.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function readFileRequest(one: wire.Request): FileRequestBody | undefined {
@@ -120,7 +121,7 @@ export function fileResponseToWire(
 }
 
 /**
- * @returns undefined when the response is about something else
+ * Converts the response to a file request from its wire form. Returns undefined for any other kind of response.
  * @throws RefusedError `malformed`, `oversized`
  */
 export function readFileResponse(one: wire.Response): FileResponseBody | undefined {
@@ -149,7 +150,10 @@ function toBits(all: readonly boolean[]): Uint8Array {
   )
 }
 
-/** @throws RefusedError `malformed` for another length, and for bits beyond the last */
+/**
+ * Unpacks a bit set of `count` bits.
+ * @throws RefusedError `malformed` if it has the wrong length, or a bit beyond the last one is set.
+ */
 function fromBits(bits: Uint8Array, count: number): readonly boolean[] {
   expectLength(bits, Math.ceil(count / 8), 'Pieces that are there')
   const all = Array.from({ length: bits.length * 8 }, (_, i) => hasBit(bits, i))

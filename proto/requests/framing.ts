@@ -1,16 +1,25 @@
-/** What every request and response begins with, and what several of them carry. docs/protocol/requests.md, "Frames". */
+/**
+ * The version byte that begins every request and response, and fields that several of them share. See
+ * docs/protocol/requests.md, "Frames".
+ */
 import { concatBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { challengeBytesMax } from '../limits.js'
 
-/** The first byte of everything of ours; anything else on the same address is nymCHAT's. */
+/**
+ * The first byte of every request and response. A frame with another first byte that reaches a node is treated as
+ * nymCHAT's.
+ */
 export const protocolVersion = 1
 
 export function versioned(bytes: Uint8Array): Uint8Array {
   return concatBytes(Uint8Array.of(protocolVersion), bytes)
 }
 
-/** @throws RefusedError `unsupported-version` */
+/**
+ * Checks and removes the version byte.
+ * @throws RefusedError `unsupported-version`
+ */
 export function unversioned(bytes: Uint8Array): Uint8Array {
   if (bytes[0] !== protocolVersion) {
     throw new RefusedError('unsupported-version', `Only version ${protocolVersion} is spoken here.`)
@@ -18,7 +27,10 @@ export function unversioned(bytes: Uint8Array): Uint8Array {
   return bytes.subarray(1)
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Validates the length of a challenge.
+ * @throws RefusedError `malformed`
+ */
 export function readChallenge(bytes: Uint8Array | null | undefined): Uint8Array {
   const challenge = bytes ?? new Uint8Array()
   if (challenge.length >= 1 && challenge.length <= challengeBytesMax) return challenge

@@ -1,4 +1,6 @@
-/** What clients ask about invitations, where names are by invitation. docs/protocol/names.md, "Codes". */
+/**
+ * Requests about invitation codes, in federations where names are by invitation. See docs/protocol/names.md, "Codes".
+ */
 import { expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, invitationSecretBytes, invitationsOfMonthMax } from '../limits.js'
@@ -6,21 +8,21 @@ import { decodeVoucher, encodeVoucher, type Voucher } from '../members/voucher.j
 import { type Registration, readRegistration, registrationToWire } from '../names/registration.js'
 import type * as wire from '../wire.js'
 
-/** Shows a code to the member where it is good. */
+/** Presents an invitation code to the member that issued it, in exchange for a voucher. */
 export interface VouchBody {
   readonly kind: 'vouch'
-  /** 16 bytes. */
+  /** The code's secret, 16 bytes. */
   readonly code: Uint8Array
-  /** For which the member is to vouch. */
+  /** The id of the registration that the voucher is requested for. */
   readonly registrationId: Uint8Array
-  /** The one that the code was shown for before, and that came to nothing. */
+  /** An earlier registration for which the code was presented, and which was not certified. */
   readonly replaced?: Registration | undefined
 }
 
-/** Leaves the hashes of codes at the home node of a name, in a session. */
+/** Deposits the hashes of new invitation codes at a name's home node. It requires a session. */
 export interface LeaveInvitationsBody {
   readonly kind: 'leave-invitations'
-  /** 32 bytes each; none: asks how many the name may leave. */
+  /** The hashes of the codes, 32 bytes each. An empty list only asks how many the name may still deposit. */
   readonly hashes: readonly Uint8Array[]
 }
 
@@ -28,7 +30,7 @@ export type InvitationRequestBody = VouchBody | LeaveInvitationsBody
 
 export type InvitationResponseBody =
   | { readonly kind: 'vouch'; readonly voucher: Voucher }
-  /** How many more the name may leave this month. */
+  /** `left` is the number of codes that the name may still deposit this month. */
   | { readonly kind: 'leave-invitations'; readonly left: number }
 
 export function invitationRequestToWire(
@@ -44,8 +46,8 @@ export function invitationRequestToWire(
 }
 
 /**
- * @returns undefined when the request is about something else
- * @throws RefusedError `malformed`, and what registrations throw
+ * Converts an invitation request from its wire form. Returns undefined for any other kind of request.
+ * @throws RefusedError `malformed`, and the errors of `readRegistration`
  */
 export function readInvitationRequest(one: wire.Request): InvitationRequestBody | undefined {
   if (one.vouch) {
@@ -73,7 +75,7 @@ export function invitationResponseToWire(
 }
 
 /**
- * @returns undefined when the response is about something else
+ * Converts the response to an invitation request from its wire form. Returns undefined for any other kind of response.
  * @throws RefusedError `malformed`, `oversized`
  */
 export function readInvitationResponse(one: wire.Response): InvitationResponseBody | undefined {

@@ -1,6 +1,6 @@
 /**
- * What clients say to each other through nodes, as far as nodes read it: requests about mailboxes and key
- * packages, and their answers. docs/protocol/requests.md, "Message requests".
+ * Requests and responses for mailboxes and key packages: the part of messaging that nodes can read. See
+ * docs/protocol/requests.md, "Message requests".
  */
 import { bytesToHex } from '../basics/bytes.js'
 import { expectInteger, expectLength, expectPresent, expectTime } from '../codec.js'
@@ -27,9 +27,12 @@ import {
   wordsToWire,
 } from './contact-words.js'
 
-/** A place in the row of a group's commits: the home node takes the first message that names it. */
+/**
+ * A commit slot: a position in the sequence of a group's commits. The sequencer accepts only the first message that
+ * names it.
+ */
 export interface CommitOrder {
-  /** 32 random bytes. */
+  /** An opaque value of 32 bytes that only the group's members know. */
   readonly group: Uint8Array
   readonly epoch: number
 }
@@ -37,20 +40,20 @@ export interface CommitOrder {
 export interface SendBody {
   readonly kind: 'send'
   readonly recipient: string
-  /** 16 bytes. */
+  /** The message id, 16 bytes. */
   readonly messageId: Uint8Array
-  /** 1 to `envelopeBytesMax` bytes. */
+  /** The sealed envelope, 1 to `envelopeBytesMax` bytes. */
   readonly envelope: Uint8Array
-  /** SHA-256 of the receipt key, which shows the message's state to whoever has it: 32 bytes. */
+  /** The SHA-256 of the receipt key, 32 bytes. The receipt key authorises queries for the message's delivery state. */
   readonly receiptHash: Uint8Array
   readonly order?: CommitOrder | undefined
 }
 
 export interface FetchBody {
   readonly kind: 'fetch'
-  /** The place received last; 0: from the beginning. */
+  /** The queue position of the last message received, or 0 to fetch from the start. */
   readonly after: number
-  /** Of envelopes; one comes whatever its size. */
+  /** The maximum total size of the returned envelopes. The first envelope is returned whatever its size. */
   readonly bytesMax: number
 }
 
@@ -63,24 +66,27 @@ export interface StatusBody {
   readonly kind: 'status'
   readonly recipient: string
   readonly messageId: Uint8Array
-  /** 32 bytes. */
+  /** The 32-byte key whose hash was sent as `receiptHash`. */
   readonly receiptKey: Uint8Array
 }
 
 export interface PublishKeyPackagesBody {
   readonly kind: 'publish-key-packages'
   readonly packages: readonly Uint8Array[]
-  /** Given out when no other is left, and kept; undefined leaves the one before. */
+  /**
+   * The key package that the node serves repeatedly once all others are used. If it is undefined, the node keeps the
+   * previous one.
+   */
   readonly lastResort?: Uint8Array | undefined
   readonly lifetimeSeconds: number
-  /** Those published before are no longer given out. */
+  /** Whether the node should stop serving the key packages that were published earlier. */
   readonly replace: boolean
 }
 
 export interface TakeKeyPackageBody {
   readonly kind: 'take-key-package'
   readonly name: string
-  /** Undefined: one of each device. */
+  /** The device whose key package is requested. If it is undefined, the node returns one for each device. */
   readonly device?: Uint8Array | undefined
 }
 
@@ -97,7 +103,7 @@ export type MessageRequestBody =
 
 export type SendOutcome =
   | { readonly outcome: 'stored' | 'queued'; readonly untilMs: number }
-  /** Another message has the place that was asked for. */
+  /** Another message already occupies the requested commit slot. Its id and envelope are returned. */
   | {
       readonly outcome: 'conflict'
       readonly messageId: Uint8Array
@@ -105,15 +111,18 @@ export type SendOutcome =
     }
 
 export interface WaitingMessage {
-  /** In the queue of the device, rising. */
+  /** The message's position in the device's queue. Later messages have higher positions. */
   readonly place: number
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
-  /** By the node's clock. */
+  /** The time at which the node stored the message, by its own clock. */
   readonly storedAtMs: number
 }
 
-/** unknown: never heard of, forgotten, or asked for with another key. */
+/**
+ * A message's state at a node. It is `unknown` if the node never saw the message or has forgotten it, or if the receipt
+ * key is wrong.
+ */
 export type DeliveryState = 'unknown' | 'queued' | 'stored' | 'fetched' | 'expired'
 const states: readonly (DeliveryState | undefined)[] = [
   undefined,
@@ -131,7 +140,7 @@ export type MessageResponseBody =
   | {
       readonly kind: 'fetch'
       readonly messages: readonly WaitingMessage[]
-      /** In the queue, these included. */
+      /** The number of messages in the queue, including the returned ones. */
       readonly waiting: number
       readonly more: boolean
     }
@@ -140,7 +149,7 @@ export type MessageResponseBody =
   | { readonly kind: 'publish-key-packages'; readonly available: number }
   | { readonly kind: 'take-key-package'; readonly packages: readonly DeviceKeyPackage[] }
   | ContactWordsAnswer
-  /** Pushed. Without a message: fetch it. */
+  /** The node pushes this when a message arrives. If `message` is undefined, the client must fetch it. */
   | {
       readonly kind: 'arrived'
       readonly message?: WaitingMessage | undefined
@@ -184,7 +193,7 @@ export function messageRequestToWire(body: MessageRequestBody): RequestFields {
 }
 
 /**
- * @returns undefined when the request is about something else
+ * Converts a mailbox or key package request from its wire form. Returns undefined for any other kind of request.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function readMessageRequest(one: wire.Request): MessageRequestBody | undefined {
@@ -311,7 +320,7 @@ function sendOutcomeToWire(body: SendOutcome): wire.SendAnswer.$Properties {
 }
 
 /**
- * @returns undefined when the response is about something else
+ * Converts a mailbox or key package response from its wire form. Returns undefined for any other kind of response.
  * @throws RefusedError `malformed`
  */
 export function readMessageResponse(one: wire.Response): MessageResponseBody | undefined {
@@ -401,7 +410,10 @@ export function readMessageId(bytes: Uint8Array | null | undefined): Uint8Array 
   return readBytes(bytes, messageIdBytes, 'Message id')
 }
 
-/** @throws RefusedError `malformed`, `oversized` */
+/**
+ * Validates the size of an envelope.
+ * @throws RefusedError `malformed`, `oversized`
+ */
 export function readEnvelope(bytes: Uint8Array | null | undefined): Uint8Array {
   if (!bytes?.length) throw new RefusedError('malformed', 'Envelope: missing.')
   if (bytes.length <= envelopeBytesMax) return bytes

@@ -1,4 +1,4 @@
-/** What clients ask about polls and passes. docs/protocol/polls.md. */
+/** Requests and responses for polls and passes. See docs/protocol/polls.md. */
 import { concatBytes, uint32Bytes } from '../basics/bytes.js'
 import { expectLength, expectRising } from '../codec.js'
 import { quorumOf } from '../decisions/quorum.js'
@@ -28,20 +28,23 @@ import {
 import { domainBytes } from '../signatures/signing.js'
 import type * as wire from '../wire.js'
 
-/** Of a quorum: with more, the request would be larger than others. */
+/**
+ * The maximum number of acknowledgements in a request: the largest quorum. More would make it larger than other
+ * requests.
+ */
 const notesMax = quorumOf(membersMax)
 
-/** Asks a member for its keys. Repeated, it gets the same ones. */
+/** Asks a member for its keys for a new poll. Repeating the request returns the same keys. */
 export interface OpenPollBody {
   readonly kind: 'open-poll'
   readonly head: PollHead
-  /** Of the organiser's device: `pollSigningBytes`. */
+  /** The signature of the organiser's device over `pollSigningBytes`. */
   readonly signature: Uint8Array
-  /** Of a pass: the first day whose key is asked for. */
+  /** For a pass, the first day whose key is requested. */
   readonly day: number
 }
 
-/** Leaves the finished file with a member, for whoever has its link. */
+/** Stores the finished poll file at a member, which serves it to all who have its link. */
 export interface KeepPollBody {
   readonly kind: 'keep-poll'
   readonly file: PollFile
@@ -52,19 +55,28 @@ export interface ReadPollBody {
   readonly fileHash: Uint8Array
 }
 
-/** Asks a member to note a name's ticket. Repeated, it gets the same note; another ticket is refused. */
+/**
+ * Asks a member to acknowledge a name's blinded ticket. Repeating the request returns the same acknowledgement, and a
+ * different ticket is refused.
+ */
 export interface DrawBallotBody extends Draw {
   readonly kind: 'draw-ballot'
-  /** The first that the name lists: two would divide the members. */
+  /**
+   * The first device in the name's registration. If two devices could ask, they could split the members so that neither
+   * gets a quorum.
+   */
   readonly device: Uint8Array
-  /** Of that device: `drawSigningBytes`. */
+  /** The signature of that device over `ticketRequestSigningBytes`. */
   readonly signature: Uint8Array
 }
 
-/** Asks a member to sign a ticket that a quorum has noted: `isNoted`. Whoever has the notes may ask, and only the name can use it. */
+/**
+ * Asks a member to sign a blinded ticket that a quorum has acknowledged (see `isAcknowledgedByQuorum`). The request
+ * needs no further authentication, because only the device that blinded the ticket can use the answer.
+ */
 export interface SignTicketBody extends Draw {
   readonly kind: 'sign-ticket'
-  /** By rising member. */
+  /** The members' acknowledgements, sorted by member index. `notes` is their wire name. */
   readonly notes: readonly DrawNote[]
   /** Asks for a signature with the receiver's share of this member's key, instead of its own key. */
   readonly absentMember?: number
@@ -76,11 +88,11 @@ export interface CastBallotBody {
   readonly ballot: Ballot
 }
 
-/** After the end only. */
+/** Asks a member for a page of its ballots. It is answered only after the poll has ended. */
 export interface ReadBallotsBody {
   readonly kind: 'read-ballots'
   readonly fileHash: Uint8Array
-  /** The last id that is known; undefined: from the beginning. */
+  /** The last ballot id of the previous page. Undefined for the first page. */
   readonly after?: Uint8Array | undefined
   readonly count: number
   readonly isIdsOnly: boolean
@@ -96,29 +108,29 @@ export type PollRequestBody =
   | ReadBallotsBody
 
 export type PollResponseBody =
-  /** From the asked day on. */
+  /** The member's keys, beginning with the requested day. */
   | { readonly kind: 'open-poll'; readonly keys: readonly PollKey[] }
   | { readonly kind: 'keep-poll' }
   | { readonly kind: 'read-poll'; readonly file: PollFile }
-  /** The signature of a `DrawNote`. */
+  /** `note` is the signature of the member's `TicketAck`. */
   | { readonly kind: 'draw-ballot'; readonly note: Uint8Array }
   | { readonly kind: 'sign-ticket'; readonly signed: Uint8Array }
-  /** With the member's word that it holds the ballot: `receiptSigningBytes`. */
+  /** `receipt` is the member's signature over `receiptSigningBytes`, which confirms that it has stored the ballot. */
   | { readonly kind: 'cast-ballot'; readonly receipt: Uint8Array }
   | ({ readonly kind: 'read-ballots' } & BallotPage)
 
 export interface BallotPage {
-  /** Rising. */
+  /** The ballot ids of this page, in ascending order. */
   readonly ids: readonly Uint8Array[]
-  /** Of these ids, unless only those were asked for. */
+  /** The ballots with these ids. Empty if only ids were requested. */
   readonly ballots: readonly Ballot[]
-  /** That this member holds. */
+  /** The total number of ballots that this member holds. */
   readonly total: number
-  /** `heldSigningBytes` of all of them. */
+  /** The member's signature over `ballotListSigningBytes` of all its ballots, not only of this page. */
   readonly signature: Uint8Array
 }
 
-/** What a device signs to draw its name's ballot. */
+/** Returns the bytes that a device signs to request its name's ticket. */
 export function drawSigningBytes(body: Omit<DrawBallotBody, 'kind' | 'signature'>): Uint8Array {
   return domainBytes('draw-ballot', drawBytes(body), body.device)
 }
@@ -155,7 +167,7 @@ export function pollRequestToWire(body: PollRequestBody): Omit<wire.Request.$Pro
 }
 
 /**
- * @returns undefined when the request is about something else
+ * Converts a poll request from its wire form. Returns undefined for any other kind of request.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function readPollRequest(one: wire.Request): PollRequestBody | undefined {
@@ -255,7 +267,7 @@ export function pollResponseToWire(
 }
 
 /**
- * @returns undefined when the response is about something else
+ * Converts the response to a poll request from its wire form. Returns undefined for any other kind of response.
  * @throws RefusedError `malformed`, `oversized`
  */
 export function readPollResponse(one: wire.Response): PollResponseBody | undefined {

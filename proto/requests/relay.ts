@@ -1,4 +1,7 @@
-/** What travels on a relay stream between nodes: one RelayFrame each way. docs/protocol/peer-wire.md, "Relay". */
+/**
+ * The frames of a relay stream between nodes. Each message is answered with one outcome. See
+ * docs/protocol/peer-wire.md, "Relay".
+ */
 import { equalBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectLength, expectTime } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -8,22 +11,28 @@ import * as wire from '../wire.js'
 import { readEnvelope, readMessageId } from './messages.js'
 import { type Refusal, readRefusal, refusalToWire } from './responses.js'
 
-/** A message on its way from the node that took it to a home node of its recipient. */
+/** A message that is relayed from the node that accepted it to a home node of its recipient. */
 export interface RelayedMessage {
   readonly recipient: string
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
   readonly receiptHash: Uint8Array
-  /** When a node took it first, milliseconds since 1970 by that node's clock: from then on it expires. */
+  /**
+   * The time at which a node first accepted the message, in milliseconds since 1970 by that node's clock. Retention
+   * counts from then.
+   */
   readonly sentAtMs: number
-  /** A node between has handed it on: nobody but a home node takes it, so it goes round in no circle. */
+  /**
+   * Whether an intermediate node has already forwarded the message. Only a home node accepts it then, which prevents
+   * loops.
+   */
   readonly carried?: boolean | undefined
 }
 
 export interface RelayOutcome {
   readonly recipient: string
   readonly messageId: Uint8Array
-  /** Undefined: it is stored. */
+  /** The reason why the message was refused. Undefined if it was stored. */
   readonly refusal?: Refusal | undefined
 }
 
@@ -41,7 +50,10 @@ export function encodeRelayFrame(federationId: Uint8Array, frame: RelayFrame): U
   return encode(wire.RelayFrame, { outcome: { recipient, messageId, ...refused } })
 }
 
-/** @throws RefusedError `oversized`, `malformed`, `wrong-federation`, `invalid-name` */
+/**
+ * Decodes a relay frame.
+ * @throws RefusedError `oversized`, `malformed`, `wrong-federation`, `invalid-name`
+ */
 export function decodeRelayFrame(bytes: Uint8Array, federationId: Uint8Array): RelayFrame {
   const one = decodeExact(wire.RelayFrame, bytes, relayFrameBytesMax, 'Relay frame')
   if (one.message) return { kind: 'message', message: readMessage(one.message, federationId) }

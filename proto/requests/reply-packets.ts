@@ -1,7 +1,10 @@
-/** How answers leave: by single-use reply blocks, one for each packet. */
+/** Responses are sent with single-use reply blocks, one for each mixnet packet. */
 import { replyPacketBytes } from '../limits.js'
 
-/** @param bytes of an answer, with all that goes around it */
+/**
+ * Returns the number of packets, and so of reply blocks, that a response needs.
+ * @param bytes The size of the response, including all framing.
+ */
 export function replyPackets(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / replyPacketBytes))
 }

@@ -1,6 +1,6 @@
 /**
- * What a client asks; responses.ts has what a node answers. A message is one byte (the version) and the
- * exact encoding of a Request or Response. docs/protocol/requests.md, "Frames".
+ * The requests that clients send to nodes. Their responses are in responses.ts. A frame is a version byte followed by
+ * the canonical encoding of a Request or Response. See docs/protocol/requests.md, "Frames".
  */
 import { asciiBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectLength, expectPresent } from '../codec.js'
@@ -32,7 +32,7 @@ import { type PollRequestBody, pollRequestToWire, readPollRequest } from './poll
 import { type RingRequestBody, readRingRequest, ringRequestToWire } from './rings.js'
 
 export * from './files.js'
-// Whoever speaks the one speaks the other.
+// Re-exported because code that uses requests also uses responses.
 export { protocolVersion } from './framing.js'
 export * from './invitations.js'
 export * from './messages.js'
@@ -44,7 +44,7 @@ export * from './versions.js'
 export type Purpose = 'register' | 'login' | 'logout'
 const purposes: readonly (Purpose | undefined)[] = [undefined, 'register', 'login', 'logout']
 
-/** Proof of a device's key: for login and logout. */
+/** Proves possession of a device key, for login and logout. */
 export interface DeviceProof {
   readonly name: string
   readonly device: Uint8Array
@@ -60,7 +60,7 @@ export type RequestBody =
     }
   | {
       readonly kind: 'presence'
-      /** The last node key of the page before; undefined for the first page. */
+      /** The last node key of the previous page. Undefined for the first page. */
       readonly after?: Uint8Array | undefined
     }
   | { readonly kind: 'challenge'; readonly purpose: Purpose }
@@ -69,13 +69,16 @@ export type RequestBody =
       readonly registration: Registration
       readonly challenge: Uint8Array
       readonly signature: Uint8Array
-      /** Only where names are by invitation: nodes of earlier versions refuse it. */
+      /** Sent only where names are by invitation, because older nodes refuse a request with this field. */
       readonly voucher?: Voucher | undefined
     }
   | {
       readonly kind: 'lookup'
       readonly name: string
-      /** Further names, all different; undefined for none. A node answers as many as fit. */
+      /**
+       * Further names to look up, all different, or undefined if there are none. The node answers as many as fit into
+       * its response.
+       */
       readonly more?: readonly string[] | undefined
     }
   | ({ readonly kind: 'login' } & DeviceProof)
@@ -88,14 +91,17 @@ export type RequestBody =
   | PollRequestBody
 
 export interface Request {
-  /** 16 random bytes; repeated with the request, answered alike. */
+  /** The request id, 16 random bytes. A retry reuses the id, and gets the same response. */
   readonly id: Uint8Array
   readonly body: RequestBody
 }
 
-// ---------------------------------------------------------------- what challenges are answered with
+// ---------------------------------------------------------------- signatures that answer challenges
 
-/** The claim's owner key over the asked node, its challenge and the registration. */
+/**
+ * Returns the bytes that the owner key signs for a Register request: the federation id, node key, challenge and
+ * registration id.
+ */
 export function registerSigningBytes(
   federationId: Uint8Array,
   nodeKey: Uint8Array,
@@ -112,7 +118,10 @@ export function registerSigningBytes(
   )
 }
 
-/** The device key over the federation, the asked node, name, device and challenge. */
+/**
+ * Returns the bytes that the device key signs to log in or out: the federation id, node key, name, device key and
+ * challenge.
+ */
 export function sessionSigningBytes(
   purpose: 'login' | 'logout',
   federationId: Uint8Array,
@@ -193,8 +202,8 @@ function deviceProofToWire({ name, device, challenge, signature }: DeviceProof):
 }
 
 /**
- * The id of a request that may be malformed otherwise, so that even its refusal can be told apart;
- * undefined when not even that can be read.
+ * Extracts the id from a request that may otherwise be malformed, so that the client can match the refusal to its
+ * request. Returns undefined if not even the id can be read.
  */
 export function requestIdOf(bytes: Uint8Array): Uint8Array | undefined {
   try {
@@ -205,7 +214,10 @@ export function requestIdOf(bytes: Uint8Array): Uint8Array | undefined {
   }
 }
 
-/** @throws RefusedError `unsupported-version`, `oversized`, `malformed`, and what registrations throw */
+/**
+ * Decodes a request frame.
+ * @throws RefusedError `unsupported-version`, `oversized`, `malformed`, and the errors of `readRegistration`
+ */
 export function decodeRequest(bytes: Uint8Array): Request {
   if (bytes.length > requestBytesMax) {
     throw new RefusedError('oversized', `A request has at most ${requestBytesMax} bytes.`)

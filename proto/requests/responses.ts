@@ -1,4 +1,4 @@
-/** What a node answers, or says by itself. docs/protocol/requests.md, "Frames". */
+/** The responses that nodes send to clients, including unsolicited pushes. See docs/protocol/requests.md, "Frames". */
 
 import { decodeExact, encode, expectLength, expectPresent, expectTime } from '../codec.js'
 import { type RefusalCode, RefusedError, refusalCode, refusalKinds } from '../errors.js'
@@ -31,7 +31,7 @@ import { type RingResponseBody, readRingResponse, ringResponseToWire } from './r
 
 export interface ServiceLimits {
   readonly requestBytesMax: number
-  /** Per sender tag. */
+  /** The rate limit for each sender tag. */
   readonly requestsPerMinute: number
   readonly sessionSeconds: number
 }
@@ -39,7 +39,7 @@ export interface ServiceLimits {
 export interface Refusal {
   readonly code: RefusalCode
   readonly sentence: string
-  /** Whether the same bytes can help later, and after how long. */
+  /** Whether sending the same bytes again may succeed, after `retryAfterMs`. */
   readonly retry: boolean
   readonly retryAfterMs: number
 }
@@ -50,23 +50,24 @@ export type RegisterOutcome =
   | { readonly outcome: 'taken'; readonly certificate: Certificate }
 
 /**
- * A node that has not settled in its epoch may lack what was certified before: it signs no absence, and
- * its certificate may be an old one. So a certificate travels with the epoch in which the node stands and
- * whether it has settled there, or a stale sequence would pass as the newest (docs/protocol/names.md, "Asking a
- * quorum").
+ * The result of looking up one name.
  *
- * These two are the node's own word, unsigned. A signature would add nothing for the client: the request
- * id is known to the asked mixnet address alone, and comes back by the client's own reply block, so
- * nobody but the holder of that address can have said so; and a signed presence binds the address to one
- * node key, so q answers from q members are q members' words. It would only convince third parties, of
- * nothing that a liar could not sign as well. Nor would it fit: 66 bytes beside a largest certificate of
- * n = 4 do not go into one reply packet.
+ * A node that has not settled in its epoch may lack earlier certificates. It then signs no absence, and the certificate
+ * that it returns may be outdated. A certificate therefore comes with the node's epoch and whether the node has settled
+ * in it. Otherwise a stale registration could pass as the newest (docs/protocol/names.md, "Asking a quorum").
+ *
+ * These two fields are unsigned, because a signature would add nothing for the client. Only the mixnet address that was
+ * asked knows the request id, and the response comes through the client's own reply block, so only the holder of that
+ * address can have sent it. A signed presence binds the address to one node key, so a quorum of responses does come
+ * from a quorum of members. A signature would only convince third parties, and of nothing that a dishonest node could
+ * not sign as well. Nor would it fit: its 66 bytes and the largest certificate of a federation of four exceed one reply
+ * packet.
  */
 export type LookupOutcome =
   | {
       readonly outcome: 'found'
       readonly certificate: Certificate
-      /** Of the newest manifest that the node knows. */
+      /** The epoch of the newest manifest that the node knows. */
       readonly epoch: number
       readonly settled: boolean
     }
@@ -79,7 +80,7 @@ export type ResponseBody =
       readonly kind: 'hello'
       readonly version: number
       readonly manifests: readonly CertifiedManifest[]
-      /** Ask again with the last epoch received. */
+      /** Whether more manifests follow. The client then asks again with the last epoch that it received. */
       readonly more: boolean
       readonly limits: ServiceLimits
       readonly timeMs: number
@@ -87,9 +88,9 @@ export type ResponseBody =
     }
   | {
       readonly kind: 'presence'
-      /** By rising node key. */
+      /** The presences, sorted by node key. */
       readonly nodes: readonly Presence[]
-      /** Ask again after the last node key received. */
+      /** Whether more presences follow. The client then asks again with the last node key that it received. */
       readonly more: boolean
     }
   | {
@@ -101,7 +102,10 @@ export type ResponseBody =
   | ({ readonly kind: 'register' } & RegisterOutcome)
   | ({
       readonly kind: 'lookup'
-      /** Of the further names that were asked for, in that order and as many as fit; undefined: of none. */
+      /**
+       * The outcomes for the further names in the request, in the same order and as many as fit. Undefined if there are
+       * none.
+       */
       readonly more?: readonly LookupOutcome[] | undefined
     } & LookupOutcome)
   | { readonly kind: 'login'; readonly waiting: number; readonly sessionSeconds: number }
@@ -117,7 +121,7 @@ export type ResponseBody =
   | PollResponseBody
 
 export interface Response {
-  /** Undefined: sent without being asked (`decided`, `expiring`, `arrived`). */
+  /** The id of the request that this answers. Undefined for a push (`decided`, `expiring`, `arrived`). */
   readonly requestId: Uint8Array | undefined
   readonly body: ResponseBody
 }
@@ -214,7 +218,7 @@ function lookupOutcomeToWire(body: LookupOutcome): wire.LookupOutcome.$Propertie
   return { certificate: certificateToWire(certificate), epoch, settled }
 }
 
-/** The id of the request that a response answers, even if it cannot be read otherwise; else undefined. */
+/** Extracts the request id from a response that may otherwise be malformed. Returns undefined if no id can be read. */
 export function requestIdOfResponse(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const { requestId } = wire.Response.decode(bytes.subarray(1))
@@ -224,7 +228,10 @@ export function requestIdOfResponse(bytes: Uint8Array): Uint8Array | undefined {
   }
 }
 
-/** @throws RefusedError `unsupported-version`, `oversized`, `malformed` and what its parts throw */
+/**
+ * Decodes a response frame.
+ * @throws RefusedError `unsupported-version`, `oversized`, `malformed`, and the errors of the nested messages' decoders
+ */
 export function decodeResponse(bytes: Uint8Array): Response {
   if (bytes.length > responseBytesMax) {
     throw new RefusedError('oversized', `A response has at most ${responseBytesMax} bytes.`)
@@ -341,12 +348,15 @@ function readPending(one: wire.Pending.$Properties | null | undefined): Uint8Arr
 }
 
 /**
- * What moves a cursor, colours a terminal, breaks a line or turns the direction of writing: no part of a
- * sentence, which may quote what others have said.
+ * Matches characters that move the cursor, colour a terminal, break a line or change the writing direction. They are
+ * forbidden in a refusal's message, which may quote untrusted input.
  */
 const unshowable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u
 
-/** @throws RefusedError `malformed` */
+/**
+ * Converts a refusal from its wire form, in which `sentence` is the error message.
+ * @throws RefusedError `malformed`
+ */
 export function readRefusal(one: wire.Refusal.$Properties): Refusal {
   const sentence = one.sentence ?? ''
   if (sentence.length > sentenceLengthMax || sentence.search(unshowable) !== -1) {
@@ -360,7 +370,7 @@ export function readRefusal(one: wire.Refusal.$Properties): Refusal {
   }
 }
 
-/** As it can be sent: a sentence that can be shown anywhere, and is not too long. */
+/** Converts an error to a refusal that can be sent. Its message is truncated, and made safe to display. */
 export function refusalOf(error: RefusedError): Refusal {
   return {
     code: error.code,
@@ -372,6 +382,6 @@ export function refusalOf(error: RefusedError): Refusal {
 
 function showable(sentence: string): string {
   const plain = sentence.replace(new RegExp(unshowable, 'gu'), '?')
-  // Half a surrogate pair would be no text, and refused by its reader.
+  // Drop a trailing half of a surrogate pair. It is not valid text, so the receiver would refuse it.
   return plain.slice(0, sentenceLengthMax).replace(/[\ud800-\udbff]$/, '')
 }

@@ -1,6 +1,7 @@
 /**
- * How a page that sleeps is woken: it leaves its push address with one node, and only a number with the home nodes of its
- * name. docs/protocol/messages.md, "Rings".
+ * Requests for Web Push notifications, which wake a page that the browser has suspended. The page stores its push
+ * address at one node, the push relay, and gives its home nodes only a push token. On the wire a notification is called
+ * a `ring`, and the push token a `number`. See docs/protocol/messages.md, "Rings".
  */
 import { decodeExact, encode, expectLength, expectLine, expectTime } from '../codec.js'
 import {
@@ -12,33 +13,36 @@ import {
 } from '../limits.js'
 import * as wire from '../wire.js'
 
-/** Where a device is rung: the node that has its push address, and the number that it is kept under. */
+/**
+ * The target of a device's push notifications: the push relay that has its push address, and the push token under which
+ * it is stored.
+ */
 export interface RingPlace {
-  /** Its key. */
+  /** The node key of the push relay. */
   readonly node: Uint8Array
   readonly number: Uint8Array
 }
 
 export type RingRequestBody =
-  /** Asks a node whether it rings pages, and by which key the makers of browsers know it. */
+  /** Asks whether a node is a push relay, and for the VAPID key by which push services know it. */
   | { readonly kind: 'ring-key' }
   | {
       readonly kind: 'leave-push-address'
-      /** 32 random bytes, which only the page knows; their SHA-256 is the number. */
+      /** 32 random bytes that the page keeps secret from its home nodes. Their SHA-256 is the push token. */
       readonly secret: Uint8Array
-      /** Undefined: it is taken back. */
+      /** The push address to store. Undefined to remove the stored one. */
       readonly address?: string | undefined
     }
   | {
       readonly kind: 'leave-ring-number'
-      /** Undefined: this device is not rung any more. */
+      /** The push relay and push token for this device. Undefined to turn its push notifications off. */
       readonly place?: RingPlace | undefined
     }
 
 export type RingResponseBody =
-  /** Without a key: it rings nobody. */
+  /** `key` is the node's VAPID public key. It is undefined if the node is not a push relay. */
   | { readonly kind: 'ring-key'; readonly key?: Uint8Array | undefined }
-  /** Without a time: it was taken back. */
+  /** `untilMs` is the time until which the node keeps the address. It is undefined if the address was removed. */
   | { readonly kind: 'leave-push-address'; readonly untilMs?: number | undefined }
   | { readonly kind: 'leave-ring-number' }
 
@@ -57,7 +61,10 @@ export function ringRequestToWire(body: RingRequestBody): Omit<wire.Request.$Pro
   }
 }
 
-/** @returns undefined when the request is about something else @throws RefusedError `malformed` */
+/**
+ * Converts a push request from its wire form. Returns undefined for any other kind of request.
+ * @throws RefusedError `malformed`
+ */
 export function readRingRequest(one: wire.Request): RingRequestBody | undefined {
   if (one.ringKey) return { kind: 'ring-key' }
   if (one.leavePushAddress) {
@@ -100,7 +107,10 @@ export function ringResponseToWire(
   }
 }
 
-/** @returns undefined when the response is about something else @throws RefusedError `malformed` */
+/**
+ * Converts the response to a push request from its wire form. Returns undefined for any other kind of response.
+ * @throws RefusedError `malformed`
+ */
 export function readRingResponse(one: wire.Response): RingResponseBody | undefined {
   if (one.ringKey) {
     const { key } = one.ringKey
@@ -123,7 +133,10 @@ export function encodeRing(number: Uint8Array): Uint8Array {
   return encode(wire.Ring, { number })
 }
 
-/** @returns the number @throws RefusedError `oversized`, `malformed` */
+/**
+ * Decodes the frame with which a home node asks a push relay for a notification, and returns its push token.
+ * @throws RefusedError `oversized`, `malformed`
+ */
 export function decodeRing(bytes: Uint8Array): Uint8Array {
   return readNumber(decodeExact(wire.Ring, bytes, ringFrameBytes, 'Ring').number)
 }

@@ -1,17 +1,20 @@
-/** What client and node agree on in a Hello. Frames begin with `protocolVersion` in all of them. */
+/**
+ * The feature versions that a client and a node negotiate in a Hello. In all of them, frames begin with
+ * `protocolVersion`.
+ */
 import { protocolVersion } from './framing.js'
 
-/** The node has a shelf for files. */
+/** From this version on, the node has a blob store for files. */
 export const shelfVersion = 2
-/** It also knows how sleeping pages are rung. */
+/** From this version on, the node understands requests for push notifications. */
 export const ringVersion = 3
-/** The same of one that keeps room for contacts. */
+/** From this version on, the node accepts contact tokens, and reserves mailbox space for contacts. */
 export const contactWordsVersion = 4
-/** The same of one that takes part in polls. */
+/** From this version on, the node takes part in polls. */
 export const pollVersion = 5
-/** The node also signs tickets with its share of an absent member's key. */
+/** From this version on, the node can sign tickets with its share of an absent member's key. */
 export const keySharesVersion = 6
-/** What a client offers. */
+/** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
   shelfVersion,

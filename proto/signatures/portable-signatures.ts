@@ -1,4 +1,4 @@
-/** The signature port in plain JavaScript (noble): for browsers, and wherever node:crypto is not at hand. */
+/** Implements `Signatures` in plain JavaScript (noble), for browsers and other runtimes without node:crypto. */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { p256 } from '@noble/curves/nist.js'
 import { sha512 } from '@noble/hashes/sha2.js'
@@ -10,7 +10,7 @@ const { Point } = ed25519
 
 export const portableSignatures: Signatures = { verifyEd25519, verifyP256 }
 
-/** RFC 8032 section 5.1.7 without the cofactor: see `Signatures`. */
+/** Verifies as in RFC 8032, section 5.1.7, without the cofactor. `Signatures` states the exact rule. */
 function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (publicKey.length !== nodeKeyBytes || signature.length !== signatureBytes) return false
   const encodedR = signature.subarray(0, 32)
@@ -40,7 +40,10 @@ function verifyP256(publicKey: Uint8Array, message: Uint8Array, signature: Uint8
   }
 }
 
-/** @param seed 32 secret bytes */
+/**
+ * Creates an Ed25519 signer.
+ * @param seed 32 secret bytes.
+ */
 export function ed25519Signer(seed: Uint8Array): Signer {
   return {
     publicKey: ed25519.getPublicKey(seed),
@@ -48,7 +51,10 @@ export function ed25519Signer(seed: Uint8Array): Signer {
   }
 }
 
-/** @param privateKey the secret scalar, 32 bytes big-endian, in [1, n-1] */
+/**
+ * Creates a P-256 signer.
+ * @param privateKey The secret scalar in [1, n-1], as 32 big-endian bytes.
+ */
 export function p256Signer(privateKey: Uint8Array): Signer {
   return {
     publicKey: p256.getPublicKey(privateKey, true),
@@ -56,7 +62,10 @@ export function p256Signer(privateKey: Uint8Array): Signer {
   }
 }
 
-/** @param seed 48 random bytes @returns a private key for `p256Signer` */
+/**
+ * Derives a private key for `p256Signer`.
+ * @param seed 48 random bytes.
+ */
 export function p256PrivateKey(seed: Uint8Array): Uint8Array {
   return p256.utils.randomSecretKey(seed)
 }

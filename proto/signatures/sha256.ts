@@ -1,6 +1,7 @@
 /**
- * SHA-256, the one hash of the protocol. Portable by default; a program whose platform has a faster one says
- * so once, before anything else: there is one right answer, so nothing depends on which of them gives it.
+ * SHA-256, the protocol's only hash. The default implementation is plain JavaScript. A program whose platform has a
+ * faster one installs it once at startup with `useSha256`. All implementations give the same result, so no other code
+ * depends on the choice.
  */
 import { sha256 as portable } from '@noble/hashes/sha2.js'
 import { concatBytes } from '../basics/bytes.js'
@@ -9,15 +10,18 @@ export type Sha256 = (bytes: Uint8Array) => Uint8Array
 
 let implementation: Sha256 = portable
 
-/** @returns 32 bytes */
+/** Returns the SHA-256 of the bytes, which has 32 bytes. */
 export const sha256: Sha256 = (bytes) => implementation(bytes)
 
-/** What is hashed is joined here: a new array of more than 64 bytes costs as much as to hash it. */
+/**
+ * A reusable buffer in which parts are joined for hashing. Allocating an array of more than 64 bytes costs as much as
+ * hashing it.
+ */
 const joined = new Uint8Array(512)
-/** The beginnings of `joined`, each made once. */
+/** Cached views of the start of `scratch`, indexed by length. */
 const beginnings: Uint8Array[] = []
 
-/** Of all parts, one after another. @returns 32 bytes */
+/** Returns the SHA-256 of the concatenated parts, which has 32 bytes. */
 export function sha256OfParts(...parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
   for (const part of parts) length += part.length
@@ -35,7 +39,10 @@ export function sha256OfParts(...parts: readonly Uint8Array[]): Uint8Array {
   return sha256(all)
 }
 
-/** @throws RangeError for something that is not SHA-256 */
+/**
+ * Installs a faster implementation.
+ * @throws RangeError if it gives a wrong hash for a test input.
+ */
 export function useSha256(faster: Sha256): void {
   const probe = Uint8Array.of(0xff, 0x00, 0x7f)
   const [expected, got] = [portable(probe), faster(probe)]

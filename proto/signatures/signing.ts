@@ -1,48 +1,48 @@
 /**
- * What signatures and hashes cover. Every kind of statement has a domain of its own that starts with
- * 0xFF, which no text that a nymCHAT client signs can begin with (docs/protocol/README.md, "Signatures").
+ * Domain separation for signatures and hashes. Every kind of statement has its own domain prefix. The prefix starts
+ * with 0xFF, so it cannot be the start of a text that a nymCHAT client signs (docs/protocol/README.md, "Signatures").
  */
 
 import { asciiBytes, concatBytes } from '../basics/bytes.js'
 import { sha256OfParts } from './sha256.js'
 
 const kinds = [
-  'registration', // owner signature and id of a registration
-  'nymchat', // the nonce that a nymCHAT client signs commits to a registration
-  'nymchat-message', // id of a message between nymCHAT users
+  'registration', // the owner's signature, and the id of a registration
+  'nymchat', // the hash of a registration that a nymCHAT client signs as its nonce
+  'nymchat-message', // the id of a message between nymCHAT users
   'admission', // proof of work
-  'slot', // slot hash of (name, sequence)
-  'manifest-slot', // slot hash of (manifest, epoch)
+  'slot', // the slot of a name and sequence number
+  'manifest-slot', // the slot of an epoch's manifest
   'vote-leaf',
   'vote-batch',
   'proposal',
-  'manifest', // approvals and id of a manifest
+  'manifest', // the approvals and the id of a manifest
   'closing',
-  'certified-leaf', // of the certified set that a CLOSE covers
-  'lock', // hash of one lock
-  'lock-leaf', // of the locks that a CLOSE covers
+  'certified-leaf', // a certified slot in an epoch close, whose wire name is `closing`
+  'lock', // the hash of one lock
+  'lock-leaf', // a lock in an epoch close
   'presence',
   'absence',
-  'register', // the owner answers a node's challenge
+  'register', // the owner's answer to a node's challenge
   'login',
   'logout',
-  'quality', // what a node has measured of the mixnet
-  'nym-nodes', // what a member names for the federation's own mixnet
-  'rejoin', // a device asks to be added to its group again
-  'removal', // a member says that a name is no longer in a group
-  'voucher', // a member's word for the first registration of a name
-  'invitation', // hash of an invitation code
-  'knock', // somebody asks to be let into a group
-  'knock-refusal', // a member says that a link is of no use
-  'poll', // the organiser's word for a poll, and its id
-  'poll-file', // its hash
-  'poll-key', // a member's key for a poll, and the proof that it has the secret
-  'draw-ballot', // a name asks for its ballot
-  'draw-note', // a member's word that it knows no other ballot of the name
-  'ticket', // what members sign without seeing it
+  'quality', // a node's measurements of the mixnet
+  'nym-nodes', // a member's list of nodes for the federation's own mixnet
+  'rejoin', // a device's request to be added to its group again
+  'removal', // a group member's notice that a name is no longer in the group
+  'voucher', // a member's voucher for the first registration of a name
+  'invitation', // the hash of an invitation code
+  'knock', // a request to join a group
+  'knock-refusal', // a group member's refusal of a join request
+  'poll', // the organiser's signature, and the id of a poll
+  'poll-file', // the hash of a poll file
+  'poll-key', // a member's key for a poll, and the proof that it knows the secret
+  'draw-ballot', // a name's request for a ticket
+  'draw-note', // a member's acknowledgement that it knows no other ticket of the name
+  'ticket', // the message that members sign blindly
   'vote', // the choice on a ballot
-  'ballot', // its id, and a member's word that it holds it
-  'ballots', // all that a member holds
+  'ballot', // the id of a ballot, and a member's receipt for it
+  'ballots', // a member's list of all ballots that it holds
 ] as const
 
 export type Domain = (typeof kinds)[number]
@@ -54,19 +54,19 @@ const prefixes = new Map<Domain, Uint8Array>(
   ]),
 )
 
-/** 0xFF || "rookery/1/" || domain || 0x00. */
+/** Returns 0xFF || "rookery/1/" || domain || 0x00. */
 export function domainPrefix(domain: Domain): Uint8Array {
   const prefix = prefixes.get(domain)
   if (prefix === undefined) throw new RangeError(`Unknown domain ${domain}`)
   return prefix
 }
 
-/** `domainPrefix` || parts. */
+/** Returns `domainPrefix` followed by the parts. */
 export function domainBytes(domain: Domain, ...parts: Uint8Array[]): Uint8Array {
   return concatBytes(domainPrefix(domain), ...parts)
 }
 
-/** SHA-256 of `domainBytes`: 32 bytes. */
+/** Returns the SHA-256 of `domainBytes`, which has 32 bytes. */
 export function domainHash(domain: Domain, ...parts: Uint8Array[]): Uint8Array {
   return sha256OfParts(domainPrefix(domain), ...parts)
 }

@@ -1,18 +1,21 @@
-/** Completion of commands and options by Tab. A shell asks the program itself, which yargs answers. */
+/** Tab completion for commands and options. The shell's script calls the program, and yargs prints the candidates. */
 import type { CommandModule } from 'yargs'
 
 const shells = ['bash', 'zsh', 'fish'] as const
 type Shell = (typeof shells)[number]
 
-/** How a shell asks what may come next, with all words up to the cursor behind it. */
+/** The flag with which a shell requests completions. All arguments up to the cursor follow it. */
 const question = '--get-yargs-completions'
 
-/** Whether a shell asks, and not a person. */
+/** Whether the program was started by a shell's completion script rather than by the user. */
 export function isShellAsking([first]: readonly string[]): boolean {
   return first === question
 }
 
-/** yargs takes the kind of shell from the environment: for zsh and fish it tells what each word means. */
+/**
+ * The completion script for each shell. The scripts set `SHELL` because yargs detects the shell from the environment,
+ * and adds a description to each candidate for zsh and fish.
+ */
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {
   bash: (program) => `
 _${identifier(program)}() {
@@ -42,18 +45,21 @@ const places: Readonly<Record<Shell, (program: string) => string>> = {
   fish: (program) => `> ~/.config/fish/completions/${program}.fish`,
 }
 
-/** The line that installs it. */
+/** Returns the shell command that installs the completion script. */
 function installation(program: string, shell: Shell): string {
   return `${program} completion ${shell} ${places[shell](program)}`
 }
 
-/** For the end of the help. */
+/** Returns the hint about tab completion that is printed at the end of the help. */
 export function completionAdvice(program: string): string {
   return `Tab completion: ${installation(program, 'bash')}
 (zsh, fish: ${program} completion --help)`
 }
 
-/** @param write takes the script, which ends its last line */
+/**
+ * Returns the yargs command `completion <shell>`.
+ * @param write Receives the script, which ends with a newline.
+ */
 export function completionCommand(
   program: string,
   write: (script: string) => void,

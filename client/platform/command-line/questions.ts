@@ -1,6 +1,6 @@
-/** What every program is asked alike, however it is typed. */
+/** Lets every program accept `help` and `version` as commands, besides `--help` and `--version`. */
 
-/** `help lookup` is `lookup --help`, and `version` is `--version`, which yargs answers. */
+/** Rewrites `help lookup` to `lookup --help`, and `version` to `--version`, which yargs handles. */
 export function withQuestions(words: readonly string[]): readonly string[] {
   const [first, ...others] = words
   if (first === 'help') return [...others, '--help']

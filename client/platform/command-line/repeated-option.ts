@@ -1,6 +1,6 @@
 /**
- * Of an option that is given twice the last one counts. yargs cannot see to that itself: then it would keep only the
- * last word of a list, too.
+ * Returns the last value of an option that was given more than once. The yargs setting for this cannot be used, because
+ * it would also keep only the last item of a list.
  */
 export function last<Value>(value: Value | readonly Value[]): Value {
   return (Array.isArray(value) ? value.at(-1) : value) as Value

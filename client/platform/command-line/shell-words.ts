@@ -1,13 +1,13 @@
-/** What a person can copy from a sentence into a shell. */
+/** Formats commands in messages so that the user can paste them into a shell. */
 
-/** One word for a shell, quoted where it has to be. */
+/** Returns the text as a single shell argument, quoted if necessary. */
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }
 
 /**
- * Adds an option to every command that a sentence proposes, so that it works as printed.
- * @param commands of the program; those of two words as such: `group list`
+ * Appends an option to every command that a message suggests, so that the command works as printed.
+ * @param commands The program's commands. Subcommands are given in full, such as `group list`.
  */
 export function proposing(
   sentence: string,
@@ -17,11 +17,11 @@ export function proposing(
     option,
   }: { readonly program: string; readonly commands: readonly string[]; readonly option: string },
 ): string {
-  // Longest first, so that `group list` is not taken for `group`.
+  // Try the longest first, so that `group list` is not matched as `group`.
   const names = [...commands].sort((a, b) => b.length - a.length).join('|')
-  // A process that has something open is named by its command, and is no proposal.
+  // Skip commands that only name a running process, such as the one that holds a lock. They are not suggestions.
   const isHolder = '(?: --[a-z]+)*(?: \\(process|,? which| needs)| --help'
-  // What is to be done where something else is, on another device as a rule, is for the home there.
+  // Skip commands that are to be run on another device, which has its own data directory.
   const isElsewhere = '(?<!On the device with [^:]*, run: )'
   const typed = new RegExp(
     `${isElsewhere}\\b${program} (?:--nymchat \\S+ )?(?:${names})(?![\\w-])(?!${isHolder})`,

@@ -1,11 +1,11 @@
-/** Tells somebody who mistyped a command or an option which one is near. */
+/** "Did you mean" suggestions for mistyped commands and options. */
 import { distance } from 'fastest-levenshtein'
 import { optionName } from './option-name.js'
 
-/** So many letters of a word are enough to mean it, when no other begins with them. */
+/** The minimum length at which a prefix counts as a match, provided that only one candidate begins with it. */
 const beginningLengthMin = 3
 
-/** @returns undefined: none of them is near enough to be meant */
+/** Returns the candidate that the user most likely meant, or undefined if none is close enough. */
 export function nearest(typed: string, known: readonly string[]): string | undefined {
   const isLong = typed.length >= beginningLengthMin
   const begun = isLong ? known.filter((one) => one.startsWith(typed)) : []
@@ -18,15 +18,15 @@ export function nearest(typed: string, known: readonly string[]): string | undef
   return near[0]?.word
 }
 
-/** Letters that have changed places are one. */
+/** Returns the edit distance between two words. A reordering of the same letters counts as one typo. */
 function slipsBetween(typed: string, word: string): number {
   const lettersOf = (text: string) => [...text].sort().join('')
   return lettersOf(typed) === lettersOf(word) ? 1 : distance(typed, word)
 }
 
 /**
- * What yargs says about a command line, in one line and with what was meant.
- * @param help as yargs shows it for the command that was typed: it has all that may be said there
+ * Turns a usage error from yargs into a single line, with a suggestion if an option or command was mistyped.
+ * @param help The yargs help text for the typed command, which lists all options and subcommands that are valid there.
  */
 export function explained(message: string, words: readonly string[], help: string): string {
   const said = message.replace(/\s*\n\s*/g, ' ')
@@ -55,12 +55,12 @@ function unknownOption(words: readonly string[], known: readonly string[]) {
   return undefined
 }
 
-/** `  -h, --help` and `      --home` */
+/** Extracts the option names from help lines such as `  -h, --help` and `      --home`. */
 function optionsIn(help: string): string[] {
   return [...help.matchAll(/^ {2,6}(?:-\w, )?--([a-z][a-z-]*)/gm)].map(([, name = '']) => name)
 }
 
-/** `  rookery group create <title> <names..>` */
+/** Extracts the last word of each command from help lines such as `  rookery group create <title> <names..>`. */
 function commandsIn(help: string): string[] {
   const section = /^Commands:\n((?: .*\n)+)/m.exec(`${help}\n`)?.[1] ?? ''
   const lines = section.matchAll(/^ {2}([^\s<[]+(?: [^\s<[]+)*)(?= {2}| ?[<[]|$)/gm)

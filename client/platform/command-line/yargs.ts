@@ -1,18 +1,18 @@
-/** What yargs can do, and its types do not say. */
+/** Declares yargs methods that its type definitions omit. */
 import type { Argv } from 'yargs'
 
 declare module 'yargs' {
   // biome-ignore lint/complexity/noBannedTypes: as yargs' own types have it
   interface Argv<T = {}> {
-    /** `hide-types`: no `[boolean] [default: false]` behind each option. */
+    /** `hide-types` removes the `[boolean] [default: false]` after each option in the help. */
     usageConfiguration(configuration: { readonly 'hide-types': boolean }): this
     getInternalMethods(): { getUsageInstance(): { cacheHelpMessage(): void } }
   }
 }
 
 /**
- * Before each command yargs writes its help page, in case that somebody asks for it while it runs. Nobody does, and it takes
- * a good part of the time in which a program starts.
+ * Stops yargs from rendering and caching the help page before each command. yargs does so in case the command asks for
+ * it while running. None of ours does, and rendering takes a large part of the startup time.
  */
 export function withoutUnusedHelp<T>(parser: Argv<T>): Argv<T> {
   parser.getInternalMethods().getUsageInstance().cacheHelpMessage = () => {}

@@ -1,4 +1,4 @@
-/** What is the matter with a disk, in words that name the folder on it. */
+/** Turns disk errors into messages for the user that name the affected folder. */
 
 const sentences: readonly (readonly [code: RegExp, sentence: (folder: string) => string])[] = [
   [
@@ -21,17 +21,20 @@ const sentences: readonly (readonly [code: RegExp, sentence: (folder: string) =>
 ]
 const mayNot = /^(EACCES|EPERM)$/
 
-/** Its sentence names what could not be written to: whoever has another folder in hand leaves it as it is. */
+/**
+ * An error whose message already names the affected path. Callers pass it on unchanged, rather than blaming their own
+ * folder.
+ */
 export class PlacedError extends Error {}
 
-/** @returns undefined for what does not come from the disk */
+/** Returns a message for the user if the error, or one of its causes, is a disk error. Otherwise returns undefined. */
 export function diskFault(error: unknown, folder: string): string | undefined {
   for (let one = error; one instanceof Error; one = one.cause) {
     if (one instanceof PlacedError) return undefined
     const code = 'code' in one ? String(one.code) : ''
     const known = sentences.find(([pattern]) => pattern.test(code))
     if (known !== undefined) return known[1](folder)
-    // Sockets and processes are forbidden, too; of those no path is told.
+    // Sockets and processes also fail with these codes, but their errors have no path.
     if (mayNot.test(code) && 'path' in one && typeof one.path === 'string') {
       return `You may not write to ${one.path}. See whose ${folder} is, or choose another folder.`
     }
@@ -39,7 +42,9 @@ export function diskFault(error: unknown, folder: string): string | undefined {
   return undefined
 }
 
-/** Runs what writes to a folder. What its disk keeps from working is told with the same code, and the folder's name. */
+/**
+ * Runs work that writes to a folder. A disk error is rethrown with the same code and a message that names the folder.
+ */
 export async function writingTo<Done>(folder: string, work: () => Promise<Done>): Promise<Done> {
   try {
     return await work()

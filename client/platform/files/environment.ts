@@ -1,10 +1,10 @@
-/** Environment variables as they reach programs from shells, containers, and files saved on Windows. */
+/** Reads environment variables, tolerating the quirks of shells, containers and files saved on Windows. */
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
 /**
- * One that is empty counts as not set. Files of variables may end their lines as Windows does, and `docker run --env-file` keeps
- * quotes.
+ * Returns the variables whose names begin with `prefix`. An empty variable counts as unset. Values are trimmed and
+ * unquoted, because env files may have Windows line endings and `docker run --env-file` keeps quotes.
  */
 export function settingsIn(environment: Environment, prefix: string): Record<string, string> {
   const entries = Object.entries(environment).flatMap(([name, value = '']) => {
@@ -17,11 +17,17 @@ export function settingsIn(environment: Environment, prefix: string): Record<str
   return Object.fromEntries(entries)
 }
 
-/** Of a service `rookery-node`, for example, with port 7470: `ROOKERY_NODE_PORT_7470_TCP_ADDR`. */
+/**
+ * Matches variables such as `ROOKERY_NODE_PORT_7470_TCP_ADDR`, which describes port 7470 of a service named
+ * `rookery-node`.
+ */
 const serviceVariable =
   /(^|_)(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT(_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)$/
 
-/** Whether Kubernetes, or a link between containers, has set it for every program that runs near a service. */
+/**
+ * Whether this is one of the service discovery variables that Kubernetes or a container link sets for every nearby
+ * program.
+ */
 export function isOfService(variable: string): boolean {
   return serviceVariable.test(variable)
 }

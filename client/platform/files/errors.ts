@@ -1,14 +1,16 @@
 import { PlacedError } from './disk.js'
 
 export type FileFault =
-  /** It is not there, is no file, or is closed to us. */
+  /** The path does not exist, is not a file, or may not be read. */
   | 'unreadable'
   | 'too-long'
-  /** Its bytes are no text. */
+  /** The content cannot be decoded as text. */
   | 'no-text'
   | 'no-json'
 
-/** What a user gave cannot be used. The sentence names it, what is wrong with it, and what to do. */
+/**
+ * A file or stream that the user supplied cannot be used. The message names it, and says what is wrong and what to do.
+ */
 export class FileError extends PlacedError {
   override readonly name = 'FileError'
   constructor(

@@ -1,32 +1,34 @@
-/** Paths as people write them, and what is said of a place that cannot be used. */
+/** Expands paths as users write them, and explains why a folder is not accessible. */
 import { accessSync, constants, statSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import { dirname, join } from 'node:path'
 
-/** Of whoever runs this, also where HOME is set to nothing. */
+/** Returns the current user's home directory in the operating system, even if `HOME` is empty. */
 export function homeFolder(): string {
   return homedir() || userInfo().homedir
 }
 
-/** Shells know `~` at the beginning of a word only: not in `--home=~/x`, nor in files and variables. */
+/**
+ * Expands a leading `~`. Shells do so only at the start of an argument, not in `--home=~/x`, in files or in variables.
+ */
 export function expandedPath(path: string): string {
   return /^~(?=$|[/\\])/.test(path) ? join(homeFolder(), path.slice(1)) : path
 }
 
-/** Somebody is kept from a place. The sentence names it, its owner, and what to do. */
+/** The user has no permission to use a path. The message names the path and its owner, and says what to do. */
 export class ForbiddenError extends Error {
   override readonly name = 'ForbiddenError'
   readonly code = 'EACCES'
 }
 
 /**
- * Like `existsSync`, but what may not be seen is not taken for missing.
- * @param option by which another place can be given
- * @throws ForbiddenError
+ * Whether the path exists. Unlike `existsSync`, it does not report an inaccessible path as missing.
+ * @param option The command-line option with which the user can choose another folder.
+ * @throws ForbiddenError if permission is denied.
  */
 export function isThere(path: string, option: string): boolean {
   try {
-    // The folder may be closed, or the file in it.
+    // Permission may be missing for the folder (`statSync`) or for the file in it (`accessSync`).
     statSync(path)
     accessSync(path, constants.R_OK)
     return true
@@ -49,7 +51,7 @@ function ownedBy(owner: number, you: number | undefined): string {
   return `It belongs to ${name}, and you are ${you === 0 ? 'root' : `user ${you}`}: run this as its owner.`
 }
 
-/** The deepest part of a path of which anything can be told. */
+/** Returns the path, or its nearest ancestor whose metadata can be read, with its owner. */
 function nearestSeen(path: string): { readonly closed: string; readonly owner: number } {
   try {
     return { closed: path, owner: statSync(path).uid }

@@ -1,8 +1,12 @@
-/** JSON that people write by hand: what is wrong is named, with its line. */
+/** Parses hand-written JSON. A syntax error is reported with its cause and line number. */
 import { type ParseError, parse, printParseErrorCode } from 'jsonc-parser'
 import { FileError } from './errors.js'
 
-/** @param what names it at the beginning of a sentence @throws FileError `no-json` */
+/**
+ * Parses JSON text.
+ * @param what Names the source at the start of an error message.
+ * @throws FileError `no-json`
+ */
 export function parseJson(text: string, what: string): unknown {
   try {
     return JSON.parse(text)
@@ -11,7 +15,9 @@ export function parseJson(text: string, what: string): unknown {
   }
 }
 
-/** Of the first fault, which the parser of the language itself does not always place. */
+/**
+ * Describes the first syntax error. It parses the text again, because `JSON.parse` does not always report a position.
+ */
 function faultIn(text: string): string {
   if (text.trim() === '') return 'it is empty.'
   const errors: ParseError[] = []

@@ -1,30 +1,37 @@
-/** A passphrase in a file: its first line, as it stands there, spaces included. */
+/** Reads a passphrase from a file. The passphrase is the first line exactly as written, including spaces. */
 import { FileError } from './errors.js'
 import { lineEnd, readBytes } from './reading.js'
 import { decodeText, encodingOf } from './text.js'
 
-/** A longer line is none that somebody meant. */
+/** The maximum length of the first line. A longer one cannot be meant as a passphrase. */
 const passphraseBytesMax = 65_536
 
 export interface FilePassphrase {
-  /** Undefined: the file is no text. */
+  /** The passphrase. Undefined if the file is not valid text. */
   readonly text: string | undefined
   /**
-   * What earlier versions took the same passphrase for, where that is something else: they read every file as UTF-8 without
-   * a mark, with `�` for what is none. Whoever made keys with it must still be able to open them.
+   * Other strings that older versions derived from the same passphrase. They read every file as UTF-8, without handling
+   * a byte order mark, and replaced invalid bytes with `�`. Keys that were encrypted with such a string must still
+   * open.
    */
   readonly earlier: readonly string[]
-  /** What is wrong with a file that is no text, and what to do. */
+  /** The error message if the file is not valid text, with advice on what to do. */
   readonly fault: string | undefined
 }
 
-/** As they stand there, with the first line and what was read with it. @throws FileError `unreadable`, `too-long` */
+/**
+ * Returns the raw bytes of the file's first line, and any further bytes that were read with it.
+ * @throws FileError `unreadable`, `too-long`
+ */
 export function passphraseBytesIn(path: string): Uint8Array {
   const what = `The passphrase file ${path}`
   return readBytes(path, { what, bytesMax: passphraseBytesMax, firstLine: true })
 }
 
-/** @throws FileError `unreadable`, `too-long` */
+/**
+ * Reads and decodes the passphrase in a file.
+ * @throws FileError `unreadable`, `too-long`
+ */
 export function readPassphraseFile(path: string): FilePassphrase {
   const bytes = passphraseBytesIn(path)
   const end = lineEnd(bytes)
@@ -42,7 +49,10 @@ export function readPassphraseFile(path: string): FilePassphrase {
   }
 }
 
-/** As it was read from a file in Latin-1, which is refused now, and has been saved anew since. */
+/**
+ * Returns the string that older versions read if the file was in Latin-1. Such files are refused, so the user may have
+ * saved the same passphrase again as UTF-8.
+ */
 function asLatin1(text: string, isPlain: boolean): readonly string[] {
   const fits = [...text].every((character) => character <= '\u00ff')
   return isPlain && fits ? [Buffer.from(text, 'latin1').toString('utf8')] : []

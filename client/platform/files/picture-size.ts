@@ -1,15 +1,18 @@
-/** How large a picture is, by the beginning of its file, so that its place is there before it is. */
+/** Reads an image's dimensions from its file header, so that space can be reserved before the image has loaded. */
 
 export interface PictureSize {
-  /** In pixels, as it is looked at. */
+  /** The width in pixels as displayed, after any Exif rotation. */
   readonly width: number
   readonly height: number
 }
 
-/** No picture that people send has more on a side. */
+/** The largest plausible width or height, in pixels. */
 const sideMax = 100_000
 
-/** @param head of a PNG, JPEG, GIF or WebP file @returns undefined: it is none, or says nothing that can be true */
+/**
+ * Returns the dimensions of an image, or undefined if the format is unknown or the dimensions are implausible.
+ * @param head The first bytes of a PNG, JPEG, GIF or WebP file.
+ */
 export function pictureSize(head: Uint8Array): PictureSize | undefined {
   const bytes = new DataView(head.buffer, head.byteOffset, head.byteLength)
   try {
@@ -17,7 +20,7 @@ export function pictureSize(head: Uint8Array): PictureSize | undefined {
     const isTrue = size && [size.width, size.height].every((side) => side > 0 && side <= sideMax)
     return isTrue ? size : undefined
   } catch (error) {
-    // It ends too early.
+    // The header is truncated.
     if (error instanceof RangeError) return undefined
     throw error
   }
@@ -36,7 +39,7 @@ function gifSize(bytes: DataView): PictureSize | undefined {
 function webpSize(bytes: DataView): PictureSize | undefined {
   if (bytes.getUint32(0) !== 0x52494646 || bytes.getUint32(8) !== 0x57454250) return undefined
   const kind = bytes.getUint8(15)
-  // `VP8X`, `VP8L` or `VP8 `: extended, lossless, lossy.
+  // The chunk type is `VP8X` (extended), `VP8L` (lossless) or `VP8 ` (lossy).
   if (kind === 0x58) {
     const side = (at: number) => 1 + (bytes.getUint32(at, true) & 0xff_ffff)
     return { width: side(24), height: side(27) }
@@ -54,7 +57,7 @@ function jpegSize(bytes: DataView): PictureSize | undefined {
   for (let at = 2; bytes.getUint8(at) === 0xff; at += 2 + bytes.getUint16(at + 2)) {
     const marker = bytes.getUint8(at + 1)
     if (marker === 0xe1) isTurned ||= isSideways(bytes, at + 4)
-    // Of a frame; the four others between them are tables.
+    // Markers 0xC0 to 0xCF start a frame, except for three in that range that have other meanings.
     const isFrame = marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker)
     if (!isFrame) continue
     const [height, width] = [bytes.getUint16(at + 5), bytes.getUint16(at + 7)]
@@ -63,7 +66,7 @@ function jpegSize(bytes: DataView): PictureSize | undefined {
   return undefined
 }
 
-/** Whether its camera was held so, by the tag `Orientation` of Exif. */
+/** Whether the Exif tag `Orientation` says that the image is rotated by 90 degrees. */
 function isSideways(bytes: DataView, at: number): boolean {
   if (bytes.getUint32(at) !== 0x45786966) return false
   const begin = at + 6

@@ -1,4 +1,4 @@
-/** `-` instead of a file: what is read or written as a whole lies in a temporary one meanwhile. */
+/** Supports `-` for stdin or stdout in place of a file name, by passing the data through a temporary file. */
 import { createReadStream, createWriteStream } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,8 @@ import { pipeline } from 'node:stream/promises'
 import { pipeToStdout } from './stdout.js'
 
 /**
- * @param write makes the file; what it gives is given when all is there
+ * Writes to a file, or to stdout if `file` is `-`.
+ * @param write Creates the file at the given path. Its result is returned once all output has been written.
  * @throws OutputError
  */
 export function writeFileOrStdout<Result>(
@@ -33,7 +34,7 @@ export function readFileOrStdin<Result>(
   })
 }
 
-/** @param use gets the path of a file that is not there yet; it is gone afterwards */
+/** Calls `use` with the path of a temporary file that does not exist yet, and deletes the file afterwards. */
 export async function withTemporaryFile<Result>(
   use: (path: string) => Promise<Result>,
 ): Promise<Result> {

@@ -1,12 +1,12 @@
-/** Ports that a program of ours serves at: how others ask there, and why one cannot be had. */
+/** Helpers for listening TCP ports: the URL of a local server, and messages for errors in binding a port. */
 
 export interface ServedPlace {
-  /** The address that it listens on, without brackets. */
+  /** The address that the server listens on. IPv6 addresses have no brackets. */
   readonly host: string
   readonly port: number
 }
 
-/** As this machine reaches it. */
+/** Returns the URL at which this machine reaches the server. */
 export function urlOf({ host, port }: ServedPlace, scheme: 'http' | 'https' = 'http'): string {
   const isEverywhere = host === '0.0.0.0' || host === '::'
   return `${scheme}://${hostAndPort(isEverywhere ? '127.0.0.1' : host, port)}/`
@@ -16,7 +16,10 @@ export function hostAndPort(host: string, port: number): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`
 }
 
-/** @param code of the system's error @returns undefined for one that says nothing of the port */
+/**
+ * Returns a message for an error in binding a port, or undefined if the error is not about the port or address.
+ * @param code The system's error code, such as `EADDRINUSE`.
+ */
 export function portFault(code: string, { host, port }: ServedPlace): string | undefined {
   const sentences: Readonly<Record<string, string>> = {
     EADDRINUSE: `Port ${port} is taken by another program.`,

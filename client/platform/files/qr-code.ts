@@ -1,18 +1,21 @@
-/** QR codes in a terminal, and to print. */
+/** Renders QR codes for terminals and for printing. */
 import encodeQR from 'qr'
 
-/** Dark on light whatever the colours of the terminal are, as cameras expect it. */
+/** The ANSI code for black on white. Cameras expect dark on light, whatever the terminal's colours are. */
 const colours = '\u001b[30;107m'
 const plain = '\u001b[0m'
-/** Two squares, one above the other, are one character. */
+/** The block character for each pair of vertically adjacent squares, keyed by upper and lower square. */
 const halves: Readonly<Record<string, string>> = { '00': ' ', '10': '▀', '01': '▄', '11': '█' }
 
-/** Characters in each line. */
+/** Returns the width of the QR code in terminal columns. */
 export function qrCodeWidth(text: string): number {
   return squaresOf(text).length
 }
 
-/** @param text capital letters and digits give the smallest one */
+/**
+ * Renders a QR code as lines for a terminal.
+ * @param text Capital letters and digits give the smallest code.
+ */
 export function qrCodeLines(text: string): string[] {
   const squares = squaresOf(text)
   const lines: string[] = []
@@ -24,7 +27,7 @@ export function qrCodeLines(text: string): string[] {
   return lines
 }
 
-/** A picture for a page, of any size. */
+/** Renders a QR code as a scalable SVG image. */
 export function qrCodeSvg(text: string): string {
   return encodeQR(text, 'svg', { ecc: 'low', border: 2 })
 }

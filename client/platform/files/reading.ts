@@ -1,25 +1,34 @@
-/** Reads what a user names: a file, a pipe, a device. Never more than a limit, and what comes once is kept. */
+/**
+ * Reads bytes from a file, pipe or device that the user names, up to a size limit. Input that can be read only once is
+ * cached.
+ */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { FileError } from './errors.js'
 import { encodingOf } from './text.js'
 
 export interface ReadingOptions {
-  /** Names it at the beginning of a sentence: `The passphrase file x`. */
+  /** Names the source at the start of an error message, such as `The passphrase file x`. */
   readonly what: string
   readonly bytesMax: number
-  /** Whether only the first line counts: nothing is read much beyond it. */
+  /** Whether only the first line is needed. Reading then stops with the chunk in which that line ends. */
   readonly firstLine?: boolean
-  /** Whether it is no use once it is seen to be something else. */
+  /** Whether the content must be text. Reading then stops early if the first chunk looks binary. */
   readonly isText?: boolean
 }
 
 const chunkBytes = 65_536
 const lookAgainMs = 20
 
-/** What came from pipes: whoever asks again, in the same process, gets the same. */
+/**
+ * The bytes read from pipes and devices, by path. They can be read only once, so later calls in this process get the
+ * same bytes.
+ */
 const kept = new Map<string, Uint8Array>()
 
-/** @throws FileError `unreadable`, `too-long` */
+/**
+ * Reads a file, pipe or device synchronously.
+ * @throws FileError `unreadable`, `too-long`
+ */
 export function readBytes(path: string, options: ReadingOptions): Uint8Array {
   const known = kept.get(path)
   if (known !== undefined) return known
@@ -46,7 +55,10 @@ export function readBytes(path: string, options: ReadingOptions): Uint8Array {
   }
 }
 
-/** A socket has no name by which it could be opened once more: what a process gets as its stdin may be one. */
+/**
+ * Opens a path for reading. An inherited descriptor such as stdin may be a socket, which cannot be reopened by its
+ * path, so the descriptor itself is used then.
+ */
 function openFile(path: string): { readonly descriptor: number; readonly isOurs: boolean } {
   try {
     return { descriptor: openSync(path, 'r'), isOurs: true }
@@ -75,7 +87,7 @@ function readOpen(descriptor: number, options: ReadingOptions): Uint8Array {
   throw tooLong(options)
 }
 
-/** What has no end is mostly of this kind. */
+/** Whether the bytes look like binary data, as those of most endless sources (such as `/dev/zero`) do. */
 function isForPrograms(bytes: Uint8Array): boolean {
   return encodingOf(bytes) === 'utf-8' && bytes.includes(0)
 }
@@ -85,14 +97,17 @@ function readSome(descriptor: number, chunk: Uint8Array): number {
     try {
       return readSync(descriptor, chunk)
     } catch (error) {
-      // Somebody else has made it one that does not wait.
+      // Another process has made the descriptor non-blocking, so wait and retry.
       if (codeOf(error) !== 'EAGAIN') throw error
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, lookAgainMs)
     }
   }
 }
 
-/** All of a stream. @throws FileError `too-long`, once the limit is passed */
+/**
+ * Reads a stream to its end.
+ * @throws FileError `too-long` as soon as the limit is exceeded.
+ */
 export async function readStream(
   stream: AsyncIterable<Uint8Array | string>,
   options: ReadingOptions,
@@ -103,13 +118,13 @@ export async function readStream(
     const part = typeof chunk === 'string' ? Buffer.from(chunk) : chunk
     parts.push(part)
     length += part.length
-    // Leaving the loop ends the stream.
+    // Leaving the loop destroys the stream.
     if (length > options.bytesMax) throw tooLong(options)
   }
   return Buffer.concat(parts)
 }
 
-/** Where the first line ends, in bytes; -1: nowhere. */
+/** Returns the byte offset at which the first line ends, or -1 if there is no line break. */
 export function lineEnd(bytes: Uint8Array): number {
   const encoding = encodingOf(bytes)
   if (encoding === 'utf-8') return bytes.indexOf(0x0a)
@@ -138,7 +153,7 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: 'you may not read it.',
 }
 
-/** Why something cannot be read, as the end of a sentence. */
+/** Returns the reason why a read failed, worded as the end of an error message. */
 export function reasonOf(error: unknown): string {
   const known = reasons[String(codeOf(error))]
   return known ?? (error instanceof Error ? error.message : String(error))

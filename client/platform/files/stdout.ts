@@ -1,14 +1,14 @@
-/** What goes to stdout, to its last byte, or else an error. */
+/** Writes to stdout completely, or fails with an error. */
 import { writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { PlacedError } from './disk.js'
 
-/** What a command had to say could not be written. */
+/** A command's output could not be written. */
 export class OutputError extends PlacedError {
   override readonly name = 'OutputError'
-  /** Whoever read it has gone, as `head` does: there is nobody to tell. */
+  /** Whether the reader has closed the pipe, as `head` does. The error then need not be reported. */
   readonly isClosed: boolean
 
   constructor(cause?: unknown) {
@@ -19,12 +19,18 @@ export class OutputError extends PlacedError {
   }
 }
 
-/** A disk that fills up takes a part of it, which Node's own stream does not see. */
+/**
+ * Writes all bytes to a descriptor. A disk that is filling up may accept only a part, which Node.js's own stream does
+ * not notice.
+ */
 export function writeWhole(file: number, bytes: Uint8Array): void {
   for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at)
 }
 
-/** Writes what is no text to stdout. @throws OutputError unless all of it was written */
+/**
+ * Writes binary data to stdout.
+ * @throws OutputError unless all of it was written.
+ */
 export async function pipeToStdout(content: Readable): Promise<void> {
   const stdout: Writable & { readonly fd: number } = process.stdout
   try {

@@ -1,9 +1,11 @@
-/** Bytes that somebody saved as text: in UTF-8, or in UTF-16 with its mark, as editors and shells write them. */
+/** Decodes text files as editors and shells write them: in UTF-8, or in UTF-16 with a byte order mark. */
 import { FileError } from './errors.js'
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be'
 
-/** By the mark at its beginning, which is no part of the text; without one it is UTF-8. */
+/**
+ * Detects the encoding from the byte order mark, which is not part of the text. Without a mark the encoding is UTF-8.
+ */
 export function encodingOf(bytes: Uint8Array): Encoding {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be'
@@ -11,8 +13,9 @@ export function encodingOf(bytes: Uint8Array): Encoding {
 }
 
 /**
- * Nothing is guessed and nothing replaced: two texts that differ never come out the same.
- * @param what names it at the beginning of a sentence
+ * Decodes text strictly. It guesses no encoding and replaces no bytes, so two different texts never decode to the same
+ * string.
+ * @param what Names the source at the start of an error message.
  * @throws FileError `no-text`
  */
 export function decodeText(bytes: Uint8Array, what: string): string {
@@ -36,7 +39,10 @@ function exactText(bytes: Uint8Array): string | undefined {
 
 const save = 'Save it as plain text, in UTF-8.'
 
-/** How files begin that people take for text files. Rich text is text to a computer, and all of it begins alike. */
+/**
+ * The magic bytes of formats that users mistake for text files. Rich text is listed because it would decode without
+ * error, and all such files begin alike.
+ */
 const beginnings: readonly (readonly [begin: string, sentence: string])[] = [
   ['{\\rtf', `rich text, as word processors write it. ${save}`],
   ['%PDF', `a PDF. ${save}`],
@@ -50,7 +56,7 @@ const beginnings: readonly (readonly [begin: string, sentence: string])[] = [
 ]
 
 const sampleBytes = 4_096
-/** Bell to carriage return, and escape. */
+/** The control characters that occur in ordinary text: bell to carriage return, and escape. */
 const ordinaryControls = [7, 8, 9, 10, 11, 12, 13, 27]
 
 function seeming(sample: Uint8Array): string {

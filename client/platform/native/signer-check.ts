@@ -1,6 +1,6 @@
 /**
- * Checks BLS signatures by blst, some ten times as fast as JavaScript does. For Node.js only: pages take `isSignedBy`, with which
- * this is of one mind (test/client/signer-check.test.ts).
+ * Verifies BLS signatures with the native library blst, about ten times as fast as JavaScript. This is for Node.js
+ * only. Browsers use `isSignedBy`, which accepts the same signatures (test/client/signer-check.test.ts).
  */
 import { createRequire } from 'node:module'
 import type * as Blst from '@chainsafe/blst'
@@ -10,11 +10,14 @@ import type { CheckSigners } from '../../../proto/polls/poll-checks.js'
 
 export interface SignerCheck {
   readonly check: CheckSigners
-  /** Why it is the slow one; undefined: it is not. */
+  /**
+   * The error that prevented blst from loading, in which case `check` is the slow JavaScript version. Undefined if blst
+   * has loaded.
+   */
   readonly fault?: unknown
 }
 
-/** Native code for this platform may be missing: the portable check takes its place then. */
+/** Loads the native verifier, and falls back to the JavaScript one if there is no native code for this platform. */
 export function loadSignerCheck(load: () => typeof Blst = loadBlst): SignerCheck {
   try {
     return { check: nativeCheck(load()) }
@@ -25,7 +28,10 @@ export function loadSignerCheck(load: () => typeof Blst = loadBlst): SignerCheck
 
 const requireNative = createRequire(import.meta.url)
 
-/** It asks the process's report for the C library, which would look up the name of everybody who is connected. */
+/**
+ * Loads blst, which reads the process report to detect the C library. Network details are excluded meanwhile, because
+ * the report would otherwise look up the host name of every connected peer.
+ */
 function loadBlst(): typeof Blst {
   const report = process.report as { excludeNetwork?: boolean }
   const before = report.excludeNetwork
@@ -39,14 +45,14 @@ function loadBlst(): typeof Blst {
 
 function nativeCheck({ PublicKey, Signature, fastAggregateVerify }: typeof Blst): CheckSigners {
   return (publicKeys, message, signature) => {
-    // It would also take points in their long form.
+    // Check the lengths, because blst would also accept uncompressed points.
     if (signature.length !== blsSignatureBytes || publicKeys.length === 0) return false
     if (publicKeys.some(({ length }) => length !== blsKeyBytes)) return false
     try {
       const keys = publicKeys.map((key) => PublicKey.fromBytes(key, true))
       return fastAggregateVerify(message, keys, Signature.fromBytes(signature, true))
     } catch {
-      // No point, or one outside the group.
+      // The bytes are not a curve point, or the point is outside the subgroup.
       return false
     }
   }

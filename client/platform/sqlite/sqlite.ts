@@ -1,9 +1,10 @@
-/** Opens SQLite databases: for homes, and for nodes. */
+/** Opens SQLite databases for clients and nodes. */
 import Database from 'better-sqlite3'
 
 /**
- * @throws Error on a Node.js whose native interface is too old: SQLite's module would end the process there.
- * The programs of this package bring a newer one themselves.
+ * Opens a database.
+ * @throws Error if the Node-API version of this Node.js is too old, because the SQLite module would crash the process.
+ *   The programs of this package bring a newer Node.js themselves.
  */
 export function openSqlite(path: string, options?: Database.Options): Database.Database {
   if (Number(process.versions.napi) < 10) {
