@@ -1,4 +1,7 @@
-/** The entry `rookery/browser`: the same Rookery in a page. docs/library.md is the manual. */
+/**
+ * The entry point `rookery/browser`, which offers the same `Rookery` interface in a web page. docs/library.md is the
+ * manual.
+ */
 import { text } from '../../proto/basics/input-kinds.js'
 import { ClientError } from '../core/errors.js'
 import { databaseName } from '../mixnet/browser-messages.js'
@@ -29,20 +32,29 @@ export type { PageMixnet } from './page/ways.js'
 
 export { countPollFile } from './polls/count-poll-file.js'
 
-/** Where `openRookery` keeps names and messages in a browser, and how it reaches others. */
+/** The options of `openRookery` in a browser: where it stores keys and messages, and how it connects to the mixnet. */
 export interface PageOptions extends CommonOptions {
-  /** Of the federation: `rookery:…`, from whoever runs a node. A home knows it from the first time on. */
+  /**
+   * The federation's invite, `rookery:…`, which you get from the operator of a node. A home stores it, so it is needed
+   * only the first time.
+   */
   readonly invite?: string | undefined
-  /** A name for what this browser keeps of keys, names and messages, for one page at a time; made when it is not there. */
+  /**
+   * The name of the home: the database in which this browser stores keys, names and messages. It is created if it does
+   * not exist. Only one page at a time can open it.
+   */
   readonly home?: string | undefined
-  /** Seals the home; needed with one. */
+  /** The passphrase that encrypts the home. Required with `home`. */
   readonly passphrase?: string | undefined
   /**
-   * Of a new home: how dear it is to try a passphrase. A low one is enough for a passphrase that nobody could find by trying,
-   * as 32 random bytes.
+   * The scrypt parameters of a new home, which set the cost of guessing its passphrase. A low cost is enough for a
+   * passphrase that cannot be guessed, such as 32 random bytes.
    */
   readonly scryptCost?: ScryptCost | undefined
-  /** Instead of a home: everything is forgotten with the page, names too. */
+  /**
+   * Keeps everything in memory instead of in a home. All data is lost when the page is closed, including the keys of
+   * registered names.
+   */
   readonly memory?: boolean
   readonly mixnet: PageMixnet
 }
@@ -50,10 +62,10 @@ export interface PageOptions extends CommonOptions {
 const optionKinds = openingOptions({ passphrase: text, mixnet: pageMixnet })
 
 /**
- * Opens a home of this browser, or memory, and connects.
- * @throws ClientError `invalid-input` (an option), `unreachable`, `timeout`, `misbehaviour`, `memory` (the home is of another
- *   federation)
- * @throws HomeError `locked` (another page has it open), `passphrase`, `damaged`
+ * Opens a home in this browser, or in-memory storage, and connects to the federation.
+ * @throws ClientError `invalid-input` (an option is wrong), `unreachable`, `timeout`, `misbehaviour`, `memory` (the
+ *   home belongs to another federation)
+ * @throws HomeError `locked` (another page has the home open), `passphrase`, `damaged`
  */
 export async function openRookery(given: PageOptions): Promise<Rookery> {
   const options = takeOptions(optionKinds, given, 'openRookery()')
@@ -83,7 +95,7 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
   }
 }
 
-/** Removes a home from this browser, for good. No page may have it open. */
+/** Permanently deletes a home from this browser. It must not be open in any page. */
 export async function removeHome(home: string): Promise<void> {
   takeInput(text, home, "'home' of removeHome()")
   await removeDatabase(indexedDB, pageHomeDatabase(home))

@@ -1,4 +1,7 @@
-/** Checks what programs give to a Rookery: a slip would otherwise be ignored, or end in the middle of something. */
+/**
+ * Validates the arguments of every public method of a Rookery. Without this, a typo would be ignored silently, or cause
+ * a failure in the middle of an operation.
+ */
 import {
   bytes,
   bytesOrCallback,
@@ -198,8 +201,9 @@ const callsOfParts = {
 }
 
 /**
- * Returns the same Rookery. Its calls refuse what they cannot use, with ClientError `invalid-input`.
- * @param noteActivity is called when a call that acts for the user has passed its checks
+ * Adds argument validation to the methods of a Rookery, and returns the same object. Its methods then reject unusable
+ * arguments with ClientError `invalid-input`.
+ * @param noteActivity Called when a method that acts for the user has passed validation.
  */
 export function withChecks(rookery: Rookery, noteActivity: () => void): Rookery {
   for (const part of Object.keys(callsOfParts) as (keyof typeof callsOfParts)[]) {
@@ -216,7 +220,11 @@ export function checkedMessage(
   return addChecks(message, callsOfMessage, { actions: ['reply'], noteActivity })
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Validates one argument, and returns it.
+ * @param name How the error message refers to the argument.
+ * @throws ClientError `invalid-input`
+ */
 export function takeInput<Value>(kind: InputKind, value: Value, name: string): Value {
   try {
     return kind.take(value, name) as Value
@@ -226,7 +234,10 @@ export function takeInput<Value>(kind: InputKind, value: Value, name: string): V
   }
 }
 
-/** Those of a function that needs some. @throws ClientError `invalid-input` */
+/**
+ * Validates the options object of a function, and returns it. Missing options become an empty object.
+ * @throws ClientError `invalid-input`
+ */
 export function takeOptions<Options extends object>(
   kind: InputKind,
   given: Options,
@@ -237,7 +248,7 @@ export function takeOptions<Options extends object>(
 
 type Call = (...given: unknown[]) => unknown
 
-/** These give something else than a promise, and throw at once. */
+/** The methods that do not return a promise, and so throw validation errors synchronously. */
 const immediate = ['messages', 'fileOf', 'backup', 'onEvent']
 
 function addChecks<Part extends object>(
@@ -282,7 +293,10 @@ function addChecks<Part extends object>(
   return part
 }
 
-/** By `names.map(rookery.lookup)`, which gives place and list, too. */
+/**
+ * Whether the arguments come from `Array.map`, as in `names.map(rookery.lookup)`, which also passes the index and the
+ * array.
+ */
 function isMapped([value, place, list]: readonly unknown[]): boolean {
   return Array.isArray(list) && typeof place === 'number' && list[place] === value
 }

@@ -1,4 +1,4 @@
-/** What the entries for Node and for pages have in common, beside `openRookery`. */
+/** The exports that the entry points for Node.js (`index.ts`) and for web pages (`browser.ts`) have in common. */
 export type { Certificate } from '../../proto/names/certificate.js'
 export type { CheckSigners } from '../../proto/polls/poll-checks.js'
 export type { RingPlace } from '../../proto/requests/rings.js'

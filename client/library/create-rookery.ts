@@ -1,4 +1,7 @@
-/** A Rookery over a place and a client, in Node and in pages. rookery.ts documents its calls. */
+/**
+ * Assembles a Rookery from its storage and its client, both in Node.js and in browsers. rookery.ts documents the
+ * methods.
+ */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CallOptions } from '../core/connect.js'
 import { ClientError } from '../core/errors.js'
@@ -28,21 +31,26 @@ import { pollsOf } from './polls/polls-of.js'
 import type { IncomingMessage, Rookery } from './rookery.js'
 import { trafficOf } from './traffic.js'
 
-/** The Rookery closes client and place. */
+/** Creates a Rookery. Closing it also closes the client and the storage. */
 export async function createRookery(parts: ActiveNameParts): Promise<Rookery> {
   return rookeryOf(parts, await ownNames(parts.place))
 }
 
 const activeNames = new WeakMap<Rookery, ActiveName>()
 
-/** What a Rookery works with: for commands, which are built on it. Not for its users. */
+/**
+ * Returns the internal state of a Rookery. The commands of `rookery` use it; it is not part of the public interface.
+ */
 export function activeNameOf(rookery: Rookery): ActiveName {
   const activeName = activeNames.get(rookery)
   if (activeName === undefined) throw new TypeError('This is no Rookery of `createRookery`')
   return activeName
 }
 
-/** @param names those that are ours by now */
+/**
+ * Builds the Rookery object synchronously.
+ * @param names The user's names that the storage has at this time.
+ */
 export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Rookery {
   const { place, client, federationId, listeners, trafficControl } = parts
   const noteActivity = () => trafficControl?.noteActivity()
@@ -154,7 +162,7 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
         const { backupFile } = await import('./homes/backing-up.js')
         yield* backupFile(place, passphrase)
       } catch (error) {
-        // What was closed meanwhile cannot be read to its end.
+        // If the Rookery was closed during the backup, throw `closed` instead of the resulting read error.
         activeName.expectOpen()
         throw error
       }
@@ -204,14 +212,20 @@ async function archived(
   return conversationIn(one, key)
 }
 
-/** @throws ClientError `unknown-name` */
+/**
+ * Returns the conversation with this key.
+ * @throws ClientError `unknown-name`
+ */
 function conversationIn(one: Messenger, key: string): Conversation {
   const conversation = one.conversation(key)
   if (conversation !== undefined) return conversation
   throw new ClientError('unknown-name', 'This conversation no longer exists.')
 }
 
-/** Of a name that is registered, whatever becomes of this. */
+/**
+ * Logs in after a registration, and returns the state of the home nodes. It ignores temporary failures, because the
+ * name is registered in any case.
+ */
 async function becomeReachable(rookery: Rookery, call: CallOptions): Promise<readonly HomeState[]> {
   try {
     return await rookery.login(call)

@@ -1,4 +1,4 @@
-/** The entry `rookery`: names and messages for programs in Node. docs/library.md is the manual. */
+/** The entry point `rookery`, for programs in Node.js. docs/library.md is the manual. */
 
 export type { CarrierConfiguration } from '../mixnet/open-carrier.js'
 export { defaultHome, hasHome } from '../store/home.js'

@@ -1,4 +1,4 @@
-/** Who hears what happens. */
+/** Passes the events of a Rookery to its listeners, and records those that belong in a problem report. */
 import { noteProblem } from './report/problems.js'
 import type { RookeryEvent } from './rookery.js'
 
@@ -6,11 +6,11 @@ type Listener = (event: RookeryEvent) => void
 
 export interface Listeners {
   readonly tell: Listener
-  /** @returns how to stop */
+  /** Adds a listener, and returns a function that removes it. */
   readonly add: (listener: Listener) => () => void
 }
 
-/** What a problem report has of events. */
+/** The kinds of events that are recorded for problem reports. */
 const troubles: readonly RookeryEvent['kind'][] = [
   'warning',
   'next-node',
@@ -37,7 +37,8 @@ export function createListeners(first: Listener | undefined): Listeners {
         try {
           listener(event)
         } catch (error) {
-          // A mistake of the program: it surfaces there, and stops nothing here.
+          // A listener's error is a bug in the calling program. Rethrow it outside this loop, where it surfaces without
+          // disturbing the library.
           queueMicrotask(() => {
             throw error
           })

@@ -1,4 +1,7 @@
-/** Opens a Rookery in Node: in a home on disk, which the command line can use in turn, or in memory. */
+/**
+ * Implements `openRookery` for Node.js. The data is kept in memory, or in a home folder that the command line can also
+ * use, though not at the same time.
+ */
 
 import { textOrCallback, yesOrNo } from '../../proto/basics/input-kinds.js'
 import { ClientError } from '../core/errors.js'
@@ -19,40 +22,51 @@ import { openingOptions } from './option-kinds.js'
 import { nativeChecks } from './polls/count-natively.js'
 import type { CommonOptions, Rookery } from './rookery.js'
 
-/** Where `openRookery` keeps names and messages, and how it reaches others. */
+/** The options of `openRookery` in Node.js: where it stores keys and messages, and how it connects to the mixnet. */
 export interface RookeryOptions extends CommonOptions {
   /**
-   * A folder that keeps keys, names and messages: the `--home` of the command line, which waits while this has it open. It is made
-   * when it is not there, which takes an invite. `defaultHome()` is the one that the command line uses by itself.
+   * The home: a folder that stores keys, names and messages. It is the same as `--home` of the command line, which
+   * waits while this program has it open. If it does not exist it is created, which needs `invite`. `defaultHome()`
+   * returns the folder that the command line uses by default.
    */
   readonly home?: string | undefined
-  /** Instead of a home: everything is forgotten at the end, names too. */
+  /**
+   * Keeps everything in memory instead of in a home. All data is lost when the program ends, including the keys of
+   * registered names.
+   */
   readonly memory?: boolean
-  /** Of the federation: `rookery:…`, from whoever runs a node. A home knows it from the first time on. */
+  /**
+   * The federation's invite, `rookery:…`, which you get from the operator of a node. A home stores it, so it is needed
+   * only the first time.
+   */
   readonly invite?: string | undefined
-  /** Protects the private keys of the home; or a function that gives it when it is needed. */
+  /** The passphrase that protects the home's private keys, or a function that returns it when it is needed. */
   readonly passphrase?: string | PassphraseSource | undefined
   /**
-   * The way into the mixnet: what the home was made with when absent, or else the public Nym network. For a cluster on this
-   * machine: `{ kind: 'local', apiUrl }`. Its `trafficMode` chooses how much cover traffic is sent.
+   * How to connect to the mixnet. Defaults to the configuration that the home has stored, or else to the public Nym
+   * network. For a cluster on this machine, use `{ kind: 'local', apiUrl }`. Its `trafficMode` chooses how much cover
+   * traffic is sent.
    */
   readonly mixnet?: CarrierConfiguration | undefined
   /**
-   * Of a new home: how dear it is to try a passphrase. A low one is enough for a passphrase that nobody could find by trying,
-   * as 32 random bytes.
+   * The scrypt parameters of a new home, which set the cost of guessing its passphrase. A low cost is enough for a
+   * passphrase that cannot be guessed, such as 32 random bytes.
    */
   readonly scryptCost?: ScryptCost | undefined
-  /** Asks nobody: what was said can be read, and what is written waits in the home. */
+  /**
+   * Opens the home without connecting. Stored messages can be read, and new ones wait in the home until it is opened
+   * online.
+   */
   readonly offline?: boolean
 }
 
 const optionKinds = openingOptions({ passphrase: textOrCallback, offline: yesOrNo })
 
 /**
- * Opens a home, or memory, and connects.
- * @throws ClientError `invalid-input` (an option), `unreachable`, `timeout`, `misbehaviour`, `memory` (the home is of another
- *   federation)
- * @throws HomeError `missing`, `locked` (another process uses it), `passphrase`, `permissions`, `damaged`
+ * Opens a home, or in-memory storage, and connects to the federation.
+ * @throws ClientError `invalid-input` (an option is wrong), `unreachable`, `timeout`, `misbehaviour`, `memory` (the
+ *   home belongs to another federation)
+ * @throws HomeError `missing`, `locked` (another process has the home open), `passphrase`, `permissions`, `damaged`
  */
 export async function openRookery(given: RookeryOptions): Promise<Rookery> {
   const options = takeOptions(optionKinds, given, 'openRookery()')
@@ -77,7 +91,10 @@ export async function openRookery(given: RookeryOptions): Promise<Rookery> {
   }
 }
 
-/** What is wrong is said before a home is made. @throws ClientError `invalid-input` */
+/**
+ * Checks the combination of options, so that a mistake is reported before a home is created.
+ * @throws ClientError `invalid-input`
+ */
 function checkOptions({ home, memory = false, invite, mixnet, offline }: RookeryOptions): void {
   if ((home !== undefined) === memory) {
     const sentence = 'Give openRookery either a home, which is a folder, or memory: true.'
@@ -101,7 +118,10 @@ function checkOptions({ home, memory = false, invite, mixnet, offline }: Rookery
   }
 }
 
-/** @throws HomeError */
+/**
+ * Opens the home in a folder. It creates the home only when online and with an invite.
+ * @throws HomeError
+ */
 function openFolder(
   folder: string,
   { invite, passphrase, offline, scryptCost }: RookeryOptions,

@@ -1,4 +1,4 @@
-/** What the options of the library may be. */
+/** The schemas against which the options of the library's functions are validated. */
 import {
   anything,
   bytes,
@@ -41,7 +41,7 @@ const changing = { ...timed, onRegistered: callback }
 const leaving = { ...changing, leaveSilent: callback }
 const rights = listOf(oneOf(memberRights))
 
-/** By what they are for. */
+/** The options of the Rookery's methods, by the purpose of the call. */
 const ofCalls = {
   timed,
   sending,
@@ -95,7 +95,7 @@ const memoryMax = 2 ** 30
 const scryptCost: InputKind = {
   take(value, name) {
     const cost = wholeCost.take(value, name) as ScryptCost | undefined
-    // Something is left out when this is no number.
+    // The memory is NaN if one of the three parameters is missing.
     if (cost === undefined || memoryOf(cost) <= memoryMax) return cost
     const fault = Number.isNaN(memoryOf(cost))
       ? 'has costLog2, blockSize and parallelism'
@@ -104,7 +104,10 @@ const scryptCost: InputKind = {
   },
 }
 
-/** Of `mixnet` in a page: what carriers in Node.js take is passed on, or of no use here. */
+/**
+ * The schema of the option `mixnet` in a browser. It also tolerates the transport options of Node.js, which are passed
+ * on or have no effect.
+ */
 export const pageMixnet = options(
   {
     kind: oneOf(['nym', 'local']),
@@ -121,7 +124,7 @@ export const pageMixnet = options(
   ],
 )
 
-/** Of `openRookery`, wherever it runs. */
+/** The options of `openRookery` that Node.js and browsers have in common. */
 const openingKinds = {
   home: text,
   memory: yesOrNo,
@@ -138,14 +141,20 @@ const openingKinds = {
   signal,
 } as const satisfies InputKinds
 
-/** Programs may have one object of options for all that opens and restores. */
+/**
+ * The option names that all opening and restoring functions tolerate, so that a program can pass one object to all of
+ * them.
+ */
 const openingNames = [...Object.keys(openingKinds), 'passphrase', 'offline']
 
 export function openingOptions(kinds: InputKinds): InputKind {
   return options({ ...openingKinds, ...kinds }, openingNames)
 }
 
-/** @param passphrase what the new one may be */
+/**
+ * Returns the schema of the options of `restoreHome`.
+ * @param passphrase The schema of the new home's passphrase.
+ */
 export function restoringOptions(passphrase: InputKind): InputKind {
   return options({ home: text, passphrase, scryptCost }, openingNames)
 }

@@ -1,4 +1,6 @@
-/** What a program has of Rookery: a name, whom it writes to, and what comes in. README.md says how to open one. */
+/**
+ * The public interface of the library, which is the same in Node.js and in web pages. docs/library.md is the manual.
+ */
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
@@ -32,423 +34,506 @@ import type { Passes } from './polls/passes.js'
 import type { PollEvent, Polls } from './polls/polls.js'
 import type { ProblemReport } from './report/report.js'
 
-/** What `openRookery` takes in Node and in pages. */
+/** The options of `openRookery` that Node.js and web pages have in common. */
 export interface CommonOptions {
   /**
-   * Which name speaks, where there are several. When absent: the only one there is, or the first that `register`
-   * claims.
+   * The name to act as, called the active name. It is needed if the home has several names. Defaults to the home's only
+   * name, or else to the first one that `register` claims.
    */
   readonly name?: string | undefined
-  /** For each call, unless it says otherwise: 60,000 when absent. */
+  /** The timeout of each call that does not set its own. Defaults to 60,000 ms. */
   readonly timeoutMs?: number
-  /** Whom lookups ask that say nothing else: `one` node when absent, or a `quorum` of them. */
+  /** Whether lookups ask `one` node (the default) or a `quorum` of nodes. Each lookup can override this. */
   readonly assurance?: Assurance
   /**
-   * How long receipts wait on average: ten minutes when absent, so that no node sees one mailbox answer another.
-   * Senders see `delivered` sooner, by the word of a node.
+   * The average delay before this device sends a delivery receipt. Defaults to ten minutes, so that nodes cannot tell
+   * from the timing that one mailbox answers another. Senders see `delivered` sooner, because the recipient's home node
+   * reports it.
    */
   readonly receiptDelayMs?: number
   /**
-   * Direct mode, off when absent: contacts learn our mixnet address, and texts to those who use it too go there without a
-   * node between.
+   * Turns on direct mode: contacts learn this device's mixnet address, and messages to contacts who also use direct
+   * mode bypass the home nodes. Defaults to false.
    */
   readonly isDirect?: boolean
-  /** As `onEvent` of what is opened, from the start. */
+  /** An event listener, like one passed to `Rookery.onEvent`. It also receives the events that occur during opening. */
   readonly onEvent?: (event: RookeryEvent) => void
   /**
-   * Small pictures of people whom we have accepted are fetched before anybody asks for them, a random moment after the message
-   * came: `fileOf` has them at once then. Off when absent.
+   * Downloads small pictures from accepted contacts in advance, at a random time after their message arrives, so that
+   * `fileOf` can return them at once. Defaults to false.
    */
   readonly fetchesPictures?: boolean
-  /** Ends the opening. */
+  /** Aborts the opening. */
   readonly signal?: AbortSignal
 }
 
-/** What happens while it works: each has a `kind`. Those of names are in client/core/events.ts. */
+/**
+ * An event of an open Rookery. Use `kind` to tell events apart. client/core/events.ts describes the events about names.
+ */
 export type RookeryEvent = ClientEvent | MessengerEvent | FileProgress | PollEvent
 
 /**
- * How far a text has come when `send` resolves. written: it is kept here, and leaves as soon as it can; stored: a node
- * has it; delivered: a device of the recipient has it.
+ * The progress that `send` waits for. `written`: the message is saved on this device, and is sent as soon as possible.
+ * `stored`: a node has it. `delivered`: a device of the recipient has it.
  */
 export type WaitFor = 'written' | 'stored' | 'delivered'
 
-/** How far a text has to come before `send` resolves, and what it answers. */
+/** Options for sending a message. */
 export interface SendOptions extends CallOptions {
-  /** `stored` when absent. */
+  /** How far the message must get before the call resolves. Defaults to `stored`. */
   readonly wait?: WaitFor
-  /** `id` of the message that this one answers. */
+  /** The `id` of the message that this one replies to. */
   readonly replyTo?: string
 }
 
-/** A `File` and a file of `createReadStream` have their names with them. Up to 10 MB. */
+/**
+ * The content of a file to send, up to 10 MB. A `File`, or a stream from `createReadStream`, also supplies the file
+ * name.
+ */
 export type FileContent = Blob | Uint8Array | AsyncIterable<Uint8Array>
 
-/** What is said with a file. Its type is found from its content. */
+/** Options for sending a file. The media type is detected from the content. */
 export interface SendFileOptions extends SendOptions {
-  /** Instead of the one that it has; empty: none, as of a recording. */
+  /**
+   * The file name, which overrides the file's own. An empty string sends the file without a name, as for a voice
+   * recording.
+   */
   readonly name?: string
-  /** Words beside it: none when absent. */
+  /** A caption for the file. By default there is none. */
   readonly text?: string
-  /** A small picture or a waveform, up to 2,048 bytes, which comes with the message itself. */
+  /** A thumbnail or waveform of up to 2,048 bytes, which is sent inside the message. */
   readonly preview?: Uint8Array
-  /** Of a picture or a film, in pixels. */
+  /** The width of a picture or video, in pixels. `height` is in pixels too. */
   readonly width?: number
   readonly height?: number
-  /** Of a recording or a film. */
+  /** The duration of a recording or video. */
   readonly durationMs?: number
   /**
-   * Sends a picture with all that is in its file: where and when it was taken, and with which camera. That is removed otherwise, and
-   * not a pixel changes.
+   * Keeps the metadata of a picture: where and when it was taken, and with which camera. By default the metadata is
+   * removed, without changing any pixels.
    */
   readonly keepDetails?: boolean
 }
 
-/** A text of ours, as far as it has come. */
+/** An outgoing message, with its delivery state at the time when the call resolved. */
 export interface SentMessage extends Message {
   /**
-   * `failed` and `expired` are final. Anything less than was waited for means that the time was up: it goes on, and
-   * `state-change` events tell.
+   * The delivery state. `failed` and `expired` are final. If the message has not got as far as `wait` asked, sending
+   * continues in the background, and `state-change` events report the progress.
    */
   readonly state: DeliveryState
-  /** Why it failed, what it waits for, or by whose word it is delivered. Always there with `failed` and `waiting`. */
+  /**
+   * Why the message failed, what it is waiting for, or which node has reported its delivery. Always present if `state`
+   * is `failed` or `waiting`.
+   */
   readonly reason?: string
 }
 
-/** A message that came in. */
+/** A received message, as `messages()` yields it. */
 export interface IncomingMessage extends Message {
-  /** The group that it was said in; undefined: only to us. */
+  /** The group in which the message was sent. Undefined for a message in a direct conversation. */
   readonly group?: Conversation
-  /** Answers where it was said: its sender, or the group. @throws as `send` */
+  /**
+   * Sends a reply in the same conversation: to the sender, or to the group.
+   * @throws the same errors as `send`
+   */
   reply(text: string, options?: Omit<SendOptions, 'replyTo'>): Promise<SentMessage>
   /**
-   * Notes that it is dealt with, so that it is not given out again. The loop does that when it asks for the next one;
-   * call it before you leave the loop.
+   * Marks the message as handled, so that `messages()` does not yield it again. The loop does this when it asks for the
+   * next message, so you only need to call it before you leave the loop.
    */
   done(): Promise<void>
 }
 
-/** What `messages` gives out, and until when. */
+/** Options of `messages`. */
 export interface MessagesOptions {
-  /** Gives notes too: who came, left, or renamed a group (`kind` is `note`). */
+  /**
+   * Also yields system messages, which report for example that a member joined, left or renamed a group. Their `kind`
+   * is `note`.
+   */
   readonly notes?: boolean
-  /** Ends the loop. */
+  /** Ends the loop when it is aborted. */
   readonly signal?: AbortSignal
 }
 
-/** Which new messages of a conversation `newMessages` gives. */
+/** Options of `newMessages`, for paging through unread messages. */
 export interface NewMessagesOptions {
-  /** Only what stands after it: `place` of a message. */
+  /** Returns only the messages after this position in the conversation. Pass the `place` of a message. */
   readonly after?: number
-  /** 50 when absent, at most 200. */
+  /** The maximum number of messages. Defaults to 50, and is capped at 200. */
   readonly limit?: number
 }
 
-/** When an archived conversation comes back. */
+/** Options of `archive`. */
 export interface ArchivingOptions {
-  /** Not even with the next text, as of one that is muted. */
+  /**
+   * Keeps the conversation archived even when a new message arrives, as is always the case for a muted conversation.
+   */
   readonly stays?: boolean
 }
 
-/** A name that is ours, as `register` returns it. */
+/** The result of `register` and `recover`: a name that belongs to the user. */
 export interface Registered {
-  /** As it is written: lower case. */
+  /** The name in its normal form, which is lower case. */
   readonly name: string
-  /** False: it was ours already. */
+  /** Whether the call changed the registration. False if the name already belonged to the user. */
   readonly changed: boolean
-  /** Of the key that holds it, for people to compare. */
+  /** The fingerprint of the name's owner key, for people to compare. */
   readonly fingerprint: string
-  /** What the members of the federation have signed. */
+  /** The registration, with the signatures of the federation's members. */
   readonly certificate: Verified<Certificate>
   /**
-   * Our home nodes, each as it answered; `live` ones take messages for us. Where none is, nobody can write to us yet, and
-   * `login` does the rest. Empty when another name speaks here: then open the same home with `name` to be reached under
-   * this one.
+   * The state of each home node. Those that are `live` accept messages for the name. If none is live, others cannot
+   * write to the name yet, and `login` completes the setup. The list is empty if another name is active: to receive
+   * messages for this name, open the same home with the option `name`.
    */
   readonly homes: readonly HomeState[]
 }
 
-/** Which name `recover` brings back. */
+/** Options of `recover`. */
 export interface RecoveringOptions extends CallOptions {
-  /** Needed unless this place knows a name with this key. */
+  /** The name to recover. Required unless this home already knows a name with this owner key. */
   readonly name?: string
 }
 
-/** What has come of a group's link. */
+/** The result of `groups.join`. */
 export interface Joined {
-  /** We are in it already. */
+  /** The group, if the user is already a member. */
   readonly group?: Conversation
-  /** What was asked. */
+  /** The pending join request, if the user is not a member yet. */
   readonly joining?: Joining
 }
 
 /**
- * Conversations of several. A group is named by the `key` of its conversation. If it has `roles`, a call that our role does not
- * allow throws ClientError `refused`.
+ * Group conversations. A `group` parameter is the `key` of the group's conversation. If the group has `roles`, a call
+ * that the user's role does not allow throws ClientError `refused`.
  */
 export interface Groups {
-  /** Those that we left, too: `standing` tells. */
+  /** Returns all groups, including those that the user has left. `standing` shows the user's membership of each. */
   list(): Promise<readonly Conversation[]>
-  /** Everybody is in it at once, or there is none. @throws ClientError `unknown-name`, `no-device`, `key-changed` */
+  /**
+   * Creates a group with all the given members. If one of them cannot be added, no group is created.
+   * @throws ClientError `unknown-name`, `no-device`, `key-changed`
+   */
   create(title: string, members: readonly string[], options?: GroupOptions): Promise<Conversation>
-  /** @throws as `send` of Rookery */
+  /**
+   * Sends a message to a group.
+   * @throws the same errors as `Rookery.send`
+   */
   send(group: string, text: string, options?: SendOptions): Promise<SentMessage>
-  /** @throws as `sendFile` of Rookery */
+  /**
+   * Sends a file to a group.
+   * @throws the same errors as `Rookery.sendFile`
+   */
   sendFile(group: string, file: FileContent, options?: SendFileOptions): Promise<SentMessage>
   /**
-   * This and what follows resolves when the change is made, which the nodes put in order with those of others.
-   * @throws ClientError `unknown-name` (no such group, or nobody holds a name), `refused` (with the reason), `timeout`
-   *   (it is under way, and goes on)
+   * Adds members to a group. Like `remove`, `changeRoles`, `rename` and `letIn`, it resolves when the change has taken
+   * effect, after a node has ordered it with the changes of other members.
+   * @throws ClientError `unknown-name` (the group does not exist, or a name is not registered), `refused` (the message
+   *   gives the reason), `timeout` (the change is not confirmed yet, and continues in the background)
    */
   invite(group: string, names: readonly string[], options?: CallOptions): Promise<Conversation>
-  /** Removes a member. In a group with admins, only they can. */
+  /** Removes a member. In a group with admins, only an admin can do this. */
   remove(group: string, name: string, options?: CallOptions): Promise<Conversation>
   /**
-   * Appoints or demotes admins, and sets the rights of the other members. In a group without admins only the creator can call
-   * it: any change, also an empty one, turns admins on for good.
-   * @throws ClientError as `invite`; `refused` (we are no admin, or none would remain), `invalid-input`, `key-changed`
+   * Appoints or demotes admins, and sets the rights of the other members. In a group without admins, only the creator
+   * can call it, and any change, even an empty one, turns admins on permanently.
+   * @throws the same errors as `invite`, and ClientError `refused` (the user is not an admin, or no admin would
+   *   remain), `invalid-input`, `key-changed`
    */
   changeRoles(group: string, change?: RoleChange, options?: CallOptions): Promise<Conversation>
   rename(group: string, title: string, options?: CallOptions): Promise<Conversation>
   leave(group: string, options?: CallOptions): Promise<Conversation>
-  /** Takes up a group that a stranger has made; writing to it does that too. */
+  /** Accepts a stranger's invitation to a group. Sending a message to the group also accepts it. */
   accept(group: string): Promise<Conversation>
-  /** Declines a group that a stranger has brought us into, and forgets what was said there. */
+  /** Declines a stranger's invitation to a group, and deletes the group's messages. */
   dismiss(group: string): Promise<void>
-  /** Goes on in a new group, when the old one cannot. */
+  /** Creates a new group that replaces this one. Use it when the old group no longer works. */
   recreate(group: string, reason: string): Promise<Conversation>
   /**
-   * The link by which people ask to come in; `entry` of the group says who does at once. @returns undefined: there is none
-   * @throws ClientError `unknown-name`, `refused` (the group has changed, or another device of ours has an earlier program)
+   * Returns the group's join link, or undefined if it has none. People use the link to ask to join, and the group's
+   * `entry` says who is admitted without approval.
+   * @throws ClientError `unknown-name`, `refused` (the group has changed, or another device of the user runs an older
+   *   client)
    */
   link(group: string): Promise<string | undefined>
   /**
-   * Makes a link, changes who comes in by it, or ends it. In a group with admins, only they can. What is left out stays.
-   * @returns the link that holds now @throws ClientError as `link`
+   * Creates the join link, changes who is admitted through it, or turns it off. In a group with admins, only an admin
+   * can do this. Settings that `change` omits stay as they are.
+   * @returns the link that is valid after the change, or undefined if there is none
+   * @throws the same errors as `link`
    */
   changeLink(group: string, change?: LinkChange): Promise<string | undefined>
   /**
-   * Asks members of a group to be let in. It is a conversation of ours once one has done it, perhaps days later: `group-changed`
-   * tells. @param link also in the address of a page, or with words around it
-   * @throws ClientError `invalid-input` (it is cut off, or of another federation), `unknown-name` (nobody can be asked)
+   * Sends a join request to members of a group. The group appears among the conversations once a member has admitted
+   * the user, which may take days, and a `group-changed` event reports it. `link` may be part of a URL or of a longer
+   * text.
+   * @throws ClientError `invalid-input` (the link is truncated, or belongs to another federation), `unknown-name` (no
+   *   member can be asked)
    */
   join(link: string): Promise<Joined>
-  /** Groups that we have asked to come into, and are not in yet. */
+  /** Returns the user's pending join requests. */
   joining(): Promise<readonly Joining[]>
-  /** Asks no further members. Whoever was asked can still let us in. @param key of `joining` */
+  /**
+   * Discards a pending join request, so that no further members are asked. Members who have already received it can
+   * still admit the user. `key` is the key of an entry of `joining()`.
+   */
   forgetJoining(key: string): Promise<void>
-  /** Lets somebody in who has come with the link: `knocks` of the group. @throws as `invite` */
+  /**
+   * Approves the join request of a name. The group's `knocks` lists the pending requests.
+   * @throws the same errors as `invite`
+   */
   letIn(group: string, name: string, options?: CallOptions): Promise<Conversation>
-  /** Shows that one no more on this device. Nobody is told, and other members can still let him in. */
+  /**
+   * Hides the join request of a name on this device. No notification is sent, and other members can still approve the
+   * request.
+   */
   turnAway(group: string, name: string): Promise<void>
 }
 
-/** Whom we have talked with, and whether their keys are what they were. */
+/** The people with whom the user has exchanged messages, and the keys that are trusted for them. */
 export interface Contacts {
-  /** Everybody whom we wrote to or heard of, with `state` `known` or `changed`. */
+  /**
+   * Returns everyone the user has written to or heard from. The `state` of a contact is `known`, or `changed` if the
+   * contact's key has changed.
+   */
   list(): Promise<readonly Contact[]>
-  /** Asks who holds the name now. @throws ClientError `unknown-name` */
+  /**
+   * Looks up the current registration of a contact, and returns the updated contact.
+   * @throws ClientError `unknown-name`
+   */
   check(name: string, options?: CallOptions): Promise<Contact>
   /**
-   * Contacts whose names one could take for this one, as `annabell` for `annabe11`: for a warning before the first text. Empty
-   * once the name has been written to, or was accepted.
+   * Returns the contacts whose names look like this one, such as `annabell` for `annabe11`. Use it to warn the user
+   * before the first message. The list is empty once the user has written to the name or accepted it.
    */
   lookAlikes(name: string): Promise<readonly string[]>
-  /** Sixty digits: the contact sees the same ones. @throws ClientError `unknown-name` */
+  /**
+   * Returns the safety number of the user and a contact: sixty digits, which are the same on both sides.
+   * @throws ClientError `unknown-name`
+   */
   safetyNumber(name: string): Promise<string>
-  /** Trusts the key that holds the name now, and takes up what a stranger began. */
+  /** Trusts the contact's current key, and accepts the contact's message request, if there is one. */
   accept(name: string): Promise<Contact>
-  /** Forgets what a stranger began. If the stranger writes again, that is a new request. */
+  /** Deletes the message request of a stranger. If the stranger writes again, that starts a new request. */
   dismiss(name: string): Promise<void>
   /**
-   * Shows nothing more that a name writes to us alone, and follows it into no group. It learns that its texts are held, as
-   * others do whom we have not accepted. @throws ClientError `unknown-name`
+   * Blocks a name: hides its further direct messages, and declines its group invitations. The sender sees its messages
+   * as `held`, just as a stranger does whom the user has not accepted.
+   * @throws ClientError `unknown-name`
    */
   block(name: string): Promise<Contact>
-  /** Texts that were held meanwhile come again. @throws ClientError `unknown-name` */
+  /**
+   * Unblocks a name. The messages that were held in the meantime are sent again.
+   * @throws ClientError `unknown-name`
+   */
   unblock(name: string): Promise<Contact>
 }
 
 /**
- * What people call themselves, and how they look. It is their own word: show a display name beside the registered one, which
- * belongs to a key, and never instead of it.
+ * Display names and profile pictures. People choose them freely, and they are not verified. Always show a display name
+ * beside the registered name, which is bound to a key, and never instead of it.
  */
 export interface Profiles {
-  /** What people get whom we write to or have accepted. */
+  /** Returns the user's own profile. It is shared with the people whom the user writes to or has accepted. */
   own(): Promise<OwnProfile>
   /**
-   * Changes it. People get it with the next text or receipt, our other devices some minutes later, and strangers whom we have not
-   * answered nothing. What is left out stays.
-   * @throws ClientError `invalid-input`: the display name could be taken for another name, or the picture is none that
-   *   `smallPicture` has made
+   * Changes the user's profile. Fields that `change` omits stay as they are. Contacts receive the profile with the next
+   * message or receipt, and the user's other devices some minutes later. Strangers whom the user has not answered do
+   * not receive it.
+   * @throws ClientError `invalid-input` if the display name could be mistaken for another name, or the picture was not
+   *   made by `smallPicture`
    */
   set(change: ProfileChange): Promise<OwnProfile>
-  /** Of those whom we have accepted, and who have told us. `profile-changed` events tell of changes. */
+  /** Returns the profiles that accepted contacts have shared. `profile-changed` events report changes. */
   list(): Promise<readonly Profile[]>
-  /** A small JPEG, of one of them or our own. */
+  /** Returns the profile picture of a contact or of the user as a small JPEG, or undefined if there is none. */
   picture(name: string): Promise<Uint8Array | undefined>
 }
 
-/** A place that may speak for a name, by a key of its own: a home on disk, or one in a browser. */
+/** A device of a name: a home on disk or in a browser, which can act as the name with a key of its own. */
 export interface Device {
-  /** P-256, SEC1 compressed. */
+  /** The device's public key: P-256, SEC1 compressed. */
   readonly key: Uint8Array
-  /** The same in digits, for people to compare. */
+  /** The fingerprint of `key`, for people to compare. */
   readonly fingerprint: string
-  /** It is this place. */
+  /** Whether this entry is the current device. */
   readonly isHere: boolean
-  /** It is the owner key itself. */
+  /** Whether the device's key is the name's owner key. */
   readonly isOwner: boolean
 }
 
-/** What a new place shows, as text or as a QR code, and `devices.add` takes where the owner key is. */
+/**
+ * A new device's request to be added to a name. The new device shows the code as text or as a QR code, and the device
+ * with the owner key passes it to `devices.add`.
+ */
 export interface DeviceRequest {
   readonly name: string
-  /** `rookery-device:…`, of this federation alone. */
+  /** The device code, `rookery-device:…`. It is valid only in this federation. */
   readonly code: string
 }
 
-/** For a call that changes which devices or home nodes a name has. */
+/** Options of the calls that change the devices or home nodes of a name. */
 export interface ChangeOptions extends CallOptions {
   /**
-   * Gets the registration that holds then, before anything else follows it.
-   * @param changed false: it was so already
+   * Called with the resulting registration, before conversations or mailboxes are updated. `changed` is false if the
+   * registration needed no change.
    */
   readonly onRegistered?: (registration: Certificate['registration'], changed: boolean) => void
 }
 
-/** Where the owner key is that `devices.lost` needs, when it is not here. */
+/** Options of `devices.lost`. If this device does not have the owner key, they supply it from a backup. */
 export interface LossOptions extends ChangeOptions {
-  /** One that was made where the owner key was. */
+  /** A backup that was made on a device with the owner key. */
   readonly backup?: BackupFile
-  /** Of the backup. */
+  /** The passphrase of the backup. */
   readonly passphrase?: string
 }
 
-/** How much there is to bring to another device. */
+/** The size of the history that `devices.bring` would transfer to another device. */
 export interface HistorySize {
   readonly messages: number
-  /** About how long it takes while both devices are online. */
+  /** The estimated duration of the transfer while both devices are online. */
   readonly aboutMs: number
 }
 
 /**
- * The devices of names. On a new one: `request`, show the code, `joined`, and `login`. Where the owner key is: `add`.
- * Conversations let the new one in soon after it has logged in; `bring` brings what was said before.
+ * Manages the devices of a name. To add a device, call `request` on it and show the code, pass the code to `add` on the
+ * device with the owner key, and then call `joined` and `login` on the new device. The new device joins the
+ * conversations soon after it has logged in. `bring` transfers earlier messages to it.
  */
 export interface Devices {
-  /** Those of the name that speaks, by its newest registration. */
+  /** Returns the devices of the active name, according to its newest registration. */
   list(options?: CallOptions): Promise<readonly Device[]>
   /**
-   * Asks to become a device of a name that is held elsewhere: makes a key, once. Asks nobody.
-   * @returns the code that tells it to the device with the owner key
-   * @throws ClientError `invalid-input` (the owner key is here: no request is needed), `invalid-name`
+   * Prepares this home to become a device of a name that was registered elsewhere. The first call creates a device key,
+   * and later calls reuse it. Makes no network request.
+   * @returns the device code, to be passed to `add` on the device with the owner key
+   * @throws ClientError `invalid-input` (this device has the owner key, and needs no request), `invalid-name`
    */
   request(name: string): Promise<string>
   /**
-   * Requests of this place that are not answered yet, as far as is known here. A program that starts again goes on with
-   * them, whatever `name` says.
+   * Returns the device requests of this home that are still pending, according to locally stored data. It includes
+   * requests for all names, not only the active one, so that a program can resume them after a restart.
    */
   requests(): Promise<readonly DeviceRequest[]>
   /**
-   * Resolves when the name lists the device that was requested here. From then on it can speak here, and unless another
-   * name does, it is the one that `login` takes. Looks the name up every few seconds at first, then ever more rarely.
-   * @throws ClientError `unknown-name` (nobody holds it), `invalid-input` (nothing was requested), `aborted`
+   * Resolves when the name lists the device that `request` has prepared. This home can then act as the name, which
+   * becomes the active name unless another one is active. It looks the name up every few seconds at first, and then
+   * less and less often.
+   * @throws ClientError `unknown-name` (the name is not registered), `invalid-input` (`request` was not called),
+   *   `aborted`
    */
   joined(name: string, options?: Pick<CallOptions, 'signal'>): Promise<void>
   /**
-   * Adds the device whose code this is. This and `remove` need the owner key of the name, and give its devices then.
-   * Conversations follow; a `warning` tells when that has to wait.
-   * @throws ClientError `invalid-input` (no code, one with a slip in it, or no room), `not-owner` (the owner key is not here)
+   * Adds the device that this code identifies. Like `remove`, it needs the name's owner key, and returns the updated
+   * list of devices. It also updates the conversations; if that has to wait, it emits a `warning` event.
+   * @throws ClientError `invalid-input` (the text is not a device code or has a typo, or the name has too many
+   *   devices), `not-owner` (this device does not have the owner key)
    */
   add(code: string, options?: ChangeOptions): Promise<readonly Device[]>
   /**
-   * It gets nothing more, and conversations let it go. What it has stays on it.
-   * @param key of a device of the name that speaks, or a function that picks it from those that are listed now
-   * @throws ClientError `invalid-input` (it is not listed, the only one, or this place), `not-owner`
+   * Removes a device from the active name and from its conversations. The device receives no further messages, but
+   * keeps those that it has. `key` is the device's key, or a function that picks the key from the current devices.
+   * @throws ClientError `invalid-input` (the device is not listed, is the only one, or is this device), `not-owner`
    */
   remove(
     key: Uint8Array | ((devices: readonly Device[]) => Uint8Array),
     options?: ChangeOptions,
   ): Promise<readonly Device[]>
   /**
-   * After a loss or a theft: the name that speaks gets a new owner key and keeps this device only. The others get nothing
-   * more, also those that a thief has added, and can add none. Backups and words of before do not hold the name any more.
-   * Whoever has a lost device with the owner key can do the same, and be first.
-   * @throws ClientError `not-owner` (the owner key is neither here nor in the backup, or somebody was first), `superseded` (it
-   *   was replaced since the backup was made); HomeError `passphrase`, `backup`
+   * Secures the active name after a device was lost or stolen: replaces the owner key, and removes all devices except
+   * this one. The removed devices, including any that a thief has added, receive no further messages and cannot add
+   * devices. Earlier backups and recovery phrases no longer control the name. A thief who has a device with the owner
+   * key can do the same, and may be first.
+   * @throws ClientError `not-owner` (neither this device nor the backup has the owner key, or the key was replaced
+   *   first by someone else), `superseded` (the key was replaced after the backup was made); HomeError `passphrase`,
+   *   `backup`
    */
   lost(options?: LossOptions): Promise<readonly Device[]>
-  /** What `bring` would bring from here. Asks nobody. */
+  /** Returns the size of the history that `bring` would transfer from this device. Makes no network request. */
   toBring(): Promise<HistorySize>
   /**
-   * Brings what was said before to another device of the name that speaks: the newest messages first, encrypted for that device alone, by
-   * way of our home nodes. Resolves when it has begun, and goes on for as long as both programs run, also after restarts;
-   * `history-progress` events tell on both sides. What the other device has already is there once, and nothing counts as new.
-   * @param device its `key`
-   * @throws ClientError `invalid-input` (it is not listed, or is this place), and those of asking nodes
+   * Transfers the message history to another device of the active name. `device` is the `key` of that device. Messages
+   * travel newest first through the name's home nodes, encrypted for that device alone.
+   *
+   * The call resolves when the transfer has started. The transfer continues while both programs run, and resumes after
+   * a restart. Both devices emit `history-progress` events. Messages that the other device already has are not
+   * duplicated, and none count as unread.
+   * @throws ClientError `invalid-input` (the device is not listed, or is this device), and the errors of requests to
+   *   nodes
    */
   bring(device: Uint8Array): Promise<HistoryProgress>
-  /** How far that is, in both directions, and how it ended. A program that was not to stay goes on with it from now on. */
+  /**
+   * Returns the progress or outcome of the history transfers in both directions. It also resumes unfinished transfers
+   * in a short-lived command, which does not resume them by itself.
+   */
   bringing(): Promise<readonly HistoryProgress[]>
-  /** Ends it on both devices. What is there stays. @param device its `key` */
+  /**
+   * Cancels the history transfer on both devices. Messages that were already transferred are kept. `device` is the
+   * `key` of the other device.
+   */
   stopBringing(device: Uint8Array): Promise<void>
 }
 
-/** A node that keeps messages for the name that speaks, and whether it answers. */
+/** A home node, which stores messages for the active name, and whether it responds. */
 export type HomeNode = Answer & {
-  /** Its key, as `homes` has it. */
+  /** The node's key, as in `Rookery.homes`. */
   readonly node: Uint8Array
-  /** Its number among the members of the federation; undefined: it is no member now. */
+  /** The node's index among the members of the federation. Undefined if it is no longer a member. */
   readonly member: number | undefined
-  /** Undefined: nobody could say it. */
+  /** The node's mixnet address. Undefined if it could not be found. */
   readonly mixnetAddress: string | undefined
 }
 
-/** Which nodes `homeNodes.add` adds. */
+/** Options of `homeNodes.add`. */
 export interface AddingOptions extends ChangeOptions {
-  /** Keys of members, which `client.nodes` shows. When absent, some that answer are drawn: as many as there is room for. */
+  /**
+   * The keys of the members to add; `client.nodes` lists the candidates. By default, responding members are picked at
+   * random until the name has the maximum number of home nodes.
+   */
   readonly nodes?: readonly Uint8Array[]
 }
 
-/** What `homeNodes.remove` does when the node does not answer. */
+/** Options of `homeNodes.remove`. */
 export interface LeavingOptions extends ChangeOptions {
   /**
-   * Is asked whether to leave a node that does not answer: what may wait there would be lost. When absent, it is not left.
+   * Called if the node to be removed does not respond. Return true to remove it anyway, and lose any messages that wait
+   * there. Without this callback, such a node is not removed.
    */
   readonly leaveSilent?: (home: HomeState) => boolean | Promise<boolean>
 }
 
-/** Where `homeNodes.move` moves to, and what it does when the node that is left does not answer. */
+/** Options of `homeNodes.move`. */
 export interface MovingOptions extends LeavingOptions {
-  /** Key of the member that takes its place. When absent, one that answers is drawn. */
+  /** The key of the member that replaces the old node. By default, a responding member is picked at random. */
   readonly to?: Uint8Array
 }
 
-/** Key of one of our home nodes, or a function that picks it from those that the name has now. */
+/** The key of one of the user's home nodes, or a function that picks a key from the name's current home nodes. */
 export type HomeNodeChoice = Uint8Array | ((nodes: readonly Uint8Array[]) => Uint8Array)
 
 /**
- * Which nodes keep messages for the name that speaks: up to three, so that one may be away. Changes need the owner key.
- * Each gives the state of all home nodes then, as `login` does. Where nothing had to be changed it asks them nothing, and
- * gives what is known.
- * @throws ClientError `timeout` (a node that was chosen or is to be left does not answer, and nothing was changed;
- *   `details.silentNode` is the one to be left), `invalid-input` (too many, the only one, or none of those meant),
- *   `not-owner`
+ * Manages the home nodes, which store messages for the active name. A name has up to three, so that it stays reachable
+ * while one is down. Changes need the owner key. Each change returns the resulting state of all home nodes, as `login`
+ * does. If nothing had to be changed, it returns the last known state without contacting them.
+ * @throws ClientError `timeout` (a node to be added or removed does not respond, and nothing was changed;
+ *   `details.silentNode` identifies a node to be removed), `invalid-input` (there would be too many home nodes or none,
+ *   or the given node is not suitable), `not-owner`
  */
 export interface HomeNodes {
-  /** Asks each of them, in their order. */
+  /** Pings each home node, and returns them in the order of the registration. */
   list(options?: CallOptions): Promise<readonly HomeNode[]>
-  /** Only nodes that answer are added. */
+  /** Adds home nodes. Only nodes that respond are added. */
   add(options?: AddingOptions): Promise<readonly HomeState[]>
-  /** Takes what waits there first. */
+  /** Removes a home node, after fetching the messages that wait there. */
   remove(node: HomeNodeChoice, options?: LeavingOptions): Promise<readonly HomeState[]>
-  /** Puts another one in the place of a node, after taking what waits there. */
+  /** Replaces a home node with another member, after fetching the messages that wait at the old one. */
   move(from: HomeNodeChoice, options?: MovingOptions): Promise<readonly HomeState[]>
 }
 
 /**
- * Steers the cover traffic, and counts the data used. All names of a home share one connection, and so one mode.
+ * Controls the cover traffic, and counts the data used. All names of a home share one connection, and so one mode.
  * docs/who-can-see-what.md says what each mode hides and costs.
  */
 export interface Traffic {
@@ -456,11 +541,14 @@ export interface Traffic {
   readonly mode: TrafficMode
   /** Bytes sent to gateways and nym-api since the opening, without TCP and TLS headers. The count is updated every few seconds. */
   readonly sentBytes: number
-  /** Bytes received from them, counted in the same way. */
+  /** Bytes received from gateways and nym-api, counted like `sentBytes`. */
   readonly receivedBytes: number
   /** Changes the mode at once. The home does not store this choice. @throws ClientError `invalid-input` */
   setMode(mode: TrafficMode): void
-  /** Reports whether the program is out of its user's sight. `balanced` sends no dummies then, and so does not hide when you send. */
+  /**
+   * Reports whether the program is hidden from its user, as in a background tab. `balanced` sends no dummy packets
+   * then, and so does not hide when you send.
+   */
   setHidden(isHidden: boolean): void
   /**
    * Reports input of the user, such as a key press. `balanced` stays fast for a minute after it. Calls that act for the user, such
@@ -470,206 +558,264 @@ export interface Traffic {
 }
 
 /**
- * An open Rookery. Each call may throw a ClientError; its `code` is stable, and client/core/errors.ts lists all.
- * `no-name`, from every call about messages: nobody speaks here yet.
+ * An open Rookery: the connection to a federation, and the keys and messages of one home. It acts as one name, the
+ * active name.
+ *
+ * Each call may throw a ClientError with a stable `code`; client/core/errors.ts lists all codes. Every call about
+ * messages throws `no-name` while there is no active name.
  */
 export interface Rookery {
-  /** Who speaks; undefined until a name is registered. */
+  /** The active name, as which this Rookery sends and receives. Undefined until a name is registered or chosen. */
   readonly name: string | undefined
-  /** 64 hex digits: the same for everybody who can write to each other. */
+  /** The id of the federation, as 64 hex digits. Users can write to each other only if they have the same one. */
   readonly federationId: string
 
   /**
-   * Claims a name, or finds that it is ours already. Unless another name speaks here, this one does from now on: its
-   * home nodes keep messages for it, and others can begin to write to it when this resolves. Home nodes that do not answer
-   * leave the name registered: `homes` of the result tells.
+   * Registers a name, or confirms that it already belongs to the user. Unless another name is active, this one becomes
+   * the active name: its home nodes store messages for it, and others can write to it once the call resolves. If the
+   * home nodes do not respond, the name is registered all the same, and `homes` in the result shows their state.
    * @throws ClientError `taken`, `invalid-name`, `refused`, `pending`, `timeout`, `unreachable`
    */
   register(name: string, options?: CallOptions & ClaimWishes): Promise<Registered>
   /**
-   * Who holds a name: `status` is `held`, `retired`, `absent` or `pending`. Verified here; no node is believed.
+   * Looks up the owner of a name. The result's `status` is `held` (registered), `retired`, `absent` or `pending`. This
+   * device verifies the answer, and does not take a node's word for it.
    * @throws ClientError `invalid-name`, `timeout`, `unreachable`, `no-quorum`
    */
   lookup(name: string, options?: LookupOptions): Promise<LookupResult>
 
   /**
-   * Writes to a name. Resolves when a node has the text, or earlier with the reason: `failed`, or `waiting` where somebody
-   * holds the name and cannot be written to yet. Then it goes when she can be, within 14 days.
-   * @throws ClientError `unknown-name` (nobody holds it), `invalid-name`, `invalid-input` (no text, or too long),
-   *   `key-changed` (see `contacts.accept`), `refused` (too much is on its way)
+   * Sends a message to a name. By default it resolves when a node has stored the message. It resolves earlier, with a
+   * `reason`, if the message has `failed`, or is `waiting` because the recipient is registered but cannot receive
+   * messages yet. A waiting message is sent as soon as that is possible, within 14 days.
+   * @throws ClientError `unknown-name` (the name is not registered), `invalid-name`, `invalid-input` (the text is empty
+   *   or too long), `key-changed` (see `contacts.accept`), `refused` (too many messages are in flight)
    */
   send(to: string, text: string, options?: SendOptions): Promise<SentMessage>
   /**
-   * Sends a file. The message leaves at once, with its preview, and the file follows: `upload` of the message is there until a node
-   * has all of it, `file-progress` events tell how far it is, and after a restart with the same home it goes on. Resolves when the
-   * file is there too, or was given up; with `wait: 'written'`, once it is kept here. `timeoutMs` is ten minutes when absent.
-   * @throws ClientError as `send`; `invalid-input` (it is too large, or a picture from which `keepDetails` cannot be taken), `memory` (there is no room to keep it until it has left),
-   *   `refused` (the recipient's home nodes keep no files), `no-mailbox`
+   * Sends a file. The message is sent at once, with its preview, and the file is uploaded afterwards. The message has
+   * an `upload` field until a node has the whole file, and `file-progress` events report the progress. The upload
+   * resumes after a restart with the same home.
+   *
+   * The call resolves when the upload has finished or was given up; with `wait: 'written'`, as soon as the file is
+   * saved on this device. `timeoutMs` defaults to ten minutes.
+   * @throws the same errors as `send`, and ClientError `invalid-input` (the file is too large, or is a picture whose
+   *   metadata cannot be removed: see `keepDetails`), `memory` (this device has no space to keep the file until it is
+   *   uploaded), `refused` (the recipient's home nodes do not store files), `no-mailbox`
    */
   sendFile(to: string, file: FileContent, options?: SendFileOptions): Promise<SentMessage>
   /**
-   * What the file of a message holds, piece by piece and in order, while it comes: also before its sender has sent all of it. It was
-   * decrypted and checked; that its type is what `file` of the message says, is not. What was sent or fetched here lately is here still.
-   * @param key of the message
-   * @param options `timeoutMs`: how long nothing may come, five minutes when absent
-   * @throws ClientError `unknown-name` (no such file), `timeout` (it does not come, or has expired), `misbehaviour` (nodes give
-   *   something else), `refused`
+   * Yields the file of the message with this `key`, in order and chunk by chunk as it is downloaded, even while the
+   * sender is still uploading. The content is decrypted and authenticated, but it is not checked against the media type
+   * that the message's `file` claims. Files that this device has recently sent or downloaded are read from local
+   * storage. `timeoutMs` limits the time without progress, and defaults to five minutes.
+   * @throws ClientError `unknown-name` (there is no such file), `timeout` (the file does not arrive, or has expired),
+   *   `misbehaviour` (nodes return other data), `refused`
    */
   fileOf(
     key: string,
     options?: CallOptions,
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined>
-  /** Sends the file of a message of ours again, whose `upload` has `failed`. @throws ClientError `unknown-name`, `refused` */
+  /**
+   * Retries the upload of a file whose message shows `upload` as `failed`. `key` is the key of the message.
+   * @throws ClientError `unknown-name`, `refused`
+   */
   retryFile(key: string): Promise<void>
-  /** Ends what is under way with the file of a message. One of ours has `failed` then, and can be sent again. */
+  /**
+   * Cancels the upload or download of the file of the message with this `key`. A cancelled upload counts as `failed`,
+   * and `retryFile` can restart it.
+   */
   stopFile(key: string): Promise<void>
-  /** How far files are that come or leave just now: for who shows them, before the next event. */
+  /**
+   * Returns the progress of the current uploads and downloads, so that a user interface can show them before the next
+   * `file-progress` event.
+   */
   filesUnderWay(): Promise<readonly FileProgress[]>
   /**
-   * Reacts to a text with one emoji; an empty one takes that back. Of each name the last one counts. It leaves after some minutes, as
-   * receipts do, and who has an earlier program does not see it. `message-changed` events tell of others.
-   * @param key of the message
-   * @throws ClientError `unknown-name` (there is no such text), `invalid-input`, `key-changed`, `refused`
+   * Reacts with one emoji to the message with this `key`. An empty string removes the reaction. Only the latest
+   * reaction of each name counts. Like a receipt, the reaction is sent after some minutes, and older clients do not
+   * show it. `message-changed` events report the reactions of others.
+   * @throws ClientError `unknown-name` (there is no such message), `invalid-input`, `key-changed`, `refused`
    */
   react(key: string, emoji: string): Promise<Message>
   /**
-   * Gives a text of ours other words, for all who got it; the earlier ones stay readable (`edited`). Who has an earlier program gets
-   * a further text: "Edited: …". @param key of the message
-   * @throws ClientError as `react`; `refused` (somebody else wrote it)
+   * Changes the text of the user's own message with this `key`, for all recipients. Earlier versions stay readable in
+   * the message's `edited`. Older clients receive a new message instead: "Edited: …".
+   * @throws the same errors as `react`, and ClientError `refused` if another user wrote the message
    */
   edit(key: string, text: string): Promise<Message>
   /**
-   * Replaces one of our messages with a note, for everybody. An admin of a group can delete any message there. What others have
-   * read or saved cannot be taken back, and older clients keep the message. @throws ClientError as `edit`
+   * Deletes the user's own message with this `key` for all participants, and leaves a note in its place. An admin of a
+   * group can delete any message there. Copies that others have read or saved cannot be taken back, and older clients
+   * keep the message.
+   * @throws the same errors as `edit`
    */
   deleteForAll(key: string): Promise<Message>
   /**
-   * What comes in, and what came while nobody was here, until the loop or the Rookery ends. Each message is given out
-   * once, also over restarts with the same home. The one in hand is noted as dealt with when the loop asks for the
-   * next one, so that a program that breaks off gets it again. Several loops share the messages.
+   * Yields the messages that arrived while the program was not running, and then new ones as they arrive, until the
+   * loop ends or the Rookery is closed. Each message is yielded once, even across restarts with the same home. A
+   * message is marked as handled when the loop asks for the next one, so a program that crashes while handling it gets
+   * it again. If several loops run, each message goes to one of them.
    */
   messages(options?: MessagesOptions): AsyncGenerator<IncomingMessage, void, undefined>
 
-  /** Conversations of several. */
+  /** Creates and manages groups. */
   readonly groups: Groups
-  /** Whom we know, and by which key. */
+  /** The user's contacts and their keys. */
   readonly contacts: Contacts
-  /** What they call themselves, and what we do. */
+  /** The display names and pictures of the user and of contacts. */
   readonly profiles: Profiles
-  /** Other places that speak for the same name, and how this one becomes one of them. */
+  /** Lists, adds and removes the devices of the active name, and lets this home become a device of a name. */
   readonly devices: Devices
-  /** Which nodes keep messages for us. */
+  /** Lists and changes the nodes that store messages for the active name. */
   readonly homeNodes: HomeNodes
-  /** Votes among all who have a name, where nobody learns who voted what. */
+  /** Secret votes, in which every name of the federation has one ballot. */
   readonly polls: Polls
-  /** One for each member and day, for services that learn no names. */
+  /** Anonymous daily passes, with which a service admits each user once a day without learning their name. */
   readonly passes: Passes
   /** The traffic mode and the data used. Undefined if the Rookery is offline, or uses a nym-client, which has its own settings. */
   readonly traffic: Traffic | undefined
-  /** With one other name, and in groups. */
+  /** Returns all conversations: direct ones and groups. */
   conversations(): Promise<readonly Conversation[]>
   /**
-   * Puts a conversation away, on this device alone: `isArchived` tells. It comes back with the next text that is written in it.
-   * @param conversation its `key` @throws ClientError `unknown-name`
+   * Archives a conversation on this device only, and sets its `isArchived`. The next message in the conversation
+   * unarchives it. `conversation` is the conversation's `key`.
+   * @throws ClientError `unknown-name`
    */
   archive(conversation: string, options?: ArchivingOptions): Promise<Conversation>
-  /** Puts it back among the others. @throws ClientError as `archive` */
+  /**
+   * Takes a conversation out of the archive.
+   * @throws the same errors as `archive`
+   */
   unarchive(conversation: string): Promise<Conversation>
   /**
-   * Mutes or pins a conversation, or takes that back, on this device alone: `isMuted` and `isPinned` tell whoever shows it. A muted
-   * one stays archived whatever comes. @throws ClientError as `archive`
+   * Mutes, unmutes, pins or unpins a conversation on this device only. It sets `isMuted` and `isPinned`, for the user
+   * interface to act on. A muted conversation stays archived when new messages arrive.
+   * @throws the same errors as `archive`
    */
   mark(conversation: string, marks: ConversationMarks): Promise<Conversation>
   /**
-   * Lets texts disappear that anybody writes in a conversation from now on, for all who are in it: those of ours so long after they have
-   * left, those of others so long after they were read on a device (`markRead`, `messages()`), or two weeks and so long after they came.
-   * `lifetimeMs` of the conversation tells. Who has an earlier program keeps them, and nobody can take back what was copied.
-   * @param conversation its `key` @param lifetimeMs 0: they stay; or a minute to four weeks, in whole seconds
-   * @throws ClientError `unknown-name`, `invalid-input`, `refused` (you are not in it), `key-changed`
+   * Sets how long new messages in a conversation are kept before they disappear, for all participants. `conversation`
+   * is the conversation's `key`. `lifetimeMs` is a minute to four weeks in whole seconds, or 0 to keep messages; the
+   * conversation's `lifetimeMs` shows the current value.
+   *
+   * The timer of an outgoing message starts when it is sent. The timer of an incoming message starts when it is read on
+   * a device (`markRead`, `messages()`), or at the latest two weeks after it arrived. Older clients keep the messages,
+   * and copies cannot be taken back.
+   * @throws ClientError `unknown-name`, `invalid-input`, `refused` (the user is not a member), `key-changed`
    */
   setLifetime(conversation: string, lifetimeMs: number): Promise<Conversation>
   /**
-   * Removes all that was said in a conversation, with its files, here and on our other devices. A group is left first. Nothing brings
-   * that back, and what has not left yet is not sent. Others keep what they have. What somebody writes later opens the conversation anew.
-   * @throws ClientError as `archive`
+   * Deletes a conversation with all its messages and files, on this device and on the user's other devices. For a
+   * group, it first leaves the group. The deletion cannot be undone, and unsent messages are discarded. Other
+   * participants keep their copies. A later message starts the conversation again.
+   * @throws the same errors as `archive`
    */
   deleteConversation(conversation: string): Promise<void>
-  /** What was said, oldest first. @param conversation its `key`: `@bob` for the one with bob */
+  /**
+   * Returns a page of a conversation's messages, oldest first: by default the most recent page. `conversation` is the
+   * conversation's `key`, such as `@bob` for the direct conversation with bob.
+   */
   history(conversation: string, options?: HistoryOptions): Promise<readonly Message[]>
   /**
-   * Only the texts of a conversation, page by page from the newest: for a search. A browser reads them much faster than `history`.
+   * Returns only the texts of a conversation's messages, page by page starting with the newest, for searching. In a
+   * browser it is much faster than `history`.
    */
   texts(conversation: string, options?: TextsOptions): Promise<TextPage>
-  /** The one with this `key`. @returns undefined: it is not here */
+  /** Returns the message with this `key`, or undefined if this device does not have it. */
   message(key: string): Promise<Message | undefined>
-  /** How many messages of others in a conversation nobody has dealt with. */
+  /** Returns the number of unread incoming messages in a conversation. */
   unread(conversation: string): Promise<number>
-  /** These messages, oldest first: for a program that shows them and ends. They stay new until `markRead`. */
+  /**
+   * Returns the unread messages of a conversation, oldest first, for a program that shows them and exits. They stay
+   * unread until you call `markRead`.
+   */
   newMessages(conversation: string, options?: NewMessagesOptions): Promise<readonly Message[]>
-  /** Notes that these are dealt with: for who shows the history instead of asking for `messages()`. */
+  /** Marks messages as read. Use it if your program shows `history` instead of looping over `messages()`. */
   markRead(messages: readonly Pick<Message, 'key' | 'direction'>[]): Promise<void>
 
   /**
-   * Goes online as the name that speaks, without waiting for a message, and resolves when each home node has answered.
-   * Every call about messages does it too, in the background.
+   * Logs in at the home nodes as the active name, and resolves with their states when each has answered. It does not
+   * wait for messages. Every call about messages also logs in, in the background.
    */
   login(options?: CallOptions): Promise<readonly HomeState[]>
   /**
-   * Takes all that waits at the home nodes, for a program that ends soon: `messages()` gives it out, and `history` has it.
-   * @returns how many letters have come there since it began
-   * @throws ClientError `timeout` when no home node answers
+   * Fetches all messages that wait at the home nodes, for a program that exits soon. Afterwards they are available from
+   * `messages()` and `history`.
+   * @returns the number of envelopes that still wait at the home nodes, normally those that arrived during the call
+   * @throws ClientError `timeout` if no home node answers
    */
   fetch(options?: Pick<CallOptions, 'signal'>): Promise<number>
-  /** How many texts, receipts and changes have still to leave. `close` waits for them, for some seconds. */
+  /**
+   * Returns the number of messages, receipts and group changes that are still to be sent. `close` waits some seconds
+   * for them.
+   */
   unsent(): Promise<number>
-  /** Our home nodes as they stand now; empty before `login`. */
+  /** The current state of the active name's home nodes. Empty before `login`. */
   readonly homes: readonly HomeState[]
 
   /**
-   * All that a new home needs to go on from here, encrypted: the file that `rookery export` writes. `restoreHome` and
-   * `rookery import` read it.
-   * @param passphrase of the backup, which nobody can recover
-   * @throws HomeError `passphrase`: it is empty
+   * Yields an encrypted backup, which has everything that a new home needs to take over from this one. It is the same
+   * file that `rookery export` writes, and `restoreHome` and `rookery import` read it. `passphrase` protects the
+   * backup, and cannot be recovered if it is lost.
+   * @throws HomeError `passphrase` if the passphrase is empty
    */
   backup(passphrase: string): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined>
   /**
-   * The 24 words of the owner key of the name that speaks, for paper: whoever has them has the name. They are others after
-   * `recover`, `devices.lost` and each new owner key. Asks nobody.
-   * @throws ClientError `no-name`, `not-owner` (the owner key is elsewhere)
+   * Returns the recovery phrase of the active name: its owner key as 24 words, to be written on paper. Anyone who has
+   * the phrase controls the name. The phrase changes with every new owner key, as after `recover` and `devices.lost`.
+   * Makes no network request.
+   * @throws ClientError `no-name`, `not-owner` (this device does not have the owner key)
    */
   words(): Promise<string>
   /**
-   * Brings a name back, and makes this place its only device: the words hold it no longer then, and `words` gives new ones.
-   * What was said comes from a backup only. Otherwise as `register`.
-   * @param words of `words`, in any letter case, also with numbers before them; four letters of each are enough
-   * @throws ClientError `invalid-input` (they are no such words, and the message says why), `no-name` (the name is not known
-   *   here: give it), `not-owner` (they are of another name), `superseded` (their key was replaced since), `unknown-name`,
-   *   `pending`, `timeout`, `unreachable`
+   * Recovers a name from its recovery phrase, and makes this home its only device. This replaces the owner key, so the
+   * old phrase stops working and `words()` returns a new one. Messages can only be restored from a backup. In all other
+   * respects it works like `register`.
+   *
+   * The phrase may be in any letter case, its words may be numbered, and the first four letters of each word are
+   * enough.
+   * @throws ClientError `invalid-input` (the phrase is not valid, and the message says why), `no-name` (this home does
+   *   not know the name: pass the option `name`), `not-owner` (the phrase belongs to another name), `superseded` (its
+   *   key has been replaced), `unknown-name`, `pending`, `timeout`, `unreachable`
    */
   recover(words: string, options?: RecoveringOptions): Promise<Registered>
   /**
-   * In a home that was restored: lets this device take the place of the lost ones, those that the backup was made on. They get
-   * nothing more, and `login` works here. Other devices stay.
-   * @throws ClientError `not-owner` (the owner key is elsewhere: add this device there), `unknown-name`, `pending`, `timeout`,
-   *   `unreachable`
+   * In a home that was restored from a backup, registers this device in place of the devices on which the backup was
+   * made. Those receive no further messages, and `login` then works here. Other devices are kept.
+   * @throws ClientError `not-owner` (this device does not have the owner key: add it on the device that does),
+   *   `unknown-name`, `pending`, `timeout`, `unreachable`
    */
   replaceDevices(options?: CallOptions): Promise<void>
 
   /**
-   * How this stands and what went wrong lately, without names, keys, texts or addresses: for whoever is to find out what is wrong.
-   * Asks our home nodes whether they answer, and sends nothing to anybody else. Show `text` to the user, who decides who gets it.
+   * Returns a problem report for troubleshooting: the current state and recent errors, without names, keys, message
+   * texts or addresses. It pings the home nodes, and sends nothing else. Show the report's `text` to the user, who
+   * decides whom to give it to.
    */
   report(options?: CallOptions): Promise<ProblemReport>
 
-  /** @returns how to stop */
+  /**
+   * Adds an event listener.
+   * @returns a function that removes the listener
+   */
   onEvent(listener: (event: RookeryEvent) => void): () => void
 
-  /** What this is built on, for what is not here: names (client/core). Undefined: it was opened offline. */
+  /**
+   * The underlying client of the name directory (client/core), for operations that this interface lacks. Undefined if
+   * the Rookery was opened offline.
+   */
   readonly client: Client | undefined
-  /** The same for messages (client/messaging/talk). It is closed with this. */
+  /**
+   * Returns the underlying messenger (client/messaging), for operations that this interface lacks. It is closed
+   * together with the Rookery.
+   */
   messenger(): Promise<Messenger>
 
-  /** Lets what is on its way leave, for some seconds, and ends everything. Safe to call twice. */
+  /**
+   * Waits some seconds for unsent messages to be sent, and then shuts everything down. It is safe to call more than
+   * once.
+   */
   close(): Promise<void>
   [Symbol.asyncDispose](): Promise<void>
 }

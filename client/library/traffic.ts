@@ -1,4 +1,4 @@
-/** The part of a Rookery that steers its cover traffic. */
+/** Implements `rookery.traffic`, which controls the cover traffic and counts the data used. */
 import { oneOf, yesOrNo } from '../../proto/basics/input-kinds.js'
 import { type TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
 import { takeInput } from './checked-calls.js'

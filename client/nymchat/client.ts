@@ -1,7 +1,8 @@
 /**
- * A user of a nymCHAT server: register, log in, look up, write, read. docs/protocol/nymchat.md; the holes of the
- * original client ("What else to expect from the original" there) are avoided: it signs a nonce only while a request of its own waits for one and only
- * the 32 hex digits that a nonce is, takes a key only in answer to its own question, and nobody answers but the server.
+ * A client of a nymCHAT server: it registers, logs in, looks up names, sends and receives. It avoids the holes of the
+ * original client ("A client of real servers" in docs/protocol/nymchat.md). It signs a nonce only while a request of
+ * its own waits for one, and only if it has the 32 hex digits of a nonce. It accepts a key only in answer to its own
+ * query, and accepts answers only from the server.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import {
@@ -25,49 +26,66 @@ import { createServerKey, type ServerKey } from './server-key.js'
 import { bytesOf, orNothing, replySurbs, ServerRequests } from './server-requests.js'
 
 export interface NymchatClient {
-  /** What the carrier brings. */
+  /** Handles a frame from the transport. */
   hear(frame: Frame): void
-  /** Resolves when everything that was heard by now is dealt with. */
+  /** Resolves when all messages received so far have been processed. */
   settled(): Promise<void>
   /**
-   * Waits until what came by the server is long enough ago to count as arrived, and the server has heard us since.
-   * @returns whether it has: otherwise it may give the same again
+   * Waits until the messages received through the server are old enough to count as delivered, and this client has
+   * contacted the server since.
+   * @returns Whether the server was reached. If not, it may deliver the same messages again.
    */
   confirmed(): Promise<boolean>
-  /** @throws NymchatError `refused` with the server's text, `timeout`, `closed` */
+  /**
+   * Registers the name at the server.
+   * @throws NymchatError `refused` with the server's text, `timeout`, `closed`
+   */
   register(): Promise<void>
-  /** From then on messages come. @throws NymchatError as `register` */
+  /**
+   * Logs in, after which the server delivers messages.
+   * @throws The same errors as `register`.
+   */
   login(): Promise<void>
   /**
-   * Asks the server, and remembers the key.
-   * @returns SEC1 compressed; undefined: nobody has the name
+   * Asks the server for the key of a name, and pins it if none is pinned yet.
+   * @returns The key, SEC1 compressed, or undefined if the name is not registered.
    * @throws NymchatError `key-changed`, `refused`, `timeout`, `closed`
    */
   lookUp(name: string): Promise<Uint8Array | undefined>
-  /** As `lookUp`, and remembers nothing. @throws NymchatError `refused`, `timeout`, `closed` */
+  /**
+   * Asks the server for the key of a name like `lookUp`, but neither pins it nor compares it with the pinned one.
+   * @throws NymchatError `refused`, `timeout`, `closed`
+   */
   keyAtServer(name: string): Promise<Uint8Array | undefined>
   /**
-   * Asks the server, and takes its key for the name's from now on, whatever was remembered.
+   * Asks the server for the key of a name, and trusts it from then on in place of any pinned key.
    * @throws NymchatError `unknown-name`, `refused`, `timeout`, `closed`
    */
   accept(name: string): Promise<AcceptedKey>
-  /** Resolves when the server has taken the message. @throws NymchatError `unknown-name`, and as `lookUp` */
+  /**
+   * Sends a message through the server, and resolves when the server has accepted it.
+   * @throws NymchatError `unknown-name`, and the errors of `lookUp`
+   */
   send(recipient: string, message: MessageContent): Promise<void>
-  /** Tells a contact our own address, so that it may write directly. */
+  /** Sends this client's mixnet address to a contact, who can then send messages directly. */
   greet(recipient: string): Promise<void>
-  /** Straight to where a contact said that it is. Nobody says whether it arrived. @throws NymchatError `no-address` */
+  /**
+   * Sends a message straight to the mixnet address that the contact has shared. There is no confirmation that it
+   * arrived.
+   * @throws NymchatError `no-address`
+   */
   sendDirect(recipient: string, message: MessageContent): Promise<void>
   close(): void
 }
 
-/** SEC1 compressed. */
+/** The result of `accept`. Both keys are SEC1 compressed. */
 export interface AcceptedKey {
   readonly key: Uint8Array
-  /** Remembered before; undefined: none was. */
+  /** The key that was pinned before. Undefined if there was none. */
   readonly former: Uint8Array | undefined
 }
 
-/** Of a message, drawn anew. */
+/** Generates the random ephemeral key, salt and IV for one message. */
 export function freshSecrets(random: RandomBytes): MessageSecrets {
   return { ephemeralPrivateKey: p256PrivateKey(random(48)), salt: random(16), iv: random(12) }
 }
@@ -82,7 +100,7 @@ class ServerClient implements NymchatClient {
   readonly #serverKey: ServerKey
   readonly #incoming: IncomingMessages
   readonly #confirming: Confirming
-  /** Resolves when all messages that came are taken. */
+  /** Resolves when all messages received so far have been processed. */
   #taken = Promise.resolve()
 
   constructor(parts: NymchatClientParts) {
@@ -149,7 +167,7 @@ class ServerClient implements NymchatClient {
     await asker.send(address, bytesOf(clientFrames.direct(content, signature)), replySurbs)
   }
 
-  /** A message, encrypted and signed. */
+  /** Encrypts and signs a message. */
   async #written(recipient: string, message: MessageContent) {
     const { name, signer, contacts, secrets } = this.#parts
     const key = (await contacts.keyOf(recipient)) ?? (await this.lookUp(recipient))
@@ -161,7 +179,10 @@ class ServerClient implements NymchatClient {
     return { content, signature: signText(signer, content) }
   }
 
-  /** Replies have no sender tag, and only a message that names its recipient may come from anybody. */
+  /**
+   * Handles a frame. Frames from the server have no sender tag and must bear its signature. Only a direct message,
+   * which names its recipient, may come from anyone else.
+   */
   hear({ bytes, senderTag }: Frame): void {
     const reply = replyIn(bytes)
     if (reply === undefined) return

@@ -1,23 +1,30 @@
 /**
- * Tells a server that what it gave has arrived. A node of ours keeps a message until the tag that it was given to is
- * heard again a while later (node/nymchat/delivery.ts), and whoever only reads says nothing: so a question of no
- * consequence is asked for it. A server that keeps nothing answers that, too.
+ * Confirms to a server that its messages have arrived. A Rookery node keeps a message until it hears from the
+ * recipient's sender tag again a while later (node/nymchat/delivery.ts). A client that only reads would send nothing,
+ * so it sends a harmless query for this purpose. A server that stores no messages answers that query too.
  */
 import { nymchatConfirmMs } from '../../proto/limits.js'
 import type { Clock } from '../core/ports.js'
 
-/** While messages keep coming, it is told after so many of them all the same. */
+/** While messages keep arriving, the confirmation is no longer postponed once this many are unconfirmed. */
 const unconfirmedMax = 256
 
 export interface Confirming {
-  /** A message came by the server, and is kept. */
+  /** Records that a message from the server has arrived and is stored. */
   came(): void
-  /** @returns whether the server was told of all that came, as soon as it was or cannot be */
+  /**
+   * Resolves when the pending confirmation has been sent or has failed.
+   * @returns Whether all received messages were confirmed.
+   */
   settled(): Promise<boolean>
   close(): void
 }
 
-/** @param say lets the server hear us, and resolves once it has; what it throws is taken for not told */
+/**
+ * Creates the confirmer.
+ * @param contactServer Sends any request to the server, and resolves with its answer. If it throws, the messages count
+ *   as unconfirmed.
+ */
 export function createConfirming(
   clock: Pick<Clock, 'startTimer'>,
   say: () => Promise<unknown>,

@@ -1,7 +1,7 @@
 /**
- * Messages of others. docs/protocol/nymchat.md, "Encryption", without its holes: a key is remembered only after the
- * message was verified with it, never replaced, and held against the server's; what comes again, or was meant for
- * somebody else, is dropped.
+ * Verifies and decrypts incoming messages, as in "Encryption" of docs/protocol/nymchat.md, but without the holes of the
+ * original client. A sender's key is compared with the server's, pinned only after the message was verified with it,
+ * and never replaced automatically. Duplicates and messages for another recipient are dropped.
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -55,7 +55,7 @@ export class IncomingMessages {
   readonly #seen: NymchatSeen
   readonly #lookUp: (name: string) => Promise<Uint8Array | undefined>
 
-  /** @param lookUp what the server has for a name; throws NymchatError */
+  /** @param lookUp Returns the key that the server has for a name. It throws a NymchatError on failure. */
   constructor(parts: Parts, lookUp: (name: string) => Promise<Uint8Array | undefined>) {
     this.#parts = parts
     this.#seen = parts.seen ?? memorySeen()
@@ -63,10 +63,10 @@ export class IncomingMessages {
   }
 
   /**
-   * Takes the content of an incomingMessage: one that names its recipient came directly, signed by its sender.
-   * What is wrong with it is told as a problem.
-   * @returns whether there is no need to give it again: it is here, or will never be more than it is
-   * @throws what the contacts or `onMessage` throw
+   * Handles the content of an `incomingMessage`. A message that names its recipient came directly, and is signed by its
+   * sender. Any defect is reported to `onProblem`.
+   * @returns Whether the server need not deliver it again, because it is stored or can never become valid.
+   * @throws The errors of the contact store and of `onMessage`.
    */
   async take(content: string, signature: JsonValue | undefined): Promise<boolean> {
     const { contacts, onMessage, onProblem } = this.#parts
@@ -92,7 +92,10 @@ export class IncomingMessages {
     }
   }
 
-  /** @throws Problem, RefusedError, NymchatError */
+  /**
+   * Verifies and decrypts a message, and pins the key of a new sender.
+   * @throws MessageProblem, RefusedError, NymchatError
+   */
   async #open(fields: JsonObject, content: string, signature: JsonValue | undefined) {
     const { name, privateKey, contacts, signatures } = this.#parts
     const [sender, body] = [fields.get('sender'), fields.get('body')]
@@ -110,7 +113,11 @@ export class IncomingMessages {
     return { id, sender, saying, isDirect, isVerified: from.isVerified }
   }
 
-  /** @param attached the key that came with the message @throws Problem */
+  /**
+   * Returns the key with which to verify a sender's message.
+   * @param attached The key that came with the message.
+   * @throws MessageProblem
+   */
   async #keyOf(sender: string, attached: JsonValue | undefined): Promise<SenderKey> {
     const { contacts, firstContact } = this.#parts
     const remembered = await contacts.keyOf(sender)
@@ -129,7 +136,10 @@ export class IncomingMessages {
     return { key: own, isRemembered: false, isVerified: firstContact === 'trust' }
   }
 
-  /** Undefined when the server cannot be asked, and the message brings a key that can stand in meanwhile. */
+  /**
+   * Asks the server for a sender's key. Returns undefined if the server cannot be asked and the message has a key
+   * attached, which is used unverified in the meantime.
+   */
   async #keyAtServer(sender: string, own: Uint8Array | undefined): Promise<Uint8Array | undefined> {
     try {
       const found = await this.#lookUp(sender)
@@ -141,7 +151,10 @@ export class IncomingMessages {
     }
   }
 
-  /** @throws Problem */
+  /**
+   * Stores the mixnet address from a handshake message.
+   * @throws MessageProblem if the address is malformed
+   */
   async #learnAddress(
     name: string,
     { address }: Extract<MessageContent, { kind: 'handshake' }>,
@@ -152,12 +165,18 @@ export class IncomingMessages {
   }
 }
 
-/** The same ciphertext is the same message, whoever brings it. */
+/**
+ * Returns the id by which duplicates are detected. The same ciphertext is the same message, by whatever route it
+ * arrives.
+ */
 function idOf(payload: JsonValue): string {
   return bytesToHex(sha256(utf8Of(pythonJson(payload)) ?? new Uint8Array()))
 }
 
-/** @throws what is neither wrong with the message nor with the server */
+/**
+ * Returns the problem code for an error.
+ * @throws The error itself, if it concerns neither the message nor the server.
+ */
 function codeOf(error: unknown): NymchatProblem['code'] {
   if (error instanceof Problem) return error.code
   if (error instanceof RefusedError) return 'bad-message'

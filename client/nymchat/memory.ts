@@ -1,7 +1,7 @@
-/** What a user of nymCHAT remembers, for as long as the process lives. */
+/** In-memory stores for the contacts and the seen messages of a nymCHAT client. They last as long as the process. */
 import type { NymchatContacts, NymchatSeen } from './ports.js'
 
-/** Messages whose repeats are known. */
+/** The most message ids that are kept to detect duplicates. */
 const seenMax = 4_096
 
 export function memorySeen(): NymchatSeen {

@@ -1,68 +1,71 @@
-/** What the client of a nymCHAT server needs, and what it tells. */
+/** The dependencies, callbacks and errors of a nymCHAT client. */
 import { briefSentence } from '../../proto/basics/brief.js'
 import type { MessageSecrets } from '../../proto/nymchat/encryption.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Clock } from '../core/ports.js'
 import type { Asker } from '../mixnet/carrier.js'
 
-/** The keys of others, as they were first verified, and with whom messages were exchanged. */
+/** The store of contacts: the key that was first verified for each, and whether messages were exchanged with them. */
 export interface NymchatContacts {
-  /** SEC1 compressed; undefined: none is remembered. */
+  /** Returns the pinned key of a name, SEC1 compressed, or undefined if there is none. */
   keyOf(name: string): Promise<Uint8Array | undefined>
-  /** Remembers a key for a name that has none yet. */
+  /** Pins a key for a name that has none yet. */
   pin(name: string, key: Uint8Array): Promise<void>
-  /** Remembers another key for a name; the address that the holder of the former one told is forgotten. */
+  /** Replaces the pinned key of a name, and deletes the address that the holder of the old key has shared. */
   replace(name: string, key: Uint8Array): Promise<void>
-  /** Whether a message was exchanged with somebody, in either direction. */
+  /** Whether a message was exchanged with this name, in either direction. */
   hasHistory(name: string): Promise<boolean>
   noteHistory(name: string): Promise<void>
-  /** Where somebody has last said that it is: a mixnet address, printable ASCII. */
+  /** Returns the mixnet address that a contact has last shared, in printable ASCII. */
   addressOf(name: string): Promise<string | undefined>
   noteAddress(name: string, address: string): Promise<void>
 }
 
-/** Which messages were read: whatever comes again is not shown again. */
+/** The store of the ids of received messages, so that duplicates are not shown again. */
 export interface NymchatSeen {
-  /** @param id hex, the same for the same ciphertext */
+  /**
+   * Whether a message was already received.
+   * @param id The hash of its ciphertext, in hex.
+   */
   has(id: string): Promise<boolean>
-  /** Called once `onMessage` has resolved. */
+  /** Records a message as received. It is called after `onMessage` has resolved. */
   add(id: string): Promise<void>
 }
 
 export interface NymchatMessage {
   readonly sender: string
   readonly text: string
-  /** Straight from the sender, not by the server. */
+  /** Whether the message came straight from the sender, not through the server. */
   readonly isDirect: boolean
-  /** False: nobody but the message itself says that this key is the sender's. */
+  /** False if the only evidence for the sender's key is the message itself. */
   readonly isVerified: boolean
 }
 
-/** Something came that is not what it says it is; it had no effect. */
+/** A received frame that failed a check, and was ignored. */
 export interface NymchatProblem {
-  readonly code: /** Neither remembered, nor known to the server. */
+  readonly code: /** The sender has no pinned key, and the server does not know the name. */
     | 'unknown-sender'
-    /** Another key than the one that is remembered, or that the server has. */
+    /** The sender's key differs from the pinned one, or from the one that the server has. */
     | 'key-changed'
-    /** It is not signed by its sender, not for us, or does not decrypt. */
+    /** The message is not signed by its sender, is for another recipient, or does not decrypt. */
     | 'bad-message'
-    /** It came before. */
+    /** The message is a duplicate. */
     | 'repeated'
-    /** An answer that nobody has asked for, or not signed as the server signs. */
+    /** An answer that matches no request, or is not signed with the server's key. */
     | 'foreign-reply'
-  /** As it says itself; not verified. */
+  /** The sender that the message claims, which is not verified. */
   readonly sender?: string | undefined
 }
 
 export type NymchatErrorCode =
-  /** No answer in time: whether it had an effect is not known. */
+  /** The server did not answer in time. The request may or may not have taken effect. */
   | 'timeout'
-  /** The server said no; the message is its text. */
+  /** The server refused the request. The error message is the server's text. */
   | 'refused'
   | 'unknown-name'
-  /** The server gives another key for a name than the one that is remembered. */
+  /** The server returned another key for a name than the pinned one. */
   | 'key-changed'
-  /** No address of this contact is known. */
+  /** The contact has not shared a mixnet address. */
   | 'no-address'
   | 'closed'
 
@@ -82,24 +85,33 @@ export interface NymchatClientParts {
   readonly asker: Pick<Asker, 'send' | 'address'>
   readonly name: string
   readonly signer: Signer
-  /** Of `signer`: decrypts. 32 bytes. */
+  /** The private key of `signer`, 32 bytes. It is needed for decryption. */
   readonly privateKey: Uint8Array
   readonly contacts: NymchatContacts
-  /** For the life of the client when absent. */
+  /** The store for detecting duplicates. Defaults to one in memory, which lasts as long as the client. */
   readonly seen?: NymchatSeen | undefined
   readonly signatures: Signatures
-  /** Fresh for each message; see `freshSecrets`. */
+  /** Returns fresh random secrets for each message. See `freshSecrets`. */
   readonly secrets: () => MessageSecrets
   readonly clock: Pick<Clock, 'startTimer'>
-  /** How long an answer may take. */
+  /** How long to wait for an answer of the server. */
   readonly timeoutMs: number
-  /** What makes the key of an unknown sender known: the server's word, or the message alone, as nymCHAT has it. */
+  /**
+   * How the key of an unknown sender is verified. `look-up` asks the server. `trust` accepts the key in the message, as
+   * the original client does.
+   */
   readonly firstContact: 'look-up' | 'trust'
-  /** Keys of which one is the server's, as `onServerKeys` last told; undefined at the first meeting. */
+  /**
+   * The candidates for the server's signing key, as last passed to `onServerKeys`. Undefined on the first connection to
+   * a server.
+   */
   readonly serverKeys?: readonly Uint8Array[] | undefined
   readonly onServerKeys?: (keys: readonly Uint8Array[]) => void
   readonly onMessage: (message: NymchatMessage) => void | Promise<void>
   readonly onProblem: (problem: NymchatProblem) => void
-  /** Told what the contacts, `seen` or `onMessage` threw; the message is lost, unless it comes again. */
+  /**
+   * Called with an error that `contacts`, `seen` or `onMessage` has thrown. The message is lost, unless it is delivered
+   * again.
+   */
   readonly onFault: (fault: unknown) => void
 }

@@ -1,30 +1,35 @@
 /**
- * Requests that wait for their answer. nymCHAT's answers name no request, so they are told apart by what they say;
- * one that could answer several goes to the oldest, also when that one has given up meanwhile.
+ * Matches the server's answers with pending requests. nymCHAT's answers have no request id, so they are matched by
+ * their content. An answer that fits several requests goes to the oldest, even if that one has timed out.
  */
 import type { ReceivedReply } from '../../proto/nymchat/frames.js'
 import type { Clock } from '../core/ports.js'
 import { NymchatError } from './ports.js'
 
-/** Whether a reply answers a request: surely, maybe (it names none), or not. */
+/** Whether a reply answers a request: `surely`, `maybe` (the reply does not identify its request), or `no`. */
 export type Match = (reply: ReceivedReply) => 'surely' | 'maybe' | 'no'
 
 interface Waiting {
   readonly matches: Match
   readonly question: string | undefined
-  /** Undefined once nobody waits for it any more. */
+  /** Settles the request's promise. Undefined once the request has timed out. */
   settle: ((outcome: ReceivedReply | NymchatError) => void) | undefined
 }
 
 export interface Replies {
   /**
-   * @param question that is asked, if it may be asked again: then the answer to an earlier asking will do
+   * Registers a request, and resolves with its answer.
+   * @param question Identifies a request that can be repeated. The answer to an earlier, timed-out attempt is then
+   *   accepted too.
    * @throws NymchatError `timeout`, `closed`
    */
   expect(matches: Match, timeoutMs: number, question?: string): Promise<ReceivedReply>
-  /** Whether a request waits, or has waited lately, for this. */
+  /** Whether this reply matches a request that is pending or has recently timed out. */
   isExpected(reply: ReceivedReply): boolean
-  /** @returns whether it was the answer to anything */
+  /**
+   * Passes a reply to the matching request.
+   * @returns Whether there was one.
+   */
   hear(reply: ReceivedReply): boolean
   close(): void
 }
@@ -42,7 +47,10 @@ export function createReplies(clock: Pick<Clock, 'startTimer'>): Replies {
     waiting = waiting.filter((other) => other !== one)
   }
 
-  /** Before an earlier asking of the same, which nobody waits for any more, so that it gets its answer. */
+  /**
+   * Adds a request. It goes before a timed-out attempt of the same question, so that it receives the late answer to
+   * that attempt.
+   */
   function add(one: Waiting): void {
     const { question } = one
     const isSame = (other: Waiting) => other.question === question && other.settle === undefined
@@ -58,7 +66,8 @@ export function createReplies(clock: Pick<Clock, 'startTimer'>): Replies {
         const cancel = clock.startTimer(timeoutMs, () => {
           one.settle?.(new NymchatError('timeout', 'The server did not answer in time.'))
           one.settle = undefined
-          // Its answer may come yet, and must not be taken for that of a later request.
+          // Keep the entry for a while: its answer may still arrive, and must not be mistaken for that of a later
+          // request.
           clock.startTimer(timeoutMs, () => forget(one))
         })
         const one: Waiting = {

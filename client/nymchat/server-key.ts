@@ -1,7 +1,7 @@
 /**
- * Whose signature a server's is. No server of nymCHAT tells its key, but a signature tells of two keys of which
- * one has made it (SEC 1, section 4.1.6). So the first answer to a request of ours gives two candidates, the next
- * ones leave one; from then on nobody else can answer.
+ * Learns a server's signing key from its signatures. A nymCHAT server never publishes its key, but an ECDSA signature
+ * yields two keys, one of which made it (SEC 1, section 4.1.6). So the first answer to a request gives two candidates,
+ * and later answers leave one. From then on, answers signed by any other key are rejected.
  */
 import { p256 } from '@noble/curves/nist.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -11,7 +11,7 @@ import { signatureOfHex } from '../../proto/nymchat/signature.js'
 import { utf8Of } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 
-/** The keys that may have signed a text, SEC1 compressed; none for what is no signature. */
+/** Returns the keys that may have signed a text, SEC1 compressed. The list is empty if the signature is malformed. */
 export function signersOf(content: string, signature: JsonValue | undefined): Uint8Array[] {
   const message = utf8Of(content)
   if (message === undefined) return []
@@ -27,18 +27,18 @@ export function signersOf(content: string, signature: JsonValue | undefined): Ui
     try {
       return [one.addRecoveryBit(bit).recoverPublicKey(sha256(message)).toBytes(true)]
     } catch {
-      // Bits 2 and 3 are for an r that one signature in 2^32 has.
+      // Recovery bits 2 and 3 are valid only for an r that one signature in 2^32 has, so they nearly always fail.
       return []
     }
   })
 }
 
 export interface ServerKey {
-  /** Whether anything is known of it. */
+  /** Whether there are any candidates for the key yet. */
   readonly isKnown: boolean
-  /** Whether a reply may be the server's: any, as long as nothing is known. */
+  /** Whether a reply may be signed by the server. While there are no candidates, any well-formed signature passes. */
   mayHaveSigned(content: string, signature: JsonValue | undefined): boolean
-  /** Takes a reply for the server's. */
+  /** Accepts a reply as the server's, and narrows the candidates to the keys that may have signed it. */
   learn(content: string, signature: JsonValue | undefined): void
 }
 

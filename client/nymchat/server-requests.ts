@@ -1,4 +1,4 @@
-/** What is asked of a nymCHAT server: to register, to log in, for keys, and to take messages. */
+/** The requests to a nymCHAT server: register, log in, query a key, and send a message. */
 import { RefusedError } from '../../proto/errors.js'
 import { success } from '../../proto/nymchat/answers.js'
 import { clientFrames, parseNonce, type ReceivedReply } from '../../proto/nymchat/frames.js'
@@ -9,7 +9,7 @@ import { utf8Of } from '../../proto/nymchat/text.js'
 import { type NymchatClientParts, NymchatError } from './ports.js'
 import { createReplies, type Match, type Replies } from './replies.js'
 
-/** What nymCHAT's clients send along. */
+/** The number of reply blocks sent with each frame, the same as nymCHAT's own clients send. */
 export const replySurbs = 10
 
 type Parts = Pick<
@@ -18,10 +18,10 @@ type Parts = Pick<
 >
 
 export class ServerRequests {
-  /** Those that wait for their answer. */
+  /** The requests that wait for an answer. */
   readonly replies: Replies
   readonly #parts: Parts
-  /** One request at a time of each kind: their answers do not name them. */
+  /** Only one request of each kind runs at a time, because answers do not identify their request. */
   readonly #accounts = createQueue()
   readonly #queries = createQueue()
   readonly #sends = createQueue()
@@ -31,7 +31,10 @@ export class ServerRequests {
     this.replies = createReplies(parts.clock)
   }
 
-  /** @throws NymchatError `refused` with the server's text, `timeout`, `closed` */
+  /**
+   * Registers the name.
+   * @throws NymchatError `refused` with the server's text, `timeout`, `closed`
+   */
   register(): Promise<void> {
     const { name, signer } = this.#parts
     return this.#accounts(() => {
@@ -40,18 +43,27 @@ export class ServerRequests {
     })
   }
 
-  /** @throws NymchatError as `register` */
+  /**
+   * Logs in as the name.
+   * @throws The same errors as `register`.
+   */
   login(): Promise<void> {
     const request = clientFrames.login(this.#parts.name)
     return this.#accounts(() => this.#prove('login', request, clientFrames.loginResponse))
   }
 
-  /** @returns what the server says about a name @throws NymchatError `timeout`, `closed` */
+  /**
+   * Queries a name, and returns the server's raw answer.
+   * @throws NymchatError `timeout`, `closed`
+   */
   query(name: string): Promise<ReceivedReply> {
     return this.#queries(() => this.#ask(clientFrames.query(name), answersQuery(name), name))
   }
 
-  /** @returns SEC1 compressed; undefined: nobody has the name @throws NymchatError as `register` */
+  /**
+   * Returns the key that the server has for a name, SEC1 compressed, or undefined if the name is not registered.
+   * @throws The same errors as `register`.
+   */
   async keyOf(name: string): Promise<Uint8Array | undefined> {
     const { content } = await this.query(name)
     const found = keyIn(content, name)
@@ -59,7 +71,10 @@ export class ServerRequests {
     return found
   }
 
-  /** Resolves when the server has taken the message. @throws NymchatError as `register` */
+  /**
+   * Sends a message, and resolves when the server has accepted it.
+   * @throws The same errors as `register`.
+   */
   async send(content: string, signature: string): Promise<void> {
     const frame = clientFrames.send(content, signature)
     const answer = await this.#sends(() => this.#ask(frame, ofContext('chat', ['sendResponse'])))
@@ -69,13 +84,16 @@ export class ServerRequests {
   async #ask(frame: string, matches: Match, question?: string): Promise<ReceivedReply> {
     const { asker, server, timeoutMs } = this.#parts
     const reply = this.replies.expect(matches, timeoutMs, question)
-    // The wait begins before the frame leaves, and may end while it does.
+    // Prevents an unhandled rejection: the wait begins before the frame is sent, and may time out during the send.
     reply.catch(() => undefined)
     await asker.send(server, bytesOf(frame), replySurbs)
     return reply
   }
 
-  /** @param response what answers the nonce that `request` is answered with */
+  /**
+   * Runs a challenge and response: sends `request`, and signs the nonce that the server returns.
+   * @param response Builds the frame that carries the signature.
+   */
   async #prove(
     context: 'registration' | 'login',
     request: string,
@@ -92,7 +110,7 @@ export class ServerRequests {
 
 type Queue = <Result>(work: () => Promise<Result>) => Promise<Result>
 
-/** Runs one thing after the other, whatever becomes of each. */
+/** Returns a queue that runs tasks one after another, even if some fail. */
 function createQueue(): Queue {
   let last: Promise<unknown> = Promise.resolve()
   return (work) => {
@@ -106,7 +124,10 @@ function ofContext(context: string, actions: readonly string[]): Match {
   return (reply) => (reply.context === context && actions.includes(reply.action) ? 'maybe' : 'no')
 }
 
-/** An answer with a key names the name; one without names nothing. */
+/**
+ * Matches the answer to a query. An answer with a key includes the name, but one without a key could belong to any
+ * query.
+ */
 function answersQuery(name: string): Match {
   return ({ action, context, content }) => {
     if (action !== 'queryResponse' || context !== 'query') return 'no'
@@ -115,7 +136,7 @@ function answersQuery(name: string): Match {
   }
 }
 
-/** Undefined for what is no answer with a P-256 key of this name. */
+/** Returns the key in an answer to a query, or undefined unless the answer has a P-256 key for this name. */
 function keyIn(content: string, name: string): Uint8Array | undefined {
   return orNothing(() => {
     const found = parseJsonObject(content)
@@ -125,7 +146,10 @@ function keyIn(content: string, name: string): Uint8Array | undefined {
   })
 }
 
-/** @throws NymchatError `refused` */
+/**
+ * Returns the nonce of a challenge.
+ * @throws NymchatError `refused` if the challenge is anything other than a nonce
+ */
 function nonceOf(content: string): string {
   const nonce = orNothing(() => parseNonce(content))
   if (nonce === undefined)
@@ -133,7 +157,7 @@ function nonceOf(content: string): string {
   return nonce
 }
 
-/** What `read` gives, or undefined for what is not of the protocol. */
+/** Returns the result of `parse`, or undefined if it refuses its input as not conforming to the protocol. */
 export function orNothing<Result>(read: () => Result): Result | undefined {
   try {
     return read()

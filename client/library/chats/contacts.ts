@@ -1,4 +1,4 @@
-/** `contacts` of a Rookery: whom we know, and by which key. */
+/** Implements `rookery.contacts`. */
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { lookAlikesOf } from '../../messaging/contacts/look-alikes.js'
@@ -6,7 +6,10 @@ import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Contacts } from '../rookery.js'
 
-/** @param reading gives one for what is only read */
+/**
+ * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
+ *   device.
+ */
 export function contactsOf(
   messenger: () => Promise<Messenger>,
   reading: () => Promise<Messenger>,
@@ -44,7 +47,10 @@ export function contactsOf(
   }
 }
 
-/** @throws ClientError `unknown-name` */
+/**
+ * Returns the contact with this name.
+ * @throws ClientError `unknown-name`
+ */
 function contactIn(one: Pick<Messenger, 'contacts'>, name: string): Contact {
   return one.contacts().find((contact) => contact.name === name) ?? noContact(name)
 }

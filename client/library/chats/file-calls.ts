@@ -1,4 +1,4 @@
-/** The calls about files: rookery.ts documents them. */
+/** Implements the Rookery's methods for sending and downloading files. rookery.ts documents them. */
 import { normalName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
 import { within } from '../../core/waiting.js'
@@ -8,7 +8,7 @@ import type { FileContent, Groups, Rookery, SendFileOptions, SentMessage } from 
 import { readGiven } from './given-file.js'
 import type { TextSender } from './text-sender.js'
 
-/** Ten megabytes take some minutes. */
+/** The default time that `sendFile` waits for the upload. Ten megabytes take some minutes. */
 const timeoutMsDefault = 600_000
 
 type FileCalls = Pick<
@@ -32,7 +32,7 @@ export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCal
   ): Promise<SentMessage> {
     const { width, height, durationMs, signal, keepDetails = false } = options
     const { content: whole, name } = await readGiven(file)
-    // Fetched by pages when somebody sends the first file.
+    // Imported lazily, so that a web page downloads this code only when the user first sends a file.
     const { withoutDetails } = await import(
       '../../messaging/files/picture-details/without-details.js'
     )
@@ -65,7 +65,7 @@ export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCal
   ): Promise<SentMessage> {
     const ended =
       signal === undefined ? activeName.signal : AbortSignal.any([signal, activeName.signal])
-    // It goes on, whoever waits for it.
+    // The upload continues even if the caller stops waiting for it.
     const isOver = files.settled(sent.key).then((upload) => ({ upload }))
     const settled = await within(isOver, timeoutMs, { clock: systemClock, signal: ended }).catch(
       (error: unknown) => {

@@ -1,13 +1,19 @@
-/** How large the picture of a profile is: sharp in a list and on a card, and small enough for one message. */
+/**
+ * Chooses the size and quality of a profile picture: sharp in a list and on a contact card, and small enough for one
+ * message.
+ */
 import { ClientError } from '../../core/errors.js'
 import { barePicture } from '../../messaging/content/profile-picture.js'
 
-/** In pixels. What is still too large at one length is drawn at the next. */
+/** The side lengths to try, in pixels. If the JPEG is too large at one length, it is rendered again at the next. */
 const sides = [192, 128, 64]
-/** Of 1. */
+/** The JPEG qualities to try, on a scale from 0 to 1. */
 const qualities = [0.85, 0.7, 0.5]
 
-/** @param draw gives a JPEG of so many pixels a side @returns the largest and best one that fits */
+/**
+ * Returns the largest and best JPEG that is small enough for a profile.
+ * @param render Renders a square JPEG with the given side length in pixels.
+ */
 export async function fittingPicture(
   draw: (side: number, quality: number) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {

@@ -1,4 +1,4 @@
-/** A file as programs and pages have it: bytes, a Blob or File, or a stream. */
+/** Reads a file in any of the forms that the library accepts: bytes, a Blob or File, or a stream. */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { expectSize } from '../../messaging/files/file-size.js'
@@ -6,11 +6,14 @@ import type { FileContent } from '../rookery.js'
 
 export interface ReadFile {
   readonly content: Uint8Array
-  /** Empty: it has none. */
+  /** The file name. Empty if the file has none. */
   readonly name: string
 }
 
-/** @throws ClientError `invalid-input` as soon as it is known to be too large */
+/**
+ * Reads the whole file into memory.
+ * @throws ClientError `invalid-input` as soon as the file is known to be too large
+ */
 export async function readGiven(file: FileContent): Promise<ReadFile> {
   if (file instanceof Uint8Array) {
     expectSize(file.length)

@@ -1,4 +1,7 @@
-/** Changes of groups, which the home of the group's creator puts in order, and so takes or refuses later. */
+/**
+ * Waits for the outcome of a group change. A home node of the group's creator orders the changes, so a change is
+ * accepted or refused some time after it was requested.
+ */
 import { ClientError } from '../../core/errors.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
@@ -7,10 +10,10 @@ import { type Until, waitingFor } from '../messenger/waiting-for.js'
 type IsDone = (group: Conversation) => boolean
 
 /**
- * Asks for a change, and waits until the group shows it.
- * @param change gives how the group looks then
- * @returns false: the time was up, or a signal fired, and it goes on
- * @throws ClientError `refused`, and what `change` throws
+ * Requests a change, and waits until the group reflects it.
+ * @param change Requests the change, and returns a predicate that is true once the group reflects it.
+ * @returns False if the timeout passed or a signal was aborted first. The change then continues in the background.
+ * @throws ClientError `refused`, and the errors of `change`
  */
 export async function changeGroup(
   messenger: Pick<Messenger, 'onEvent' | 'conversation' | 'currentGroup'>,

@@ -1,4 +1,4 @@
-/** Part of `groups` of a Rookery: links by which people come into groups. */
+/** Implements the methods of `rookery.groups` for join links and join requests. */
 import { normalName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../rookery.js'
@@ -8,7 +8,10 @@ type GroupLinks = Pick<
   'link' | 'changeLink' | 'join' | 'joining' | 'forgetJoining' | 'turnAway'
 >
 
-/** @param reading gives one for what is only read */
+/**
+ * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
+ *   device.
+ */
 export function groupLinksOf(
   messenger: () => Promise<Messenger>,
   reading: () => Promise<Messenger>,

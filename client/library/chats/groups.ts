@@ -1,4 +1,4 @@
-/** `groups` of a Rookery: conversations of several. */
+/** Implements `rookery.groups`. */
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
@@ -12,7 +12,7 @@ import { groupLinksOf } from './group-links.js'
 
 interface GroupParts {
   readonly messenger: () => Promise<Messenger>
-  /** For what is only read. */
+  /** Returns a messenger for read-only calls, which works even if the name does not list this device. */
   readonly reading: () => Promise<Messenger>
   readonly sendGroup: Groups['send']
   readonly sendFile: Groups['sendFile']
@@ -84,7 +84,8 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
         return (group) => group.title === title
       })
     },
-    // Not forwarded to a successor: a user may leave the old group only to tidy up.
+    // Unlike the other changes, this one is not redirected to a group that has replaced this one: the user may be
+    // leaving the old group only to tidy up.
     async leave(key) {
       const one = await messenger()
       await one.leave(key)
@@ -111,7 +112,10 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
   }
 }
 
-/** @throws ClientError `unknown-name` */
+/**
+ * Returns the group with this key.
+ * @throws ClientError `unknown-name`
+ */
 function groupIn(one: Pick<Messenger, 'conversation'>, key: string): Conversation {
   const group = one.conversation(key)
   if (group?.kind === 'group') return group

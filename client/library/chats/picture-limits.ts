@@ -1,13 +1,18 @@
-/** How small pictures are made before they leave, in a page and in Node.js alike. */
+/**
+ * The sizes to which pictures and their previews are scaled down before they are sent, both in browsers and in Node.js.
+ */
 import { filePreviewBytesMax } from '../../../proto/limits.js'
 
 export interface PictureLimits {
-  /** The longest side, in pixels. What is still too large at one length is drawn at the next. */
+  /**
+   * The lengths to try for the longest side, in pixels. If the picture is too large at one length, it is rendered again
+   * at the next.
+   */
   readonly sides: readonly number[]
   readonly bytesMax: number
 }
 
-/** Those come by themselves. */
+/** The limits of a picture to send. Recipients may download pictures of up to this size automatically. */
 export const pictureLimits: PictureLimits = { sides: [1_600, 1_280, 960, 640], bytesMax: 300_000 }
 export const previewLimits: PictureLimits = {
   sides: [48, 32, 20, 12],
@@ -15,7 +20,7 @@ export const previewLimits: PictureLimits = {
 }
 const qualities = [0.85, 0.7, 0.5]
 
-/** @returns the largest and best one that has no more bytes; undefined: there is none */
+/** Returns the largest and best rendering that has at most `bytesMax` bytes, or undefined if none is small enough. */
 export async function drawWithin<Drawn extends { readonly bytes: number }>(
   { sides, bytesMax }: PictureLimits,
   draw: (side: number, quality: number) => Promise<Drawn>,
@@ -29,7 +34,7 @@ export async function drawWithin<Drawn extends { readonly bytes: number }>(
   return undefined
 }
 
-/** The same shape, never larger. */
+/** Scales a size down so that its longest side is at most `side`. It keeps the aspect ratio, and never scales up. */
 export function sizeWithin(
   { width, height }: { readonly width: number; readonly height: number },
   side: number,

@@ -1,4 +1,4 @@
-/** Reads and draws pictures in Node.js, which has no way to do that itself. */
+/** Decodes, scales and encodes pictures in Node.js, which has no built-in support for that. */
 import { ClientError } from '../../core/errors.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
 import { turnIn } from '../../messaging/files/picture-details/turn.js'
@@ -8,16 +8,22 @@ import { noPicture } from './fitting-picture.js'
 export interface Pixels {
   readonly width: number
   readonly height: number
-  /** Red, green, blue and how much covers what is behind: a byte each. */
+  /** The pixels as RGBA, with one byte for each channel. */
   readonly data: Uint8Array
-  /** How its camera was held: 1 to 8, as EXIF counts. */
+  /** The EXIF orientation, 1 to 8, which says how the camera was held. */
   readonly turn: number
 }
 
-/** Of the largest cameras. It needs four bytes for each, and more while it is read. */
+/**
+ * The largest picture to decode, which is enough for large cameras. Each pixel takes four bytes, and more during
+ * decoding.
+ */
 const megapixelsMax = 60
 
-/** @throws ClientError `invalid-input`: it is no JPEG or PNG that can be read */
+/**
+ * Decodes a picture.
+ * @throws ClientError `invalid-input` if it is not a readable JPEG or PNG
+ */
 export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
   const type = mediaTypeOf(content)
   if (type !== 'image/jpeg' && type !== 'image/png') {
@@ -30,7 +36,7 @@ export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
     if (type === 'image/png') return { ...png.PNG.sync.read(Buffer.from(content)), turn: 1 }
     const limits = { maxResolutionInMP: megapixelsMax, maxMemoryUsageInMB: 1_024 }
     const read = jpeg.decode(content, { useTArray: true, ...limits })
-    // EXIF, after the last zero of its name.
+    // The buffer begins with the last zero byte of the EXIF identifier, which is skipped.
     const notes = 'exifBuffer' in read ? read.exifBuffer : undefined
     return { ...read, turn: notes instanceof Uint8Array ? turnIn(notes.subarray(1)) : 1 }
   } catch (cause) {
@@ -54,15 +60,15 @@ export interface Size {
   readonly height: number
 }
 
-/** As it is looked at. */
+/** Returns the size of the picture as it is displayed, after its orientation is applied. */
 export function uprightSize({ width, height, turn }: Pixels): Size {
   return turn >= 5 ? { width: height, height: width } : { width, height }
 }
 
 /**
- * Draws as much of the middle as fills a size, upright and on white.
- * @param quality 0 to 1
- * @returns a JPEG that says nothing of a camera
+ * Renders a JPEG of the given size without any camera metadata. The picture is turned upright, cropped around its
+ * centre to fill the size, and drawn on white.
+ * @param quality The JPEG quality, from 0 to 1.
  */
 export async function drawnJpeg(pixels: Pixels, size: Size, quality: number): Promise<Uint8Array> {
   const { default: jpeg } = await import('jpeg-js')
@@ -72,7 +78,7 @@ export async function drawnJpeg(pixels: Pixels, size: Size, quality: number): Pr
 
 function scaled(pixels: Pixels, size: Size): Uint8Array {
   const { turn } = pixels
-  // As it lies in the file.
+  // The target size in the orientation in which the pixels are stored.
   const { width, height } = uprightSize({ ...pixels, ...size })
   const step = Math.min(pixels.width / width, pixels.height / height)
   const left = (pixels.width - width * step) / 2
@@ -92,7 +98,7 @@ function scaled(pixels: Pixels, size: Size): Uint8Array {
   return data
 }
 
-/** Of a square, on white: red, green, blue and cover. */
+/** Returns the average colour of a square of pixels on a white background, as RGBA. */
 function averageOf({ width, data }: Pixels, left: number, top: number, side: number): number[] {
   const [fromX, fromY] = [Math.max(0, Math.floor(left)), Math.max(0, Math.floor(top))]
   const toX = Math.max(fromX + 1, Math.floor(left + side))

@@ -1,9 +1,12 @@
-/** `profiles` of a Rookery: what people call themselves, and how they look. */
+/** Implements `rookery.profiles`: display names and profile pictures. */
 import { normalName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Profiles } from '../rookery.js'
 
-/** @param reading gives one for what is only read */
+/**
+ * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
+ *   device.
+ */
 export function profilesOf(
   messenger: () => Promise<Messenger>,
   reading: () => Promise<Messenger>,

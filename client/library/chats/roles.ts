@@ -1,4 +1,6 @@
-/** Questions that user interfaces ask about the roles of a group. The messenger enforces the roles (`permissions.ts`). */
+/**
+ * Helpers with which user interfaces inspect the roles of a group. The messenger enforces the roles (`permissions.ts`).
+ */
 import type { GroupRoles } from '../../messaging/events.js'
 import type { Action } from '../../messaging/groups/roles/permissions.js'
 
@@ -10,7 +12,7 @@ export function isAdminOf(group: WithRoles | undefined, name: string): boolean {
   return group?.roles?.admins.includes(name) ?? false
 }
 
-/** In a conversation without admins, every member may do everything. */
+/** Whether a member may perform an action. In a conversation without admins, every member may do everything. */
 export function isAllowedTo(group: WithRoles | undefined, name: string, action: Action): boolean {
   if (group?.roles === undefined || isAdminOf(group, name)) return true
   return action !== 'manage' && group.roles.rights.includes(action)

@@ -1,4 +1,4 @@
-/** Saves the file of a message to a disk, for programs in Node. */
+/** Saves the file of a message to disk, for programs in Node.js. */
 import { randomBytes } from 'node:crypto'
 import { constants, createWriteStream } from 'node:fs'
 import { copyFile, link, rm, stat, statfs } from 'node:fs/promises'
@@ -10,7 +10,9 @@ import { harmlessFileName } from '../../messaging/content/harmless-name.js'
 import type { Message } from '../../messaging/events.js'
 import type { Rookery } from '../rookery.js'
 
-/** What files are called that came without a name, as recordings do. */
+/**
+ * The file extension for each media type. It is used for files that arrive without a name, such as voice recordings.
+ */
 const endings: Readonly<Record<string, string>> = {
   'image/jpeg': '.jpg',
   'image/png': '.png',
@@ -25,15 +27,16 @@ const endings: Readonly<Record<string, string>> = {
   'application/pdf': '.pdf',
   'text/plain': '.txt',
 }
-/** So many files of one name in one folder. */
+/** The highest number that is appended to a file name that already exists in the folder. */
 const numberMax = 1_000
 
 /**
- * Writes the file of a message, whole or not at all, and over no other.
- * @param to a folder, where it gets the name that its sender gave it, without what could lead elsewhere; or the path of a file that is
- *   not there
- * @returns where it is
- * @throws ClientError as `fileOf` of a Rookery; `invalid-input` (there is such a file); what the disk says
+ * Downloads the file of a message and saves it. The file is written completely or not at all, and never overwrites
+ * another one. `to` is either the path of a new file, or a folder. In a folder, the file gets the name that its sender
+ * chose, without any parts that could lead outside the folder.
+ * @returns the path of the saved file
+ * @throws the same errors as `Rookery.fileOf`; ClientError `invalid-input` if the file already exists; errors of the
+ *   file system
  */
 export async function saveFile(
   rookery: Pick<Rookery, 'fileOf'>,
@@ -59,23 +62,30 @@ export async function saveFile(
   }
 }
 
-/** Fetching takes minutes: that it cannot be saved is said before. @throws with the code of a full disk */
+/**
+ * Checks for free space in advance, because the download takes minutes.
+ * @throws Error with the code `ENOSPC`
+ */
 async function expectRoom(folder: string, bytes: number): Promise<void> {
   const disk = await statfs(folder).catch(() => undefined)
-  // Some disks do not say how large they are.
+  // Some file systems do not report their size.
   if (disk === undefined || disk.blocks === 0 || disk.bavail * disk.bsize >= bytes) return
   const error = new Error(`There is no room for this file in ${folder}.`)
   throw Object.assign(error, { code: 'ENOSPC' })
 }
 
-/** What disks say that know no links: those of memory cards and sticks. */
+/** The error codes of file systems without hard links, such as those of memory cards and USB sticks. */
 const linkless: readonly unknown[] = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']
 
 function codeOf(error: unknown): unknown {
   return error instanceof Error && 'code' in error ? error.code : undefined
 }
 
-/** A link is made only where nothing is, whoever else writes there at the same time. */
+/**
+ * Gives the temporary file its final name, and returns that path. It uses a hard link, which never overwrites a file,
+ * even if another process writes to the folder at the same time.
+ * @param mayNumber Whether to append a number if the name is taken.
+ */
 async function place(part: string, whole: string, mayNumber: boolean): Promise<string> {
   const { dir, name, ext } = parse(whole)
   for (let number = 1; number <= (mayNumber ? numberMax : 1); number++) {

@@ -1,25 +1,25 @@
-/** A text on its way, followed until it is as far as its writer wants. */
+/** Tracks an outgoing message until it reaches the delivery state that the caller waits for. */
 
 import type { Message } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Delivery, DeliveryState } from '../../messaging/store/message-store.js'
 import { type Until, waitingFor } from '../messenger/waiting-for.js'
 
-/** How far a text is, to each name that it is for. */
+/** The delivery state of a message, overall and for each recipient. */
 export interface Progress {
   readonly state?: DeliveryState | undefined
   readonly deliveries?: Readonly<Record<string, Delivery>> | undefined
 }
 
-/** By what somebody waits for: the states that end it. */
+/** The delivery states that end the wait, for each value of the option `wait`. */
 export const enoughFor = {
   stored: ['queued', 'stored', 'held', 'delivered', 'expired', 'failed'],
   delivered: ['held', 'delivered', 'expired', 'failed'],
 } as const satisfies Readonly<Record<string, readonly DeliveryState[]>>
 
 /**
- * Whether a text has come as far as somebody waits for, to all who can be written to: those of whom it is said what it
- * waits for are no matter of seconds.
+ * Whether the message has reached the state `wait` for every recipient. Recipients that are `waiting` with a reason are
+ * skipped, because that can take days.
  */
 export function isEnough(
   { state, deliveries = {} }: Message,
@@ -32,12 +32,12 @@ export function isEnough(
   )
 }
 
-/** Whoever waits for a delivery asks for it after this long, then ever more rarely. */
+/** The delay before the first delivery check while a caller waits for `delivered`. It doubles after each check. */
 const askingFromMs = 1_000
 
 /**
- * Writes a text and follows it.
- * @returns the message as it is when that is enough, or when the time is up or a signal fires
+ * Sends a message with `write`, and waits until it reaches the state `wait`.
+ * @returns The message in its latest state, also if the timeout passes or a signal is aborted first.
  */
 export async function followText(
   messenger: Pick<Messenger, 'onEvent' | 'checkDeliveries'>,
@@ -46,7 +46,7 @@ export async function followText(
   until: Until,
 ): Promise<Message> {
   const changed = new Map<string, Message>()
-  // From before it is written: it may come far before we hear that it was.
+  // Subscribe before sending, because the state can change before `write` resolves.
   const stop = messenger.onEvent((event) => {
     if (event.kind === 'state-change') changed.set(event.message.key, event.message)
   })
@@ -56,7 +56,7 @@ export async function followText(
     const now = () => changed.get(written.key) ?? written
     const askIn = (delayMs: number) => {
       asking = setTimeout(() => {
-        // Who cannot be asked now is asked again.
+        // Errors are ignored, because the next timer checks again.
         messenger.checkDeliveries(written.conversation).catch(() => undefined)
         askIn(2 * delayMs)
       }, delayMs)
@@ -70,7 +70,10 @@ export async function followText(
   }
 }
 
-/** Why a text failed or waits, or by whose word it is delivered: of the recipient that is least far. */
+/**
+ * Returns why a message failed or is waiting, or which node has reported its delivery. With several recipients, it
+ * returns the reason of the one with the least progress.
+ */
 export function reasonOf({ state, deliveries = {} }: Progress): string | undefined {
   return Object.values(deliveries).find((one) => one.state === state && one.reason)?.reason
 }

@@ -1,4 +1,4 @@
-/** `smallPicture` and `pictureToSend` in Node.js. */
+/** Implements `smallPicture` and `pictureToSend` for Node.js. */
 import type { FileContent } from '../rookery.js'
 import { fittingPicture, noPicture } from './fitting-picture.js'
 import { readGiven } from './given-file.js'
@@ -12,9 +12,9 @@ import {
 import { drawnJpeg, pixelsOf, uprightSize } from './pixels.js'
 
 /**
- * Cuts a square out of the middle of a JPEG or PNG, and makes it small: for `profiles.set`. Where it was taken, and with which
- * camera, is not in it.
- * @throws ClientError `invalid-input`: it is no such picture
+ * Makes a profile picture for `profiles.set`: crops a square from the centre of a JPEG or PNG, and scales it down. The
+ * result has no metadata, such as the location or the camera.
+ * @throws ClientError `invalid-input` if the file is not a readable JPEG or PNG
  */
 export async function smallPicture(file: FileContent): Promise<Uint8Array> {
   const { content } = await readGiven(file)
@@ -24,11 +24,11 @@ export async function smallPicture(file: FileContent): Promise<Uint8Array> {
   )
 }
 
-/** A picture that arrives soon: `sendFile(to, picture.content, picture.options)`. */
+/** A picture that is small enough to send quickly. Pass it on as `sendFile(to, picture.content, picture.options)`. */
 export interface PictureToSend {
-  /** A JPEG of up to 300 KB, or the very picture where that is no larger. */
+  /** A JPEG of up to 300 KB, or the original picture if that is within this size. */
   readonly content: Uint8Array
-  /** Its size in pixels, and a blurred preview that comes with the message. */
+  /** The size in pixels, and a blurred preview that is sent inside the message. */
   readonly options: {
     readonly width: number
     readonly height: number
@@ -37,8 +37,8 @@ export interface PictureToSend {
 }
 
 /**
- * Makes a JPEG or PNG as small as the chat page does. A photo of a phone takes some seconds.
- * @throws ClientError `invalid-input`: it is no such picture
+ * Scales a JPEG or PNG down for sending, as the chat page does. A photo from a phone takes some seconds.
+ * @throws ClientError `invalid-input` if the file is not a readable JPEG or PNG
  */
 export async function pictureToSend(file: FileContent): Promise<PictureToSend> {
   const { content } = await readGiven(file)

@@ -1,4 +1,7 @@
-/** Writes texts to names and groups, and waits until they are as far as their writer wants. */
+/**
+ * Sends messages to names and groups in the order of the calls, and waits for the delivery state that the caller asks
+ * for.
+ */
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
@@ -13,9 +16,12 @@ import type { ActiveName } from '../messenger/active-name.js'
 import type { SendOptions, SentMessage, WaitFor } from '../rookery.js'
 import { followText, reasonOf } from './sending.js'
 
-/** What is said first waits so long for what came before. */
+/** The longest time that the first outgoing message waits for the mailbox to be fetched. */
 const catchingUpMsMax = 10_000
-/** Receipts and changes of groups that have come are taken at least once a day. */
+/**
+ * The longest time for which a send-only command skips fetching, so that receipts and group changes are fetched at
+ * least once a day.
+ */
 const readMsMax = 86_400_000
 
 export class TextSender {
@@ -24,15 +30,16 @@ export class TextSender {
   readonly #turns = turns()
   #caughtUp: Promise<unknown> | undefined
 
-  /** @param client undefined: nobody can be reached, and texts wait here */
+  /** @param client Undefined when offline. Messages then wait on this device. */
   constructor(activeName: ActiveName, client: Client | undefined) {
     this.#activeName = activeName
     this.#client = client
   }
 
   /**
-   * Texts to one conversation are written in the order of the calls, whatever each has to find out before.
-   * @param attached a file that was prepared: then there need be no text
+   * Sends a direct message. Messages to one conversation are queued in the order of the calls, however long each one's
+   * lookups take.
+   * @param attached A prepared file. With a file, the text may be empty.
    */
   async send(
     to: string,
@@ -60,17 +67,20 @@ export class TextSender {
   ): Promise<SentMessage> {
     if (attached === undefined) expectSendable(text)
     return this.#inTurn(group, call, undefined, async (messenger) => {
-      // Whoever writes in it takes it up.
+      // Sending a message to a group accepts its invitation.
       await messenger.acceptRequest(group)
-      // A file is already stored under the key of its group.
+      // A prepared file is already stored under the key of this group, so its message is not redirected to a successor
+      // group.
       const current = () => (attached?.file ? group : messenger.currentGroup(group))
       return () => messenger.sendGroup(current(), text, { ...replyTo(call), ...attached })
     })
   }
 
   /**
-   * @param name to whom, unless it is a group
-   * @param prepare may take its time, beside others. It gives what writes the text
+   * Sends a message after those of the earlier calls for the same conversation.
+   * @param name The recipient. Undefined for a group.
+   * @param prepare May take time, and runs concurrently with other calls. It returns the function that queues the
+   *   message.
    */
   async #inTurn(
     conversation: string,
@@ -79,11 +89,12 @@ export class TextSender {
     prepare: (messenger: Messenger) => Promise<() => Promise<Message>>,
   ): Promise<SentMessage> {
     const preparing = this.#prepare(call, name, prepare)
-    // Told when it is its turn.
+    // Prevents an unhandled rejection. The error is thrown below, when it is this message's turn.
     preparing.catch(() => {})
     const { sent } = await this.#turns(conversation, async () => {
       const { messenger, write } = await preparing
-      // The messenger writes in the order in which it is asked, so that nobody has to wait for the end of this.
+      // The messenger queues messages in the order of the calls, so the next message need not wait for this one's
+      // delivery. The promise is wrapped in an object so that the turn ends without awaiting it.
       return { sent: this.#follow(messenger, write, call) }
     })
     return sent
@@ -103,8 +114,8 @@ export class TextSender {
   }
 
   /**
-   * Refuses a name that is not registered. If no node can tell in time, the message waits here. The messenger makes the lookup,
-   * so that it need not repeat it before sending.
+   * Refuses a name that is not registered. If no node answers in time, the message waits on this device. The messenger
+   * makes the lookup, so that it need not repeat it before sending.
    */
   async #expectRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
     const { timeoutMs } = this.#activeName.untilOf(call)
@@ -136,7 +147,7 @@ export class TextSender {
     return { ...message, state, ...(reason && { reason }) }
   }
 
-  /** Of a text that waits for nobody in particular. */
+  /** Returns the reason to show for a `waiting` message if no recipient has a specific one. */
   #reasonToWait(wait: WaitFor): string {
     if (this.#client === undefined)
       return 'You are offline. It will be sent when you are online again.'
@@ -145,8 +156,8 @@ export class TextSender {
   }
 
   /**
-   * Who only writes fetches nothing before each text, only where somebody might miss it. Who is in a group, only its members
-   * know.
+   * Whether a send-only command may skip fetching first: only if it has fetched recently and knows all devices of the
+   * recipient. Never for groups, whose membership cannot be looked up at a node.
    */
   async #isUpToDate(messenger: Messenger, name: string | undefined): Promise<boolean> {
     if (!this.#activeName.isWriting || name === undefined) return false
@@ -156,20 +167,23 @@ export class TextSender {
     try {
       return await messenger.isCurrentWith(name)
     } catch (error) {
-      // Writing says why.
+      // The send that follows reports the problem.
       if (error instanceof ClientError) return true
       throw error
     }
   }
 
-  /** Who came into a conversation while we were away could not read what is written before we know of it. */
+  /**
+   * Fetches pending commits before the first send. Otherwise members added while this device was offline could not
+   * decrypt the message.
+   */
   #catchUp(messenger: Messenger): Promise<unknown> {
     const { homes } = messenger
     // This run has emptied every mailbox already, and home nodes push what arrives later.
     if (homes.length > 0 && homes.every(({ readAtMs }) => readAtMs !== undefined))
       this.#caughtUp ??= Promise.resolve()
     const ending = { clock: systemClock, signal: this.#activeName.signal }
-    // Homes of ours that do not answer keep nobody from writing.
+    // Home nodes that do not answer must not prevent sending.
     this.#caughtUp ??= within(messenger.fetch(), catchingUpMsMax, ending).catch(() => undefined)
     return this.#caughtUp
   }

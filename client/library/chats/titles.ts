@@ -1,4 +1,4 @@
-/** What a conversation is called, and when a message is shown to be from. */
+/** Display helpers: the title of a conversation, a duration in whole units, and the time to show for a message. */
 import type { Conversation, Message } from '../../messaging/events.js'
 
 export function titleOf({
@@ -17,7 +17,7 @@ const units = [
   ['second', 1_000],
 ] as const
 
-/** In the largest unit that it has a whole number of. */
+/** Expresses a duration in the largest unit that divides it evenly. */
 export function durationOf(ms: number): {
   readonly count: number
   readonly unit: (typeof units)[number][0]
@@ -26,7 +26,10 @@ export function durationOf(ms: number): {
   return { count: Math.round(ms / unitMs), unit }
 }
 
-/** Where it stands. No sender's clock puts it elsewhere. */
+/**
+ * Returns the time to show for a message. It follows the message's position in the history (`place`), and is never
+ * later than its arrival, so that a sender's wrong clock cannot move it.
+ */
 export function shownAtMs({ place, arrivedAtMs }: Pick<Message, 'place' | 'arrivedAtMs'>): number {
   return place === 0 ? arrivedAtMs : Math.min(Math.floor(place / 1_000), arrivedAtMs)
 }

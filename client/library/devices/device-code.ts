@@ -1,6 +1,7 @@
 /**
- * What a new device shows, and the device that holds the owner key is given: `rookery-device:NAME@KEY.CHECK`. The
- * checksum is of the federation too, so that a code of another one, or with a slip in it, adds nothing.
+ * Formats and parses device codes: `rookery-device:NAME@KEY.CHECK`. A new device shows its code, and the user enters it
+ * on the device with the owner key. The checksum also covers the federation id, so a code with a typo or from another
+ * federation is rejected.
  */
 import { asciiBytes, bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { pastedText } from '../../../proto/basics/pasted-text.js'
@@ -15,9 +16,9 @@ const checkDigits = 8
 
 export interface DeviceCode {
   readonly federationId: Uint8Array
-  /** In normal form. */
+  /** The name, in normal form. */
   readonly name: string
-  /** P-256, SEC1 compressed. */
+  /** The new device's public key: P-256, SEC1 compressed. */
   readonly key: Uint8Array
 }
 
@@ -35,8 +36,8 @@ const form = new RegExp(
 )
 
 /**
- * Finds the code in what was pasted: with line breaks in it, in quotes, or with words around it.
- * @throws ClientError `invalid-input` that says which part is wrong, `invalid-name`
+ * Finds and verifies the device code in pasted text, which may have line breaks, quotes or other words around the code.
+ * @throws ClientError `invalid-input`, whose message says which part is wrong; `invalid-name`
  */
 export function parseDeviceCode(text: string, federationId: Uint8Array): DeviceCode {
   const { check, ...said } = partsOfCode(text)
@@ -48,7 +49,10 @@ export function parseDeviceCode(text: string, federationId: Uint8Array): DeviceC
   )
 }
 
-/** For whoever does not know the federation yet. Does not look for slips. @throws ClientError as `parseDeviceCode` */
+/**
+ * Returns the name in a device code without verifying the checksum, for callers that do not know the federation yet.
+ * @throws The same errors as `parseDeviceCode`.
+ */
 export function nameInDeviceCode(text: string): string {
   return partsOfCode(text).name
 }

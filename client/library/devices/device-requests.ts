@@ -1,4 +1,7 @@
-/** How a place asks to become a device of a name: by a key of its own, and the code that tells it to the owner. */
+/**
+ * Lets a home ask to become a device of a name. It creates a device key, and a code that passes this key to the device
+ * with the owner key.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Keys, Memory } from '../../core/ports.js'
@@ -9,18 +12,21 @@ import { devicesIn } from './listed-devices.js'
 export interface RequestingPlace {
   readonly keys: Pick<Keys, 'list' | 'create'>
   readonly memory: Pick<Memory, 'loadCertificate'>
-  /** 32 bytes. */
+  /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
 }
 
-/** Whether the owner key of a name is here, and no other one is known to have taken its place. */
+/** Whether this device has an owner key of the name that, as far as it knows, has not been replaced. */
 async function isOwnedHere({ keys, memory }: RequestingPlace, name: string): Promise<boolean> {
   const owners = (await keys.list()).filter((one) => one.name === name && one.purpose === 'owner')
   const holding = (await memory.loadCertificate(name))?.registration.ownerKey
   return owners.some(({ publicKey }) => holding === undefined || equalBytes(publicKey, holding))
 }
 
-/** The code of the device key that was made here for a name; undefined: there is none. */
+/**
+ * Returns the device code of the newest device key that this home has created for a name, or undefined if there is
+ * none.
+ */
 export async function requestedCode(
   { keys, federationId }: Omit<RequestingPlace, 'memory'>,
   name: string,
@@ -30,9 +36,9 @@ export async function requestedCode(
 }
 
 /**
- * Makes the device key, unless there is one, and gives its code.
- * @param name in normal form
- * @throws ClientError `invalid-input`: the owner key is here
+ * Creates a device key unless there is one, and returns its device code.
+ * @param name The name, in normal form.
+ * @throws ClientError `invalid-input` if this device has the owner key
  */
 export async function requestDevice(place: RequestingPlace, name: string): Promise<string> {
   const { keys, federationId } = place
@@ -46,7 +52,10 @@ export async function requestDevice(place: RequestingPlace, name: string): Promi
   return deviceCode({ federationId, name, key: publicKey })
 }
 
-/** Those that no registration answers, as far as is known here. Asks nobody. */
+/**
+ * Returns the device requests whose key is not in the locally stored registration of their name. Makes no network
+ * request.
+ */
 export async function waitingRequests(place: RequestingPlace): Promise<readonly DeviceRequest[]> {
   const entries = await place.keys.list()
   const names = [...new Set(entries.map(({ name }) => name))]

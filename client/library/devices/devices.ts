@@ -1,4 +1,6 @@
-/** `devices` of a Rookery: which places speak for a name, and how this one becomes one of them. */
+/**
+ * Implements `rookery.devices`: lists, adds and removes the devices of a name, and lets this home become one of them.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { loginKeys, type Registration } from '../../../proto/names/registration.js'
 import { ClientError } from '../../core/errors.js'
@@ -19,7 +21,7 @@ import { heldNow, ownedNow } from './registrations.js'
 export interface DevicesParts {
   readonly activeName: ActiveName
   readonly place: Place
-  /** 32 bytes. */
+  /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
   readonly tell: Listeners['tell']
 }
@@ -28,7 +30,10 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
   const { keys, memory } = place
   const requesting = { keys, memory, federationId }
   const timed = (call: ChangeOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
-  /** The last one: a second one at the same time finds its key, and makes none. */
+  /**
+   * The most recent `request` call. Calls run one after another, so that a concurrent call finds the key of the first
+   * instead of creating another.
+   */
   let lastRequest: Promise<unknown> = Promise.resolve()
 
   async function change(
@@ -43,12 +48,15 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
   }
 
   async function follow(registration: Registration): Promise<readonly Device[]> {
-    // Those of another name follow when it speaks.
+    // The conversations of another name are updated when that name is active.
     if (activeName.name === registration.name) await syncConversations()
     return devicesIn(registration, await keys.list())
   }
 
-  /** The registration is changed, whatever becomes of this. */
+  /**
+   * Updates the conversations to the new list of devices. A failure is only a warning, because the registration has
+   * already changed.
+   */
   async function syncConversations(): Promise<void> {
     try {
       const messenger = await activeName.messenger()
@@ -61,7 +69,10 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
     }
   }
 
-  /** @throws ClientError `unknown-name`, `aborted`, `closed` */
+  /**
+   * Whether the name's current registration lists this device. Returns false after a temporary failure.
+   * @throws ClientError `unknown-name`, `aborted`, `closed`
+   */
   async function isListed(name: string, signal: AbortSignal | undefined): Promise<boolean> {
     const client = activeName.expectClient()
     expectGoingOn(signal)
@@ -100,7 +111,7 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
       const startedMs = systemClock.elapsedMs()
       while (!(await isListed(name, signal))) {
         const delayMs = askAgainInMs(systemClock.elapsedMs() - startedMs)
-        // What has ended it is told when it asks again.
+        // If the pause is aborted, the next `isListed` call throws the matching error.
         await pause(delayMs, { clock: systemClock, signal: ended }).catch(() => undefined)
       }
       activeName.registered(name)
@@ -151,7 +162,7 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
         throw new ClientError('invalid-input', 'This is not one of your other devices.')
       }
       const { messenger, history } = await activeName.messaging()
-      // Conversations let it in, if they have not yet.
+      // Adds the other device to the conversations, if that has not happened yet.
       await messenger.syncDevices()
       return (await history()).bring(device)
     },
@@ -169,7 +180,10 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
 const askingFromMs = 3_000
 const askingMsMax = 300_000
 
-/** Whoever has waited for long can wait a quarter longer: each question is a lookup. */
+/**
+ * Returns the delay before the next check: a quarter of the time waited so far, within limits. It grows because each
+ * check costs a lookup.
+ */
 function askAgainInMs(waitedMs: number): number {
   return Math.min(Math.max(askingFromMs, waitedMs / 4), askingMsMax)
 }

@@ -1,4 +1,4 @@
-/** The devices that a registration lists, and what it may list next. */
+/** Reads the device list of a registration, and computes the list after a device is added or removed. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
 import { loginKeys, type Registration } from '../../../proto/names/registration.js'
@@ -10,7 +10,10 @@ import type { Device } from '../rookery.js'
 
 type Listing = Pick<Registration, 'name' | 'ownerKey' | 'devices'>
 
-/** @param entries the keys that are here */
+/**
+ * Returns the devices that a registration lists.
+ * @param entries The keys stored in this home, which identify the current device.
+ */
 export function devicesIn(registration: Listing, entries: readonly KeyEntry[]): readonly Device[] {
   const own = deviceKeysOf(entries, registration.name)
   const here = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
@@ -23,8 +26,8 @@ export function devicesIn(registration: Listing, entries: readonly KeyEntry[]): 
 }
 
 /**
- * @returns undefined: it is listed already
- * @throws ClientError `invalid-input`: there is no room
+ * Returns the device keys with `key` added, or undefined if it is already listed.
+ * @throws ClientError `invalid-input` if the name has the maximum number of devices
  */
 export function devicesWith(
   name: string,
@@ -37,7 +40,10 @@ export function devicesWith(
   throw new ClientError('invalid-input', sentence)
 }
 
-/** @throws ClientError `invalid-input` for one that is not listed, the only one, and the one that is here */
+/**
+ * Returns the device keys without `key`.
+ * @throws ClientError `invalid-input` if that device is not listed, is the only one, or is this device
+ */
 export function devicesWithout(
   registration: Listing,
   key: Uint8Array,

@@ -1,4 +1,7 @@
-/** After a loss, or a theft: a name gets a new owner key and keeps one device, this one, in one registration. */
+/**
+ * Secures a name after a device was lost or stolen. A single registration replaces the owner key and removes all
+ * devices except this one.
+ */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
 import { isRotationBy, type Registration } from '../../../proto/names/registration.js'
 import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
@@ -13,16 +16,22 @@ import { heldNow } from './registrations.js'
 
 export type LosingPlace = Pick<Place, 'keys' | 'memory' | 'saveSettings'>
 
-/** Holds the owner key that a name is to lose, from before anything else is changed until it is done. */
+/**
+ * The name of the setting that records the owner key to be replaced. It is saved before anything else changes and
+ * cleared at the end, so that an interrupted replacement can resume.
+ */
 const noteOf = (name: string) => `owner key to replace of ${name}`
 
-/** Undefined: nothing was begun, or it is done. */
+/** Returns the public owner key whose replacement is unfinished, or undefined if no replacement is in progress. */
 export function keyToReplace(place: Pick<Place, 'setting'>, name: string): Uint8Array | undefined {
   const key = place.setting(noteOf(name)) ?? ''
   return key === '' ? undefined : hexToBytes(key)
 }
 
-/** @param key public; undefined: it is replaced, or cannot be */
+/**
+ * Records the owner key that is about to be replaced.
+ * @param key The public key. Undefined clears the record, once the key has been replaced or cannot be.
+ */
 export async function noteKeyToReplace(
   place: Pick<Place, 'saveSettings'>,
   name: string,
@@ -31,14 +40,18 @@ export async function noteKeyToReplace(
   await place.saveSettings({ [noteOf(name)]: key === undefined ? '' : bytesToHex(key) })
 }
 
-/** Whoever has the lost device can change the name at the same time, and be first each time for a while. */
+/**
+ * The maximum number of attempts to replace the key. A thief with the lost device can change the registration at the
+ * same time, and win the race several times.
+ */
 const attemptsMax = 10
 
 /**
- * Replaces the owner key and drops every device but this one, also those that nobody here knows of.
- * @param name in normal form @param held as it was looked up just now; undefined: it is looked up
- * @throws ClientError `not-owner` (the owner key is not here, or somebody else has replaced it), `unknown-name`, `pending`,
- *   `timeout`, `unreachable`
+ * Replaces the owner key and removes every device except this one, including devices that this home does not know of.
+ * @param name The name, in normal form.
+ * @param current The registration, if the caller has just looked it up. Otherwise it is looked up here.
+ * @throws ClientError `not-owner` (this device does not have the owner key, or the key was replaced elsewhere),
+ *   `unknown-name`, `pending`, `timeout`, `unreachable`
  */
 export async function dropOtherDevices(
   place: LosingPlace,
@@ -47,7 +60,8 @@ export async function dropOtherDevices(
   call: CallOptions,
   held?: Registration,
 ): Promise<Registration> {
-  // One that is under way goes on first, and says how the name stands.
+  // If a registration change is already in progress, `rotate` resumes it first, and its outcome shows the state of the
+  // name.
   if ((await place.memory.loadDraft(name)) === undefined) {
     const registration = held ?? (await heldNow(client, name, call))
     await expectOwned(place, registration)
@@ -67,7 +81,7 @@ export async function dropOtherDevices(
   }
 }
 
-/** @throws ClientError `not-owner` */
+/** @throws ClientError `not-owner` unless this device has the registration's owner key */
 async function expectOwned({ keys }: LosingPlace, registration: Registration): Promise<void> {
   const { name, ownerKey } = registration
   if (await isOurs(keys, ownerKey)) return
@@ -78,7 +92,10 @@ async function expectOwned({ keys }: LosingPlace, registration: Registration): P
   throw new ClientError('not-owner', sentence)
 }
 
-/** The key by which this place goes on: never an owner key, which the lost device may have, too. */
+/**
+ * Returns the device key that this home keeps using, and creates one if needed. It is never an owner key, which the
+ * lost device may also have.
+ */
 async function deviceToKeep({ keys, memory }: LosingPlace, name: string): Promise<Uint8Array> {
   const own = (await keys.list()).filter((one) => one.name === name && one.purpose === 'device')
   const registration = (await memory.loadCertificate(name))?.registration
@@ -87,7 +104,7 @@ async function deviceToKeep({ keys, memory }: LosingPlace, name: string): Promis
   return key ?? (await keys.create({ name, purpose: 'device' })).publicKey
 }
 
-/** Of a key that comes from elsewhere, and does not hold the name. */
+/** The error messages for an imported key that is not the name's current owner key, by the source of the key. */
 const sentences = {
   backup: {
     other: (name: string) => `This backup does not have the owner key of '${name}'.`,
@@ -100,11 +117,12 @@ const sentences = {
 } as const
 
 /**
- * Keeps the owner key of a name that comes from elsewhere, if it holds the name now. Otherwise nothing changes. It is to be
- * replaced next, and noted first: with it alone this place is no device of the name.
- * @param keys private ones @param from where they are from
- * @throws ClientError `not-owner` (none of them ever held the name, as far as can be known), `superseded` (it was replaced
- *   since)
+ * Stores an owner key from a backup or recovery phrase if it is the name's current one, and otherwise changes nothing.
+ * The key is first recorded as due for replacement, because having it does not yet make this home a device of the name.
+ * @param keys The candidate private keys.
+ * @param source Where the keys come from, which selects the error messages.
+ * @throws ClientError `not-owner` (none of the keys is known to have ever owned the name), `superseded` (the key has
+ *   been replaced)
  */
 export async function takeOwnerKey(
   place: Pick<Place, 'keys' | 'saveSettings'>,

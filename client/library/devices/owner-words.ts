@@ -1,6 +1,7 @@
 /**
- * An owner key as 24 words to write down: the 32 bytes of the private key in the English list of BIP39, whose last word has
- * a checksum. Nothing is derived from them, so that every name has its words, however old it is.
+ * Converts between an owner key and its recovery phrase of 24 words. The phrase encodes the 32 bytes of the private key
+ * with the English word list of BIP39, and its last word includes a checksum. The key is not derived from the phrase,
+ * so every name has a phrase, however old the name is.
  */
 import { entropyToMnemonic, mnemonicToEntropy } from '@scure/bip39'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
@@ -10,29 +11,35 @@ import { ClientError } from '../../core/errors.js'
 
 export const ownerWordsCount = 24
 
-/** No two words of the list begin with the same four letters. */
+/** The number of letters that identify a word. No two words of the list begin with the same four letters. */
 const beginningLength = 4
 const known = new Set(wordlist)
 
-/** What is wrong with words that somebody typed. */
+/** A problem with a recovery phrase that the user has typed. */
 export type WordsFault =
   | { readonly kind: 'count'; readonly count: number }
-  /** The word at this place, from 1, is not on the list; the nearest one is. */
+  /** The word at position `place`, counted from 1, is not on the list. `nearest` is the most similar word that is. */
   | {
       readonly kind: 'unknown'
       readonly place: number
       readonly word: string
       readonly nearest: string
     }
-  /** All are on the list, and one of them is another one, or at another place. */
+  /** All words are on the list, but one is wrong or in the wrong position. */
   | { readonly kind: 'checksum' }
 
-/** @param privateKey 32 bytes @returns words with spaces between */
+/**
+ * Returns the recovery phrase of a key, with spaces between the words.
+ * @param privateKey The private key, 32 bytes.
+ */
 export function wordsOfKey(privateKey: Uint8Array): string {
   return entropyToMnemonic(privateKey, wordlist)
 }
 
-/** As they are typed or pasted: with numbers, commas and line breaks. Four letters are enough for a word. */
+/**
+ * Splits a typed or pasted phrase into words, ignoring numbers, commas and line breaks. A word is completed from its
+ * first four or more letters.
+ */
 export function typedWords(text: string): readonly string[] {
   const typed = text.toLowerCase().match(/\p{L}+/gu) ?? []
   return typed.map((word) => {
@@ -50,7 +57,10 @@ export function findWordsFault(text: string): WordsFault | undefined {
   return keyIn(words) === undefined ? { kind: 'checksum' } : undefined
 }
 
-/** @returns the private key @throws ClientError `invalid-input`, saying what is wrong with them */
+/**
+ * Returns the private key that a recovery phrase encodes.
+ * @throws ClientError `invalid-input`, whose message says what is wrong with the phrase
+ */
 export function keyOfWords(text: string): Uint8Array {
   const fault = findWordsFault(text)
   const key = fault === undefined ? keyIn(typedWords(text)) : undefined
@@ -58,7 +68,7 @@ export function keyOfWords(text: string): Uint8Array {
   throw new ClientError('invalid-input', sentenceOf(fault ?? { kind: 'checksum' }))
 }
 
-/** Undefined: the checksum is wrong, or it is the number of no key. */
+/** Returns the private key, or undefined if the checksum is wrong or the number is not a valid P-256 key. */
 function keyIn(words: readonly string[]): Uint8Array | undefined {
   try {
     const key = mnemonicToEntropy(words.join(' '), wordlist)

@@ -1,4 +1,4 @@
-/** Brings a name back from the words of its owner key: this place becomes its only device. */
+/** Recovers a name from the recovery phrase of its owner key, and makes this home its only device. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
@@ -15,7 +15,10 @@ import {
 } from './lost-device.js'
 import { heldIn } from './registrations.js'
 
-/** The owner key of a name that this place knows. @returns undefined: none is known, or it is elsewhere */
+/**
+ * Returns the owner key pair of a name, or undefined if this home knows no registration of the name or lacks the
+ * private key.
+ */
 export async function ownerKeyHere(
   { keys, memory }: Pick<Place, 'keys' | 'memory'>,
   name: string,
@@ -26,8 +29,9 @@ export async function ownerKeyHere(
 }
 
 /**
- * The words of the key that holds a name, as far as is known here. Asks nobody.
- * @param name in normal form
+ * Returns the recovery phrase of the name's owner key, according to the locally stored registration. Makes no network
+ * request.
+ * @param name The name, in normal form.
  * @throws ClientError `not-owner`, HomeError `passphrase`
  */
 export async function ownerWords(
@@ -36,7 +40,7 @@ export async function ownerWords(
 ): Promise<string> {
   const key = await ownerKeyHere(place, name)
   if (key !== undefined) {
-    // Their list is long, and few calls need it.
+    // Imported lazily, because the word list is large and few calls need it.
     const { wordsOfKey } = await import('./owner-words.js')
     return wordsOfKey(key.privateKey)
   }
@@ -44,7 +48,7 @@ export async function ownerWords(
   throw new ClientError('not-owner', sentence)
 }
 
-/** The name that a key holds, or held, among those that this place knows. @returns undefined: none of them */
+/** Returns the name that a key owns or once owned, or undefined if it is none of the names that this home knows. */
 export async function nameOfKey(
   { keys, memory }: Pick<Place, 'keys' | 'memory'>,
   privateKey: Uint8Array,
@@ -62,11 +66,12 @@ export async function nameOfKey(
 }
 
 /**
- * Keeps the owner key, replaces it by a new one, and drops all other devices. Once more goes on with what was begun, or
- * changes nothing.
- * @param name in normal form @param privateKey of the words
- * @throws ClientError `not-owner` (it holds another name, or none), `superseded` (it was replaced since it was written down),
- *   `unknown-name`, `pending`, `timeout`, `unreachable`
+ * Stores the recovered owner key, replaces it with a new one, and removes all other devices. A repeated call resumes an
+ * interrupted recovery, or changes nothing.
+ * @param name The name, in normal form.
+ * @param privateKey The key that the recovery phrase encodes.
+ * @throws ClientError `not-owner` (the key does not own this name), `superseded` (the key was replaced after the phrase
+ *   was written down), `unknown-name`, `pending`, `timeout`, `unreachable`
  */
 export async function recoverName(
   place: LosingPlace,
@@ -89,9 +94,9 @@ export async function recoverName(
 }
 
 /**
- * Goes on with a recovery, or with the loss of a device, that ended before the owner key was replaced.
- * @returns false: there was none, or somebody else has the name by now
- * @throws ClientError `pending`, `refused`, `timeout`, `unreachable`: it goes on the next time
+ * Resumes a recovery or a `devices.lost` call that was interrupted before the owner key was replaced.
+ * @returns False if there was nothing to resume, or if the name no longer belongs to the user.
+ * @throws ClientError `pending`, `refused`, `timeout`, `unreachable`. The next call tries again.
  */
 export async function finishReplacing(
   place: LosingPlace & Pick<Place, 'setting'>,
@@ -115,7 +120,7 @@ export async function finishReplacing(
 
 const overCodes: ReadonlySet<string> = new Set(['not-owner', 'superseded', 'unknown-name'])
 
-/** One that was given up with this key comes back first. */
+/** Returns the current registration of a name. If the name was retired with this key, it is registered again first. */
 async function registrationFor(
   place: LosingPlace,
   client: Pick<Client, 'lookup' | 'register'>,

@@ -1,4 +1,4 @@
-/** The newest registration of a name, for whoever shows or changes what it lists. */
+/** Looks up the newest registration of a name, for the calls that show or change its devices and home nodes. */
 import type { Registration } from '../../../proto/names/registration.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
@@ -6,7 +6,11 @@ import type { LookupResult } from '../../core/names/lookup.js'
 import { isOurs } from '../../core/names/own-keys.js'
 import type { Keys } from '../../core/ports.js'
 
-/** @param name in normal form @throws ClientError `unknown-name`, `pending`, and those of a lookup */
+/**
+ * Looks up the current registration of a name.
+ * @param name The name, in normal form.
+ * @throws ClientError `unknown-name`, `pending`, and the errors of a lookup
+ */
 export async function heldNow(
   client: Pick<Client, 'lookup'>,
   name: string,
@@ -15,7 +19,10 @@ export async function heldNow(
   return heldIn(await client.lookup(name, call))
 }
 
-/** @throws ClientError `unknown-name`, `pending` */
+/**
+ * Returns the registration in a lookup result.
+ * @throws ClientError `unknown-name` or `pending` if the name is not registered
+ */
 export function heldIn(found: LookupResult): Registration {
   if (found.status === 'held') return found.certificate.registration
   const { name } = found
@@ -28,7 +35,10 @@ export function heldIn(found: LookupResult): Registration {
   throw new ClientError('unknown-name', `'${name}' is not registered.`)
 }
 
-/** @throws ClientError `not-owner` besides */
+/**
+ * Looks up the current registration of a name whose owner key this device has.
+ * @throws ClientError `not-owner`, and the errors of `lookUpRegistration`
+ */
 export async function ownedNow(
   client: Pick<Client, 'lookup'>,
   keys: Keys,

@@ -1,4 +1,4 @@
-/** Lets a restored home take the place of the devices that its backup is of. */
+/** Registers a restored home in place of the devices on which its backup was made. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { loginKeys, type Registration } from '../../../proto/names/registration.js'
 import type { CallOptions, Client } from '../../core/connect.js'
@@ -10,10 +10,10 @@ import { devicesWith } from './listed-devices.js'
 import { heldNow } from './registrations.js'
 
 /**
- * Changes the registration of a name so that it lists this home's device, and none of those that the backup was made on. Other
- * devices stay. Changes nothing when it is so already.
- * @throws ClientError `not-owner` (the owner key is not here), `no-name` (no key of the name is), `unknown-name`,
- *   `invalid-input` (too many devices), `pending`, `timeout`, `unreachable`
+ * Changes the registration of a name so that it lists this home's device, and none of the devices on which the backup
+ * was made. Other devices are kept. Does nothing if the registration is already in that state.
+ * @throws ClientError `not-owner` (this device does not have the owner key), `no-name` (it has no key of the name at
+ *   all), `unknown-name`, `invalid-input` (too many devices), `pending`, `timeout`, `unreachable`
  */
 export async function replaceDevices(
   place: Pick<Place, 'keys' | 'setting' | 'saveSettings'>,

@@ -1,4 +1,4 @@
-/** Old messages on their way between devices of one name: what is under way, from where it was when a program ended. */
+/** Runs the history transfers between the devices of one name, and resumes them after a restart. */
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { expectGoingOn, within } from '../../core/waiting.js'
@@ -16,7 +16,7 @@ import type { HistoryParts, TransferWork } from './transfer-work.js'
 import { troubleOf, troubles } from './troubles.js'
 
 export interface HistoryTransfersParts extends HistoryParts {
-  /** What the messenger does not tell: that one waits, or waits no more. */
+  /** Emits the progress events that the messenger does not emit itself: a transfer has begun or stopped waiting. */
   readonly tell: (progress: HistoryProgress) => void
 }
 
@@ -27,12 +27,15 @@ interface Running {
   reason: string | undefined
 }
 
-/** Measured through a mixnet: until the first part is there, for each further one, and for a megabyte as it is packed. */
+/**
+ * The costs for estimating the duration, as measured through a mixnet: the time until the first part arrives, the time
+ * per message, and the time per megabyte of uncompressed data.
+ */
 const costMs = { begin: 20_000, message: 1, megabyte: 8_000 }
 
 export class HistoryTransfers {
   readonly #parts: HistoryTransfersParts
-  /** By the key of the row. */
+  /** The transfers that are being worked on, by the key of their row. */
   readonly #running = new Map<string, Running>()
   readonly #waiting = new Set<() => void>()
   readonly #stopListening: () => void
@@ -44,7 +47,7 @@ export class HistoryTransfers {
     this.#stopListening = parts.messenger.onEvent((event) => this.#follow(event))
   }
 
-  /** What `bring` would bring, and about how long it takes. */
+  /** Returns the number of messages that `bring` would transfer, and the estimated duration. */
   async size(): Promise<HistorySize> {
     const { memory, name } = this.#parts
     const { messages, bytes } = await measureHistory(memory, name)
@@ -57,7 +60,10 @@ export class HistoryTransfers {
     return this.#parts.messenger.transfers.list().map((row) => this.#progressOf(row))
   }
 
-  /** Begins, unless it is under way. @param device of ours, which is listed */
+  /**
+   * Starts a transfer to a device, unless one is already running.
+   * @param device The key of another listed device of this name.
+   */
   async bring(device: Uint8Array): Promise<HistoryProgress> {
     const { memory, name, random, clock, messenger } = this.#parts
     const key = transferKey('out', device)
@@ -90,7 +96,7 @@ export class HistoryTransfers {
     return this.#progressOf(this.#expectRow(key))
   }
 
-  /** Ends what goes to a device or comes from it, on both sides. */
+  /** Cancels the transfers to and from a device, and notifies that device. */
   async stop(device: Uint8Array): Promise<void> {
     for (const direction of ['in', 'out'] as const) {
       await this.#parts.messenger.transfers.change(transferKey(direction, device), (now) => {
@@ -102,13 +108,13 @@ export class HistoryTransfers {
     }
   }
 
-  /** Takes up what is under way, and what begins from now on. */
+  /** Resumes the unfinished transfers, and from then on also runs each new one. */
   goOn(): void {
     this.#goesOn = this.#parts.context !== undefined
     for (const { key } of this.#parts.messenger.transfers.list()) this.#begin(key)
   }
 
-  /** What is under way goes on another time. */
+  /** Stops working on the transfers. Unfinished ones resume the next time the home is opened. */
   async close(): Promise<void> {
     this.#isClosed = true
     this.#stopListening()
@@ -159,7 +165,7 @@ export class HistoryTransfers {
     if (this.#running.has(key)) return
     const ending = new AbortController()
     const departure = { atMs: clock.elapsedMs(), doneBytes: row.messages }
-    // In a moment, when it is listed.
+    // Start in a microtask, so that the transfer is in `#running` when the work begins.
     const task = Promise.resolve().then(() => this.#work(row, ending.signal))
     this.#running.set(key, { ending, task, departure, reason: undefined })
   }
@@ -179,7 +185,7 @@ export class HistoryTransfers {
       if (!signal.aborted) await this.#fail(key, error)
     } finally {
       this.#running.delete(key)
-      // Stopped, and begun again before this one had ended.
+      // The transfer may have been stopped and started again before this task ended.
       if (signal.aborted) this.#begin(key)
     }
   }
@@ -204,7 +210,10 @@ export class HistoryTransfers {
     this.#parts.tell(this.#progressOf(row))
   }
 
-  /** @throws ClientError `refused` when the other device was removed, `aborted` */
+  /**
+   * Waits for a relevant event, or for `withinMs`.
+   * @throws ClientError `refused` if the other device was removed, `aborted`
+   */
   async #changed(key: string, withinMs: number, signal: AbortSignal): Promise<void> {
     let wake = () => {}
     const woken = new Promise<true>((resolve) => {

@@ -1,8 +1,11 @@
-/** The messages of all conversations together, the newest first: a device that gets them in this order is soon of use. */
+/**
+ * Merges the messages of all conversations, newest first. A new device that receives them in this order becomes usable
+ * early.
+ */
 import type { HistoryRow, MessageMemory } from '../../messaging/store/message-store.js'
 import { rowsOf } from '../../messaging/store/row-pages.js'
 
-/** So many are in memory at a time, or one of each conversation. */
+/** The most rows to hold in memory at a time, except that one row of each conversation is always needed. */
 const rowsAtOnce = 10_000
 const pageRowsMax = 200
 
@@ -13,14 +16,17 @@ interface Head {
 
 const placeOf = ({ row }: Head) => row.place ?? 0
 
-/** @param before only what stands lower */
+/**
+ * Yields the messages of the conversations, newest first.
+ * @param before Only messages at lower positions are yielded.
+ */
 export async function* newestFirst(
   memory: Pick<MessageMemory, 'page'>,
   conversations: readonly string[],
   before: number,
 ): AsyncGenerator<HistoryRow, void, undefined> {
   const pageRows = Math.min(pageRowsMax, Math.ceil(rowsAtOnce / (conversations.length + 1)))
-  /** The newest one last. */
+  /** The next message of each conversation, sorted so that the newest is last. */
   const heads: Head[] = []
   const add = async (rest: Head['rest']) => {
     const { value: row } = await rest.next()

@@ -1,4 +1,4 @@
-/** Takes what is in the history, part by part, as another device of ours is to get it. */
+/** Packs the message history into parts, for a transfer to another device of the same name. */
 
 import type { OldContact, OldConversation } from '../../messaging/conversations/old-messages.js'
 import { standingElsewhere } from '../../messaging/groups/awaited-groups.js'
@@ -15,20 +15,29 @@ type Reader = Pick<MessageMemory, 'all' | 'get' | 'page'>
 
 export interface PackedPart {
   readonly content: Uint8Array
-  /** How many are in it that no part before had. */
+  /** The number of messages in this part that no earlier part had. */
   readonly messages: number
   readonly isLast: boolean
-  /** Where the next part begins. */
+  /** The range of history positions from which the next part is packed. */
   readonly next: Pick<TransferRounds, 'before' | 'until'>
 }
 
-/** The first part is small, so that something is there soon. Of the others there are not to be too many. */
+/**
+ * The target size of the first part. It is small, so that the first messages arrive soon. Later parts double in size up
+ * to `bytesMax`, which keeps their number low.
+ */
 const firstBytes = 128 * 1_024
 const bytesMax = 4 * 1_024 * 1_024
-/** A text that came late stands where it was written: nodes keep it for two weeks. What the other device has already is there once. */
+/**
+ * How far the second round reaches back, in history positions (microseconds). A late message is inserted at the time
+ * when it was written, and nodes keep messages for two weeks. The other device ignores the duplicates.
+ */
 const latePlaces = 14 * 86_400_000 * 1_000
 
-/** @param number of the part, from 1 */
+/**
+ * Packs the next part of the history.
+ * @param number The number of the part, counted from 1.
+ */
 export async function packPart(
   memory: Reader,
   name: string,
@@ -47,7 +56,7 @@ export async function packPart(
   for await (const row of newestFirst(memory, keys, before)) {
     const { place = 0 } = row
     if (place < until) break
-    // Several may share a place.
+    // Several messages may share a position, and a part must not end between them.
     if (bytes >= enough && place !== last) {
       isMore = true
       break
@@ -58,7 +67,7 @@ export async function packPart(
     const line = messageLine(going)
     lines.push(line)
     bytes += line.length
-    // The others were in the first round, but for a few.
+    // In the second round, count only the new messages. Nearly all older ones were sent in the first round.
     if (until === 0 || place >= begunAt) messages += 1
     met.add(row.conversation)
     senders.add(row.sender)
@@ -82,7 +91,7 @@ export async function packPart(
 
 export interface HistorySize {
   readonly messages: number
-  /** As they are packed, before they are compressed. */
+  /** The size of the packed messages before compression. */
   readonly bytes: number
 }
 
@@ -98,7 +107,10 @@ export async function measureHistory(memory: Reader, name: string): Promise<Hist
   return { messages, bytes }
 }
 
-/** Those that the user has not accepted are asked about on the other device, too. Of deleted ones nothing is left but their keys. */
+/**
+ * Returns the conversations to transfer. It skips message requests, because the other device asks the user about them
+ * itself, and deleted conversations, of which only the keys remain.
+ */
 async function conversationsOf(memory: Reader): Promise<readonly OldConversation[]> {
   const all = await memory.all('conversations')
   return all
@@ -129,22 +141,25 @@ async function contactsOf(memory: Reader): Promise<readonly OldContact[]> {
   })
 }
 
-/** @returns undefined: it means nothing there, or comes by itself */
+/**
+ * Returns a message in the form in which it is transferred. Returns undefined if it is meaningless on the other device,
+ * or will arrive there anyway.
+ */
 async function asItGoes(
   memory: Reader,
   name: string,
   { upload: _, editDeliveries: __, isBrought: ___, ...row }: HistoryRow,
 ): Promise<HistoryRow | undefined> {
-  // The format has no field for the mark.
+  // The transfer format has no field to mark a message that arrived after its sender was removed.
   if (row.isAfterRemoval) return undefined
-  // An older client refuses a whole part that has a note of an unknown kind.
+  // An older client refuses a whole part that has a system message of an unknown kind.
   if (row.note === 'promoted' || row.note === 'demoted' || row.note === 'rights') return undefined
-  // When this device came.
+  // This system message records when this device joined, which does not apply to the other device.
   if (row.note === 'joined-later' && row.names?.includes(name)) return undefined
   const { deliveries } = row
   const isWaiting = Object.values(deliveries ?? {}).some(({ state }) => state === 'waiting')
   if (deliveries === undefined || !isWaiting) return row
-  // It is encrypted for the other device as well when it leaves.
+  // An unsent message is also encrypted for the other device when it is sent.
   if ((await memory.get('drafts', row.key)) !== undefined) return undefined
   const told = Object.entries(deliveries).map(([to, delivery]): [string, Delivery] => {
     return [to, delivery.state === 'waiting' ? { state: 'sent' } : delivery]

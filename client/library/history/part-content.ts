@@ -1,6 +1,6 @@
 /**
- * Old messages as they travel in one file: a line of JSON for conversations and contacts, one for each message, as backups have
- * them, and all of it compressed.
+ * The file format of one part of a history transfer. It is gzipped JSON lines: one line for the conversations and
+ * contacts, and then one for each message, in the form that backups use.
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
@@ -22,17 +22,20 @@ export interface PartFacts {
   readonly contacts: readonly OldContact[]
 }
 
-/** Beyond it nobody made it who meant well. */
+/** The maximum size of a decompressed part. No honest client produces a larger one. */
 const contentBytesMax = 64 * 1_024 * 1_024
 const lineEnd = 0x0a
 
-/** What follows from the rest is left out. */
+/** Encodes a message as one line of JSON. It omits the fields that the receiver can derive from the others. */
 export function messageLine(row: HistoryRow): Uint8Array {
   const { key: _, shelf: __, direction: ___, ...said } = row
   return encodeBytesJson(said)
 }
 
-/** @param messages of `messageLine` */
+/**
+ * Joins the header and the messages, and compresses them.
+ * @param messages Lines from `encodeMessageLine`.
+ */
 export async function encodePart(
   facts: PartFacts,
   messages: readonly Uint8Array[],
@@ -45,8 +48,8 @@ export async function encodePart(
 }
 
 /**
- * Messages of a kind that only later programs know are left out.
- * @throws ClientError `misbehaviour`: it is no such part
+ * Decodes a part, and skips messages of kinds that only newer clients know.
+ * @throws ClientError `misbehaviour` if the part is malformed
  */
 export async function decodePart(part: Uint8Array): Promise<Omit<OldMessages, 'isLast'>> {
   try {
@@ -81,7 +84,7 @@ function messageIn(line: Uint8Array): HistoryRow | undefined {
   const derived = { key: textKey(conversation, sender, id), shelf: conversation, direction: 'in' }
   try {
     const row = readHistory(new JsonReader({ ...said, ...derived }, 'message'))
-    // No memory would take it elsewhere.
+    // Throws for a row with an invalid position, which the message store would refuse.
     placeOnShelf(row)
     return row
   } catch (error) {
@@ -113,7 +116,10 @@ function readContact(contact: JsonReader): OldContact {
   }
 }
 
-/** @throws RangeError when it is too long */
+/**
+ * Passes bytes through a compression or decompression stream.
+ * @throws RangeError if the output is too long
+ */
 async function piped(
   bytes: Uint8Array,
   transform: CompressionStream | DecompressionStream,

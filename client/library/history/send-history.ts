@@ -1,6 +1,7 @@
 /**
- * Brings old messages to another device of ours. Each part waits at a home node of ours, as files do, and its key goes to that device
- * alone. The next part is told when the device has the one before: what nobody takes fills no node.
+ * The sending side of a history transfer. Each part is uploaded to one of the name's home nodes like a file, and its
+ * key is sent to the other device alone. The next part is announced only after the device has confirmed the previous
+ * one, so a transfer that is never downloaded cannot fill a node.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { contactFileId } from '../../../proto/requests/contact-file-id.js'
@@ -20,11 +21,14 @@ import { troubles } from './troubles.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** Nodes keep files for two weeks. */
+/** How long nodes keep files. */
 const keptMs = 14 * dayMs
-/** Half of what a home node keeps for a name: pictures of friends need room, too. */
+/**
+ * The most bytes to upload per retention period. It is half of a name's quota at a home node, which leaves space for
+ * pictures from contacts.
+ */
 const bytesKeptMax = 64 * 2 ** 20
-/** So long a device that is open may take for one part. */
+/** How long an online device may take to confirm a part before the transfer is shown as waiting. */
 const patienceMs = 90_000
 const reachAgainMs = 30_000
 
@@ -32,7 +36,7 @@ interface ReadyPart extends PackedPart {
   readonly transfer: Uint8Array
   readonly number: number
   file: AttachedFile
-  /** A node has all of it. */
+  /** Whether a node has the whole part. */
   isThere: boolean
 }
 
@@ -54,13 +58,13 @@ export async function sendHistory(work: TransferWork): Promise<void> {
         ready ??= await pack(work, row, row.rounds)
         if (await leave(work, ready, row.rounds)) {
           await tell(work, ready, row.rounds)
-          // The other device has taken the part before, however long that took.
+          // The other device has confirmed the previous part, so the transfer is no longer waiting.
           work.waitFor(undefined)
           ready = undefined
           hasTold = true
         }
       } else if (hasTold && ready === undefined && !row.part.isLast) {
-        // It leaves while the other device takes the one before.
+        // Upload the next part while the other device downloads the previous one.
         ready = await pack(work, row, row.rounds)
         await leave(work, ready, row.rounds)
       } else await untilTaken(work, row, row.rounds)
@@ -86,7 +90,7 @@ async function pack(
   const file: AttachedFile = {
     id: contactFileId(random(32), name, token),
     key: random(32),
-    // Known when it leaves.
+    // A placeholder. The node is chosen when the part is uploaded.
     node: new Uint8Array(32),
     size,
     pieces: countPieces(size),
@@ -96,7 +100,10 @@ async function pack(
   return { ...packed, transfer, number: next, file, isThere: false }
 }
 
-/** @returns false: there is no room for it yet */
+/**
+ * Uploads a part to a home node, unless it is already there.
+ * @returns False if the transfer's quota has no space for it yet.
+ */
 async function leave(
   work: TransferWork,
   ready: ReadyPart,
@@ -114,7 +121,7 @@ async function leave(
   }
   const ending = { clock, signal }
   const nodes = await parts.homesOf(name, ending)
-  // The other device asks this one first, and then the others.
+  // The other device tries this node first, and then the other home nodes.
   ready.file = { ...file, node: nodes[0] ?? file.node }
   const client = await openFresh(work)
   try {
@@ -156,7 +163,10 @@ async function tell(
   })
 }
 
-/** A message may be lost, and a device may stay away. */
+/**
+ * Waits for the other device to confirm the current part. The announcement may be lost, so it is repeated daily. The
+ * device may also stay offline, so the transfer fails shortly before the node drops the part.
+ */
 async function untilTaken(
   work: TransferWork,
   { part, transfer }: TransferRow,

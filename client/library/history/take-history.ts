@@ -1,4 +1,7 @@
-/** Takes old messages that another device of ours brings along, part by part. */
+/**
+ * The receiving side of a history transfer: downloads, stores and confirms the parts that another device of the same
+ * name announces.
+ */
 import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
@@ -11,7 +14,7 @@ import { openFresh, type TransferWork, waitAfter } from './transfer-work.js'
 import { troubles } from './troubles.js'
 
 const takingMs = 120_000
-/** So long the other device may take for the next part while it is open. */
+/** How long an online sender may take to announce the next part before the transfer is shown as waiting. */
 const patienceMs = 90_000
 const hourMs = 3_600_000
 
@@ -33,7 +36,7 @@ export async function takeHistory(work: TransferWork): Promise<void> {
       const content = await decodePart(await fetchFile(work, part.file))
       await transfers.add({ ...content, isLast })
       await transfers.change(work.key, (now) => {
-        // Perhaps the other device has begun anew meanwhile.
+        // The other device may have restarted the transfer in the meantime.
         if (now?.part?.number !== number || !equalBytes(now.transfer, transfer)) return undefined
         const { part: _, ...others } = now
         return {

@@ -1,4 +1,4 @@
-/** What both sides need while old messages go from one device of ours to another. */
+/** The dependencies and retry logic that both sides of a history transfer share. */
 import type { Context, FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
@@ -14,25 +14,28 @@ export interface HistoryParts {
   readonly name: string
   readonly messenger: Pick<Messenger, 'transfers' | 'onEvent'>
   readonly memory: MessageMemory
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly context: Context | undefined
-  /** Keys of the home nodes of a name, the best first. */
+  /** Returns the keys of a name's home nodes, with the preferred one first. */
   readonly homesOf: (name: string, ending: Ending) => Promise<readonly Uint8Array[]>
   readonly clock: Clock
   readonly random: RandomBytes
 }
 
-/** One transfer, while this device works on it. */
+/** The handle through which the sending or receiving loop works on one transfer. */
 export interface TransferWork {
   readonly parts: HistoryParts
   readonly key: string
-  /** Aborted when it is over, and when the program ends. */
+  /** Aborted when the transfer ends, and when the program shuts down. */
   readonly signal: AbortSignal
-  /** As it is saved now. */
+  /** Returns the transfer's currently stored row. */
   row(): TransferRow | undefined
-  /** Shows what it waits for; undefined: for nothing. */
+  /** Sets the reason why the transfer is waiting, which the user sees. Undefined clears it. */
   waitFor(reason: string | undefined): void
-  /** Resolves when something has changed that may matter, or after so long. @throws ClientError `aborted` */
+  /**
+   * Resolves after an event that may affect the transfer, or after `withinMs`.
+   * @throws ClientError `aborted`
+   */
   changed(withinMs: number): Promise<void>
 }
 
@@ -41,7 +44,10 @@ const repeatFromMs = 2_000
 const repeatMaxMs = 600_000
 const noRoomMs = 1_800_000
 
-/** Says nothing of who we are. @throws ClientError */
+/**
+ * Opens an anonymous connection, which does not identify this user to nodes.
+ * @throws ClientError
+ */
 export function openFresh({ parts, signal }: TransferWork): Promise<FreshClient> {
   const { context, clock } = parts
   if (context !== undefined) return context.openFresh(deadlineIn(clock, openingMs, signal))
@@ -49,9 +55,9 @@ export function openFresh({ parts, signal }: TransferWork): Promise<FreshClient>
 }
 
 /**
- * After something has failed: waits until it is worth another attempt.
- * @param attempt how often it has failed, from 1
- * @throws the error itself when no attempt helps
+ * Waits after a failure until another attempt is worthwhile.
+ * @param attempt The number of failures so far, from 1.
+ * @throws The given error, if retrying cannot help.
  */
 export async function waitAfter(work: TransferWork, error: unknown, attempt: number) {
   const { signal, parts } = work

@@ -1,4 +1,7 @@
-/** Why old messages wait, or go no further: in sentences, and by words that a page can translate. */
+/**
+ * The reasons why a history transfer waits or has failed: an English message for each code. The chat page translates by
+ * the code.
+ */
 import type { HistoryTrouble } from '../../messaging/events.js'
 
 export const troubles: Readonly<Record<HistoryTrouble, string>> = {
@@ -17,7 +20,7 @@ export const troubles: Readonly<Record<HistoryTrouble, string>> = {
     'The other device did not receive the messages within two weeks. Start again when Rookery is open there.',
 }
 
-/** @returns undefined: it is what a node has said */
+/** Returns the code of a reason, or undefined for any other text, such as an error message from a node. */
 export function troubleOf(reason: string): HistoryTrouble | undefined {
   const known = Object.keys(troubles) as HistoryTrouble[]
   return known.find((trouble) => troubles[trouble] === reason)

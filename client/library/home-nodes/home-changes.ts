@@ -1,4 +1,7 @@
-/** Changes of the home nodes of a name: only who answers comes in, and what waits at one that is left is fetched. */
+/**
+ * Changes the home nodes of a name without losing messages. Only nodes that respond are added, and the mailbox at a
+ * node is fetched before the node is removed.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { homeNodesMax } from '../../../proto/limits.js'
 import { contextOf } from '../../core/client-context.js'
@@ -13,10 +16,10 @@ import { type Answer, answerTo, shortKey } from './nodes.js'
 
 type NodeKeys = readonly Uint8Array[]
 
-/** Whoever is asked which home nodes there may be. */
+/** The dependencies for checking which nodes respond and can become home nodes. */
 export interface Asking {
   readonly client: Client
-  /** Of one question, from now on. */
+  /** Returns a new deadline for one request, starting now. */
   readonly deadline: () => Deadline
 }
 
@@ -31,7 +34,11 @@ export function answerOf({ client, deadline }: Asking, node: Uint8Array): Promis
   )
 }
 
-/** @param wanted how many more; 0: as many as there is room for @throws ClientError `invalid-input` */
+/**
+ * Checks that the name can have further home nodes.
+ * @param wanted The number of nodes to add. 0 means as many as are allowed.
+ * @throws ClientError `invalid-input`
+ */
 export function expectRoom(before: NodeKeys, wanted: number): void {
   const room = homeNodesMax - before.length
   if (room > 0 && wanted <= room) return
@@ -40,8 +47,9 @@ export function expectRoom(before: NodeKeys, wanted: number): void {
 }
 
 /**
- * @param nodes members; none: some that answer are drawn, as many as there is room for
- * @throws ClientError `timeout` when one does not answer: nobody could leave anything there
+ * Returns the list of home nodes with `nodes` added.
+ * @param nodes The keys of members. If it is empty, responding members are picked at random until the list is full.
+ * @throws ClientError `timeout` if a node does not respond, because senders could not store messages there
  */
 export async function homesWith(
   asking: Asking,
@@ -56,14 +64,18 @@ export async function homesWith(
   return after
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Returns the list of home nodes without the given one.
+ * @throws ClientError `invalid-input` if it is the only one
+ */
 export function homesWithout(before: NodeKeys, gone: Uint8Array): NodeKeys {
   if (before.length > 1) return before.filter((one) => !equalBytes(one, gone))
   throw new ClientError('invalid-input', 'This is your only home node.')
 }
 
 /**
- * @param to a member, which takes the place of `from`; undefined: one that answers is drawn
+ * Returns the list of home nodes with `from` replaced.
+ * @param to The member that replaces `from`. If undefined, a responding member is picked at random.
  * @throws ClientError `timeout`, `invalid-input`
  */
 export async function homesMoved(
@@ -85,7 +97,10 @@ export function hasNode(nodes: NodeKeys, node: Uint8Array): boolean {
   return nodes.some((one) => equalBytes(one, node))
 }
 
-/** @throws ClientError `timeout` when no other member answers */
+/**
+ * Picks up to `count` responding members at random that are not home nodes yet.
+ * @throws ClientError `timeout` if no other member responds
+ */
 async function drawn(
   { client, deadline }: Asking,
   before: NodeKeys,
@@ -96,7 +111,10 @@ async function drawn(
   throw new ClientError('timeout', 'No other member of the federation answers right now.')
 }
 
-/** @throws ClientError `timeout` */
+/**
+ * Pings a node, and returns its key.
+ * @throws ClientError `timeout` if it does not respond
+ */
 async function expectAnswer(asking: Asking, node: Uint8Array): Promise<Uint8Array> {
   const answer = await answerOf(asking, node)
   if (answer.answers) return node
@@ -106,19 +124,27 @@ async function expectAnswer(asking: Asking, node: Uint8Array): Promise<Uint8Arra
 export interface HomeChange {
   readonly before: NodeKeys
   readonly after: NodeKeys
-  /** Has them registered. @returns whether anything had to be changed */
+  /**
+   * Registers the new list of home nodes.
+   * @returns Whether the registration had to be changed.
+   */
   readonly update: () => Promise<boolean>
-  /** Works with the messenger of the name. */
+  /** Runs `work` with the messenger of the name. */
   readonly withMessenger: (work: (messenger: Messenger) => Promise<boolean>) => Promise<boolean>
-  /** Takes all that waits for us. */
+  /** Fetches all messages that wait at the home nodes. */
   readonly fetchAll: (messenger: Messenger) => Promise<unknown>
-  /** @param loss what leaving a silent node may cost, as a sentence without its end @throws what keeps us there */
+  /**
+   * Decides whether a node that does not respond may be removed.
+   * @param loss A description of what would be lost, as a sentence without its full stop.
+   * @throws An error if the node must be kept.
+   */
   readonly expectLeavable: (silent: HomeState, loss: string) => Promise<void>
 }
 
 /**
- * What waits in a mailbox that is left is fetched before, and what came there meanwhile after.
- * @returns whether anything had to be changed
+ * Applies a change of home nodes. If a node is removed, the mailboxes are fetched before the change, and again
+ * afterwards for messages that arrived in between.
+ * @returns Whether the registration had to be changed.
  */
 export async function changeHomes(change: HomeChange): Promise<boolean> {
   const { before, after, update, withMessenger, fetchAll, expectLeavable } = change
@@ -134,13 +160,15 @@ export async function changeHomes(change: HomeChange): Promise<boolean> {
       await expectLeavable(silent, loss)
     }
     const isChanged = await update()
-    // Those who write look the name up once in some minutes.
+    // Senders look a name up only every few minutes, so messages may still arrive at the old node.
     await fetchWhatCan(() => fetchAll(messenger))
     return isChanged
   })
 }
 
-/** Homes that do not answer are told of by their state. */
+/**
+ * Fetches the mailboxes, and ignores failures to reach a home node. The caller sees those in the state of each node.
+ */
 async function fetchWhatCan(fetchAll: () => Promise<unknown>): Promise<void> {
   try {
     await fetchAll()

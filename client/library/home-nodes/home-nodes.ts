@@ -1,4 +1,4 @@
-/** `homeNodes` of a Rookery: which nodes keep messages for the name that speaks. */
+/** Implements `rookery.homeNodes`: lists and changes the nodes that store messages for the active name. */
 
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
@@ -63,7 +63,10 @@ export function homeNodesOf(activeName: ActiveName, keys: Keys): HomeNodes {
     return isChanged ? follow(after, call) : (activeName.openMessenger?.homes ?? [])
   }
 
-  /** The registration is changed, whatever becomes of this. */
+  /**
+   * Connects the messenger to the new home nodes, and returns their states. It ignores temporary failures, because the
+   * registration has already changed.
+   */
   async function follow(nodes: NodeKeys, call: CallOptions): Promise<readonly HomeState[]> {
     try {
       const messenger = await activeName.messenger()
@@ -107,14 +110,17 @@ export function homeNodesOf(activeName: ActiveName, keys: Keys): HomeNodes {
   }
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Returns the home node that the caller has chosen.
+ * @throws ClientError `invalid-input` if it is not one of the name's home nodes
+ */
 function homeMeant(homes: NodeKeys, asked: HomeNodeChoice): Uint8Array {
   const node = typeof asked === 'function' ? asked(homes) : asked
   if (hasNode(homes, node)) return node
   throw new ClientError('invalid-input', `${shortKey(node)} is not one of your home nodes.`)
 }
 
-/** @throws ClientError `invalid-input` */
+/** @throws ClientError `invalid-input` unless all the nodes are members of the federation */
 function expectMembers({ manifests }: Client, nodes: NodeKeys): void {
   const other = nodes.find((node) => memberIndex(node, manifests) === undefined)
   if (other === undefined) return

@@ -1,4 +1,4 @@
-/** Our home nodes, as far as somebody waits for them. */
+/** Waits for the login at the home nodes to finish. */
 import { ClientError } from '../../core/errors.js'
 import { expectGoingOn } from '../../core/waiting.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
@@ -6,8 +6,8 @@ import type { Messenger } from '../../messaging/messenger.js'
 import { type Until, waitingFor } from '../messenger/waiting-for.js'
 
 /**
- * Waits until each home node has answered in some way, or the time is up: until it has key packages of this device,
- * so that others can begin to write to it, where it lets us in.
+ * Waits until each home node has either failed or become ready, or until the timeout. A node is ready when this device
+ * is logged in and has uploaded its key packages, so that others can start conversations with it.
  * @throws ClientError `aborted`
  */
 export async function homesSettled(
@@ -19,7 +19,10 @@ export async function homesSettled(
   return messenger.homes
 }
 
-/** Whether what was registered stands all the same: the rest is done later. */
+/**
+ * Whether an error that follows a successful registration can be ignored, because the remaining steps are retried
+ * later.
+ */
 export function isPassing(error: unknown): boolean {
   return error instanceof ClientError && !['aborted', 'closed', 'memory'].includes(error.code)
 }

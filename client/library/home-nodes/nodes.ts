@@ -1,14 +1,18 @@
-/** Nodes as their users see them: by the beginning of their key, as members, and whether they answer. */
+/** Describes nodes to users: by a short form of their key, by their member index, and by whether they respond. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { type ManifestChain, newestOf } from '../../../proto/members/manifest.js'
 import { ClientError } from '../../core/errors.js'
 
-/** Whether a node answers: after how many milliseconds, or why not. */
+/** The result of pinging a node: the round-trip time in milliseconds, or the reason why it did not respond. */
 export type Answer =
   | { readonly answers: true; readonly ms: number }
   | { readonly answers: false; readonly reason: string }
 
-/** Whether a node answers, and how soon. @param ask gives how long it took @throws ClientError `aborted`, `closed` */
+/**
+ * Runs a ping, and converts its outcome to an `Answer`.
+ * @param ping Returns the round-trip time in milliseconds.
+ * @throws ClientError `aborted`, `closed`
+ */
 export async function answerTo(ask: () => Promise<number>): Promise<Answer> {
   try {
     return { answers: true, ms: Math.round((await ask()) * 10) / 10 }
@@ -19,14 +23,14 @@ export async function answerTo(ask: () => Promise<number>): Promise<Answer> {
   }
 }
 
-/** Its number in the newest manifest; undefined: it is no member now. */
+/** Returns the node's index in the newest manifest, or undefined if it is not a member. */
 export function memberIndex(nodeKey: Uint8Array, chain: ManifestChain): number | undefined {
   const { members } = newestOf(chain).manifest
   const index = members.findIndex((one) => equalBytes(one.nodeKey, nodeKey))
   return index === -1 ? undefined : index
 }
 
-/** Enough for a person to tell nodes apart. */
+/** Returns the beginning of a key in hex, which is enough for a person to tell nodes apart. */
 export function shortKey(key: Uint8Array): string {
   return `${bytesToHex(key).slice(0, 16)}…`
 }

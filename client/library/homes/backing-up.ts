@@ -1,4 +1,4 @@
-/** What is open, as a backup: the same for a home on disk, one in a browser, and one in memory. */
+/** Makes a backup of an open home. It works alike for a home on disk, in a browser and in memory. */
 import { NothingSavedError } from '../../messaging/store/message-store.js'
 import { backupOf } from '../../store/backup.js'
 import { type BackupPart, encodeBackup } from '../../store/backup-content.js'
@@ -7,7 +7,7 @@ import { HomeError } from '../../store/errors.js'
 import { takeOverMarks } from '../messenger/former-read-marks.js'
 import type { Place } from './storage-location.js'
 
-/** All that a backup made now holds, read as it is asked for. */
+/** Yields the content of a backup, reading each part from storage on demand. */
 export async function* backupParts(place: Place): AsyncGenerator<BackupPart, void, undefined> {
   for (const { name, publicKey } of await place.keys.list()) {
     await takeOverMarks(place, name, await place.messages(name, publicKey)).catch(onlyNoRoom)
@@ -15,18 +15,24 @@ export async function* backupParts(place: Place): AsyncGenerator<BackupPart, voi
   yield* backupOf(place, Date.now())
 }
 
-/** A full disk is when a backup is needed most: then at worst some messages count as new where it is opened. */
+/**
+ * Ignores the error of a full disk, which is when a backup is needed most. At worst, some messages count as unread in
+ * the restored home.
+ */
 function onlyNoRoom(error: unknown): void {
   if (!(error instanceof NothingSavedError)) throw error
 }
 
-/** The backup as a file. @throws HomeError `passphrase`: it is empty */
+/**
+ * Yields the bytes of the encrypted backup file.
+ * @throws HomeError `passphrase` if the passphrase is empty
+ */
 export async function* backupFile(
   place: Place,
   passphrase: string,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
   if (passphrase === '') throw new HomeError('passphrase', 'The passphrase is empty.')
   const file = sealBackupBy(place.cipher, encodeBackup(backupParts(place)), passphrase)
-  // A Blob takes no others.
+  // Copy each chunk, because a Blob accepts only arrays that are backed by a plain ArrayBuffer.
   for await (const piece of file) yield new Uint8Array(piece)
 }

@@ -3,7 +3,11 @@ import { RefusedError } from '../../../proto/errors.js'
 import { type Invite, parseInvite } from '../../../proto/invites/invite.js'
 import { mixnetKeysOf } from '../../../proto/invites/mixnet-address.js'
 
-/** An invite that somebody gives now. All its addresses are of the Nym mixnet, or it is none. @throws RefusedError `malformed` */
+/**
+ * Parses an invite that the user has just entered. Unlike for a stored invite, every address in it must be a complete
+ * Nym mixnet address.
+ * @throws RefusedError `malformed`
+ */
 export function givenInvite(text: string): Invite {
   const invite = parseInvite(text)
   const odd = invite.addresses.find((address) => mixnetKeysOf(address) === undefined)

@@ -1,27 +1,29 @@
-/** Which invite a home goes by. */
+/** Chooses between the invite that the user has given and the one that a home has stored. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { formatInvite, type Invite, parseInvite } from '../../../proto/invites/invite.js'
 import type { Place } from './storage-location.js'
 
-/** 32 bytes; undefined: the home has none yet. */
+/** Returns the id of the home's federation (32 bytes), or undefined if the home has not joined one yet. */
 export function federationOf({ setting }: Pick<Place, 'setting'>): Uint8Array | undefined {
   const invite = setting('invite')
   return invite === undefined ? undefined : parseInvite(invite).federationId
 }
 
-/** How it is told that a home has no invite to go by. */
+/** Creates the errors for a home without a usable invite, so that each caller can word them. */
 export interface InviteFaults {
-  /** It keeps none, and none was given. */
+  /** Creates the error for the case that no invite is stored and none was given. */
   readonly missing: () => Error
-  /** @param known the federation that the home is of, hex */
+  /**
+   * Creates the error for an invite of another federation.
+   * @param known The id of the home's federation, in hex.
+   */
   readonly otherFederation: (known: string) => Error
 }
 
 /**
- * The invite that was given now, or else the one that the home keeps. A home is of one federation for good: its keys and
- * names mean nothing in another.
- * @returns it in the form that every version reads
- * @throws what `faults` gives; RefusedError `malformed` when the one that is kept is damaged
+ * Returns the given invite, or else the stored one, in the format that every version can read. A home belongs to one
+ * federation permanently, because its keys and names mean nothing in another.
+ * @throws An error from `errors`; RefusedError `malformed` if the stored invite is damaged
  */
 export function inviteFor(
   stored: string | undefined,

@@ -1,4 +1,7 @@
-/** Private keys in a list that is at hand as a whole, each of them sealed: those of a home in a browser, or in memory. */
+/**
+ * A key store that keeps its whole list of encrypted private keys in memory. Homes in a browser and in-memory homes use
+ * it.
+ */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { hpkeOpener } from '../../core/hpke.js'
@@ -11,7 +14,11 @@ export interface KeptKey extends KeyEntry {
   readonly sealed: Uint8Array
 }
 
-/** @param known oldest first @param save resolves when a further one is durable */
+/**
+ * Creates the key store.
+ * @param known The stored keys, oldest first.
+ * @param save Stores a new key, and resolves when it is durable.
+ */
 export function keptKeys(
   vault: Vault,
   known: readonly KeptKey[],
@@ -20,7 +27,10 @@ export function keptKeys(
   const keys = [...known]
   const keptOf = (publicKey: Uint8Array) => keys.find((one) => equalBytes(one.publicKey, publicKey))
 
-  /** @throws HomeError `damaged` */
+  /**
+   * Decrypts the private key of a public key. Returns undefined if it is not stored.
+   * @throws HomeError `damaged`
+   */
   function privateKey(publicKey: Uint8Array): Uint8Array | undefined {
     const kept = keptOf(publicKey)
     if (kept === undefined) return undefined

@@ -1,4 +1,7 @@
-/** The way into the mixnet of somebody who asks and is not written to directly (Node). */
+/**
+ * Creates the mixnet transports of a client in Node.js. Such a client sends requests and is answered through reply
+ * blocks, so it needs no fixed address.
+ */
 import type { ConnectOptions } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import type { CarrierEvents } from '../../mixnet/carrier.js'
@@ -16,11 +19,14 @@ import type { Home } from '../../store/home.js'
 export type Ways = Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'>
 
 export interface ControlledWays extends Required<Ways> {
-  /** Steers the carrier. Undefined for a nym-client, which has no traffic modes. */
+  /** Controls the transport's traffic mode. Undefined for a nym-client, which has no traffic modes. */
   readonly trafficControl: TrafficControl | undefined
 }
 
-/** @param home keeps who we are in the mixnet; undefined: that is forgotten */
+/**
+ * Returns the functions that open the main transport and the separate, unlinkable ones.
+ * @param home Stores the mixnet identity. If undefined, the identity is lost when the program ends.
+ */
 export function waysInto(
   mixnet: CarrierConfiguration,
   home: Pick<Home, 'identityFile'> | undefined,
@@ -37,19 +43,25 @@ export function waysInto(
   }
 }
 
-/** Within its time, and from any address, since nodes answer by reply blocks. */
+/**
+ * Adapts a mixnet configuration to a client: it must connect within the timeout, and it may change its address, because
+ * nodes answer through reply blocks.
+ */
 export function forCommand(
   configuration: CarrierConfiguration,
   timeoutMs: number,
 ): CarrierConfiguration {
-  // It gives up before whoever waits for it: it knows the reason.
+  // The transport times out before its caller does, because its error gives the more specific reason.
   const within = { connectTimeoutMs: Math.ceil(0.9 * timeoutMs), waitMsMax: timeoutMs }
   return configuration.kind === 'nym-client'
     ? { ...within, ...configuration }
     : { ...within, mayMove: true, ...configuration }
 }
 
-/** @throws CarrierError `configuration` */
+/**
+ * Parses the mixnet configuration that a home has stored.
+ * @throws CarrierError `configuration`
+ */
 export function storedMixnet(text: string): CarrierConfiguration {
   const configuration: unknown = JSON.parse(text)
   checkCarrierConfiguration(configuration)

@@ -1,4 +1,4 @@
-/** Opens a home for one command that speaks as one name, and says what is wrong in its own words. */
+/** Opens a home for a command that acts as one name. The command supplies its own error messages. */
 import type { Home } from '../../store/home.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import {
@@ -10,14 +10,17 @@ import {
 } from './opened-home.js'
 
 /**
- * What a command works with. `messages`: it speaks as a name, so that keys are opened first, and further ways into the mixnet
- * keep nodes from seeing who knows whom. `names`: it asks nodes about names, and needs no passphrase. `home`: it asks nobody.
+ * The part of a home that a command needs.
+ * - `messages`: the command acts as a name. The keys are unlocked first, and separate mixnet connections keep nodes
+ *   from seeing which names are in contact.
+ * - `names`: the command asks nodes about names, and needs no passphrase.
+ * - `home`: the command makes no network request.
  */
 export type HomeUse = 'messages' | 'names' | 'home'
 
-/** What a home says about itself, as far as the command line says nothing else. */
+/** The settings for a command: those that the home has stored, unless the command line overrides them. */
 export interface HomeChoices extends HomeConnection {
-  /** Which name speaks; undefined: none has to. */
+  /** The name to act as. Undefined if the command needs none. */
   readonly name: string | undefined
 }
 
@@ -26,19 +29,25 @@ export interface OpeningForCommand
     Pick<HomeOpening, 'passphrase'>,
     Pick<HomeOpening['command'], 'isWriting' | 'isStaying' | 'signal' | 'unlisted' | 'onLeaving'>,
     Pick<Connecting, 'onConnecting' | 'onOffline' | 'ways'> {
-  /** `defaultHome()` when undefined. */
+  /** The home folder. Defaults to `defaultHome()`. */
   readonly folder: string | undefined
-  /** Asked before anything is unlocked or connected. @throws what is wrong with the home */
+  /**
+   * Determines the settings. It is called before any key is unlocked or any connection is made.
+   * @throws An error if the home is not usable for the command.
+   */
   readonly choose: (home: Home) => Promise<HomeChoices>
   readonly uses: HomeUse
 }
 
 export interface HomeOfActiveName extends OpenedHome {
-  /** The name that was chosen speaks by it. */
+  /** The Rookery that acts as the chosen name. */
   readonly rookery: Rookery
 }
 
-/** @throws HomeError, ClientError, and what `choose` throws */
+/**
+ * Opens the home, connects if the command needs it, and creates the Rookery of the chosen name.
+ * @throws HomeError, ClientError, and the errors of `choose`
+ */
 export async function openForCommand({
   folder,
   passphrase,

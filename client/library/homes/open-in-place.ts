@@ -1,4 +1,7 @@
-/** Connects as a place wants it, and makes a Rookery of both, in Node and in pages. */
+/**
+ * Connects to the federation with the keys of an open storage (`place`), and creates the Rookery. Node.js and browsers
+ * both use it.
+ */
 import { RefusedError } from '../../../proto/errors.js'
 import { type Invite, parseInvite } from '../../../proto/invites/invite.js'
 import { type Client, type ConnectOptions, connect } from '../../core/connect.js'
@@ -15,20 +18,23 @@ import type { Place } from './storage-location.js'
 export interface OpeningParts {
   readonly place: Place
   readonly invite: Invite
-  /** Undefined: nobody is asked. */
+  /** The functions that open the mixnet transports. Undefined opens the Rookery offline. */
   readonly ways: Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> | undefined
-  /** Steers the carrier of `ways`, and becomes `traffic` of the Rookery. */
+  /** Controls the transport that `ways` opens, and backs `Rookery.traffic`. */
   readonly trafficControl?: ActiveNameParts['trafficControl']
   readonly options: CommonOptions
-  /** Kept in the place once the invite has proved right. */
+  /** Settings that are saved to the storage once a successful connection has proved the invite valid. */
   readonly settings: Readonly<Record<string, string>>
-  /** The place is opened again soon: what need not leave at once waits for that when this is closed. */
+  /**
+   * Whether the storage will be opened again soon, as by the chat page. If so, `close` does not wait for unsent
+   * messages, which the next Rookery sends.
+   */
   readonly goesOn?: boolean
   readonly countChecks?: ActiveNameParts['countChecks']
   readonly signatures?: ActiveNameParts['signatures']
 }
 
-/** The caller closes the place when this throws. */
+/** Connects, and creates the Rookery. If this throws, the caller must close the storage. */
 export async function openInPlace({
   place,
   invite,
@@ -77,12 +83,19 @@ export async function openInPlace({
   }
 }
 
-/** @param read `givenInvite` for one that is new @throws ClientError `invalid-input` */
+/**
+ * Parses an invite, and reports a malformed one as a ClientError.
+ * @param parse The parser. Pass `parseEnteredInvite` for an invite that the user has just entered.
+ * @throws ClientError `invalid-input`
+ */
 export function readInvite(text: string, read: (text: string) => Invite = parseInvite): Invite {
   return asInvalidInput(() => read(text))
 }
 
-/** @throws ClientError `invalid-input` (there is none), `memory` (they are of two federations) */
+/**
+ * Returns the given invite, or else the stored one.
+ * @throws ClientError `invalid-input` (there is neither), `memory` (they belong to different federations)
+ */
 export function inviteOf(place: Pick<Place, 'setting'>, given: string | undefined): string {
   const invite = given === undefined ? undefined : readInvite(given, givenInvite)
   return asInvalidInput(() => inviteFor(place.setting('invite'), invite, inviteFaults))

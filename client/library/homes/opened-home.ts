@@ -1,4 +1,7 @@
-/** A home that is open for a command, and connected as far as the command needs it. Several names may speak in it. */
+/**
+ * Opens a home for a command, and connects to the federation if the command needs it. Several names can be active in
+ * the home at once.
+ */
 import { parseInvite } from '../../../proto/invites/invite.js'
 import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
@@ -17,41 +20,48 @@ import type { CommonOptions } from '../rookery.js'
 import { federationOf } from './invite-for.js'
 import { type Ways, waysInto } from './mixnet.js'
 
-/** Whom a home asks, and how. */
+/** The federation and the mixnet to which a home connects. */
 export interface HomeConnection {
-  /** Of the federation. */
+  /** The federation's invite. */
   readonly invite: string
   readonly mixnet: CarrierConfiguration
-  /** A code that came with the invite. */
+  /** The invitation code that came with the invite, if any. */
   readonly invitation?: string | undefined
 }
 
 export interface Connecting {
-  /** Asked before anything is unlocked or connected. @throws what is wrong with the home */
+  /**
+   * Determines the federation and the mixnet. It is called before any key is unlocked or any connection is made.
+   * @throws An error if the home is not usable for the command.
+   */
   readonly choose: (home: Home) => Promise<HomeConnection>
-  /** Whether private keys will be used: the passphrase is asked for first. */
+  /** Whether private keys will be used. If so, the passphrase is requested before connecting. */
   readonly usesKeys: boolean
-  /** Whether others are written to, each by a way of its own: nodes must not see whose contacts they are. */
+  /** Whether each contact gets a separate mixnet connection, so that nodes cannot see whose contacts they are. */
   readonly hidesContacts: boolean
-  /** Whether the home keeps what was chosen, once it has proved right. */
+  /** Whether to save the chosen invite and mixnet in the home, once the connection has succeeded. */
   readonly isKept: boolean
-  /** Told when the passphrase was given. */
+  /** Called when connecting begins, after the passphrase was entered. */
   readonly onConnecting: () => void
-  /** Goes on without anybody who can be reached; undefined: that is an error. */
+  /**
+   * Called if no node can be reached, after which the home is opened offline. Without this callback, that is an error.
+   */
   readonly onOffline?: ((reason: ClientError) => void) | undefined
-  /** Into a mixnet of this process, instead of the one that was chosen. */
+  /** Transports to use instead of the chosen mixnet, for a mixnet that runs in this process. */
   readonly ways?: Ways | undefined
 }
 
 export interface HomeOpening {
-  /** A folder, which is `defaultHome()` when undefined; or a home that is open, and stays so. */
+  /**
+   * A folder, which defaults to `defaultHome()`, or a home that is already open. An open home is left open afterwards.
+   */
   readonly home: Home | string | undefined
-  /** Makes the home where it is not there. */
+  /** Whether to create the home if it does not exist. */
   readonly create: boolean
   readonly passphrase: PassphraseSource
-  /** Undefined: nobody is asked. */
+  /** How to connect. Undefined opens the home offline. */
   readonly connecting?: Connecting | undefined
-  /** Of whoever speaks. */
+  /** The options for the Rookery of each active name. */
   readonly options: Omit<CommonOptions, 'name' | 'signal'>
   readonly command: Omit<CommandNeeds, 'unlisted'> & {
     readonly unlisted: (home: Home, name: string) => Promise<ClientError>
@@ -60,17 +70,20 @@ export interface HomeOpening {
 
 export interface OpenedHome extends ActiveNames {
   readonly home: Home
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly client: Client | undefined
-  /** Undefined if nobody can be reached, or the carrier has no traffic modes. */
+  /** Undefined when offline, or if the transport has no traffic modes. */
   readonly trafficControl: TrafficControl | undefined
-  /** How long that took; 0 when nobody was asked. */
+  /** How long connecting took. 0 when offline. */
   readonly connectMs: number
-  /** Lets what is on its way leave, and closes everything that was opened for this. */
+  /** Waits briefly for unsent messages, and then closes everything that was opened for the command. */
   close(): Promise<void>
 }
 
-/** @throws HomeError, ClientError, and what `choose` throws */
+/**
+ * Opens the home, and connects if `connecting` is given.
+ * @throws HomeError, ClientError, and the errors of `choose`
+ */
 export async function openHomeForCommand(opening: HomeOpening): Promise<OpenedHome> {
   const { home: asked, create, passphrase, connecting, command } = opening
   const isOpen = typeof asked === 'object'
@@ -101,7 +114,7 @@ interface Connection {
   readonly connectMs: number
 }
 
-/** @returns undefined: nobody can be reached */
+/** Connects to the federation. Returns undefined if no node can be reached and the command may continue offline. */
 async function connectHome(
   home: Home,
   { choose, usesKeys, hidesContacts, isKept, onConnecting, onOffline, ways }: Connecting,
@@ -152,7 +165,7 @@ function openedHome(
   let activeNames: Promise<ActiveNames> | undefined
   const unlisted = (name: string) => command.unlisted(home, name)
 
-  // Loaded by those who need it: most commands write to nobody.
+  // Loaded lazily, because most commands send no messages.
   async function loadActiveNames(): Promise<ActiveNames> {
     const federationId = client?.federationId ?? federationOf(home)
     if (federationId === undefined) {

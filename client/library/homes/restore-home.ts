@@ -1,4 +1,4 @@
-/** `restoreHome` in Node: a new home on disk from a backup, as `rookery import` makes it. */
+/** Implements `restoreHome` for Node.js: creates a new home on disk from a backup, as `rookery import` does. */
 import { resolve } from 'node:path'
 import { text, textOrCallback } from '../../../proto/basics/input-kinds.js'
 import type { BackupPart } from '../../store/backup-content.js'
@@ -11,15 +11,15 @@ import { takeInput, takeOptions } from '../checked-calls.js'
 import { restoringOptions } from '../option-kinds.js'
 import { type BackupFile, type RestoredHome, restoredFrom } from './restoring.js'
 
-/** The new home that `restoreHome` makes. */
+/** Options of `restoreHome`, which describe the new home. */
 export interface RestoreOptions {
-  /** A folder in which there is no home yet. */
+  /** The folder for the new home. It must not contain a home yet. */
   readonly home: string
-  /** Of the new home; or a function that gives it. */
+  /** The passphrase of the new home, or a function that returns it. */
   readonly passphrase: string | PassphraseSource
   /**
-   * How dear it is to try a passphrase of the new home. A low one is enough for a passphrase that nobody could find by
-   * trying, as 32 random bytes.
+   * The scrypt parameters of the new home, which set the cost of guessing its passphrase. A low cost is enough for a
+   * passphrase that cannot be guessed, such as 32 random bytes.
    */
   readonly scryptCost?: ScryptCost | undefined
 }
@@ -27,9 +27,10 @@ export interface RestoreOptions {
 const optionKinds = restoringOptions(textOrCallback)
 
 /**
- * Makes a home from a backup: whole, or not at all. `openRookery` opens it, without an invite.
- * @throws HomeError `exists` (there is one), `passphrase` (the backup has another one, or the new one is empty),
- *   `backup` (the file is none, damaged or cut off), `permissions`
+ * Creates a home from a backup. If it fails, it leaves no partial home behind. `openRookery` can then open the home
+ * without an invite.
+ * @throws HomeError `exists` (the folder already has a home), `passphrase` (the backup's passphrase is wrong, or the
+ *   new one is empty), `backup` (the file is not a backup, or is damaged or truncated), `permissions`
  */
 export async function restoreHome(
   options: RestoreOptions,
@@ -52,12 +53,15 @@ export async function restoreHome(
 export interface NewHome {
   readonly folder: string
   readonly passphrase: PassphraseSource
-  /** As in `RestoreOptions`. */
+  /** The scrypt parameters of the new home, as in `RestoreOptions`. */
   readonly scryptCost?: ScryptCost | undefined
   readonly signal?: AbortSignal
 }
 
-/** Makes a home of what a backup holds: whole, or not at all. @throws HomeError as `restoreHome` */
+/**
+ * Creates a home from the decoded parts of a backup. If it fails, it leaves no partial home behind.
+ * @throws The same HomeErrors as `restoreHome`.
+ */
 export function makeRestoredHome(
   { folder, passphrase, scryptCost, signal }: NewHome,
   parts: AsyncIterable<BackupPart>,

@@ -1,4 +1,4 @@
-/** From the file of a backup to a new home: what `restoreHome` does alike in Node.js and in pages. */
+/** Reads a backup file for `restoreHome`. Node.js and browsers share this code. */
 import { type BackupPart, decodeBackup } from '../../store/backup-content.js'
 import { readBackupBy } from '../../store/backup-format.js'
 import type { Cipher } from '../../store/cipher.js'
@@ -7,31 +7,37 @@ import { openedBy, type Passphrase } from '../../store/passphrase.js'
 import type { NewDevice, Restored } from '../../store/restoring.js'
 import { chunksOf } from './stream-chunks.js'
 
-/** A backup as a program has it: a file of a page (a Blob), all of its bytes, or bytes as they come. */
+/**
+ * The content of a backup file: a Blob (such as a file that the user has chosen in a page), a byte array, or a stream
+ * of bytes.
+ */
 export type BackupFile = Blob | Uint8Array | AsyncIterable<Uint8Array>
 
 /**
- * A home that was made from a backup. It is a new device of each of its names, and their registrations list the former ones.
+ * The result of `restoreHome`. The restored home is a new device for each of its names, and their registrations still
+ * list the former devices.
  */
 export interface RestoredHome {
-  /** When the backup was made, ms since 1970. */
+  /** When the backup was made, in milliseconds since 1970. */
   readonly madeAtMs: number
   /**
-   * One for each name. Where `isOwned`, `replaceDevices` of the opened home lets it take the place of the `former` ones;
-   * otherwise the device that has the owner key has to add it.
+   * The new device for each name. If `isOwned` is true, `replaceDevices` on the opened home registers it in place of
+   * the `former` devices. Otherwise the device with the owner key must add it.
    */
   readonly devices: readonly NewDevice[]
-  /** How many are here to be read. */
+  /** The number of restored messages. */
   readonly messages: number
-  /** Names at nymCHAT servers, which the command line can use. */
+  /** The restored names at nymCHAT servers, which the command line can use. */
   readonly nymchatNames: readonly { readonly name: string; readonly server: string }[]
 }
 
 const what = 'This file'
 
 /**
- * @param make makes the home whole, or not at all when the parts end with an error
- * @throws HomeError `passphrase` (the backup has another one), `backup` (it is none, damaged or cut off)
+ * Decrypts a backup, and passes its parts to `createHome`.
+ * @param createHome Creates the home. If reading the parts fails, it must leave no partial home behind.
+ * @throws HomeError `passphrase` (the passphrase is wrong), `backup` (the file is not a backup, or is damaged or
+ *   truncated)
  */
 export async function restoredFrom(
   cipher: Cipher,
@@ -52,8 +58,8 @@ export async function restoredFrom(
 }
 
 /**
- * The private owner keys of a name that a backup has.
- * @throws HomeError as `restoredFrom`
+ * Returns the private owner keys that a backup has for a name.
+ * @throws The same HomeErrors as `restoreFromBackup`.
  */
 export async function ownerKeysIn(
   cipher: Cipher,
@@ -77,7 +83,10 @@ export async function ownerKeysIn(
   }
 }
 
-/** Closes the file when it ends, or is ended. @throws HomeError `backup` */
+/**
+ * Yields the bytes of a backup file, and closes the file at the end or when the caller stops early.
+ * @throws HomeError `backup`
+ */
 async function* bytesOf(file: BackupFile): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     if (file instanceof Uint8Array) yield file

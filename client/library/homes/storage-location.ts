@@ -1,4 +1,6 @@
-/** Where a Rookery keeps what it must know again: a home on disk or in a browser, or one that is forgotten at the end. */
+/**
+ * The storage in which a Rookery keeps its keys, settings and messages: a home on disk, a home in a browser, or memory.
+ */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { forgetfulMemory } from '../../core/store-in-memory.js'
 import type { MessageMemory } from '../../messaging/store/message-store.js'
@@ -11,13 +13,16 @@ import { portableCipher } from '../../store/portable-sealing.js'
 import type { Vault } from '../../store/vault.js'
 import { keptKeys } from './kept-keys.js'
 
-/** What is used of a `Home`. */
+/** The part of a `Home` that a Rookery uses. Properties that hold one are named `place`. */
 export interface Place extends PortableHome {
-  /** Others may open it when this returns, or resolves. */
+  /** Closes the storage. Another process or page can open it once this has returned or resolved. */
   close(): void | Promise<void>
 }
 
-/** @param cipher for backups of it */
+/**
+ * Creates a storage that keeps everything in memory, and loses it when the program ends.
+ * @param cipher Encrypts backups of the storage.
+ */
 export function forgetfulPlace(cipher: Cipher = portableCipher): Place {
   const memories = new Map<string, MessageMemory>()
   const settings = new Map<string, string>()
@@ -58,7 +63,7 @@ function forgetfulArchive(): NymchatArchive {
   }
 }
 
-/** What never leaves the memory of the process is not sealed. */
+/** A vault that does not encrypt, for data that never leaves the memory of the process. */
 const openVault: Vault = {
   seal: (content) => content,
   unseal: (content) => content,

@@ -1,4 +1,4 @@
-/** What comes out of a stream, piece by piece: not every browser can iterate over one. */
+/** Yields the chunks of a stream. It is needed because not every browser can iterate over a ReadableStream. */
 export async function* chunksOf<Chunk>(
   stream: ReadableStream<Chunk>,
 ): AsyncGenerator<Chunk, void, undefined> {

@@ -1,4 +1,7 @@
-/** The name that speaks here: its messenger is opened once somebody needs it, and closed with all the rest. */
+/**
+ * Manages the active name, as which a Rookery sends and receives. Its messenger is opened on first use, and closed with
+ * the Rookery.
+ */
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
@@ -17,61 +20,64 @@ import type { Messaging, MessagingParts } from './messaging.js'
 import { deviceOf } from './own-names.js'
 import type { Until } from './waiting-for.js'
 
-/** What a command is, other than a program. */
+/** The options that only a command of `rookery` sets. A program that uses the library has none. */
 export interface CommandNeeds {
-  /** Ends what is still waited for when it is closed. */
+  /** Aborts the wait for unsent messages during `close`. */
   readonly signal: AbortSignal
-  /** Whether it writes, and logs in only when it has to fetch: nodes see who logs in, and whose letter follows. */
+  /**
+   * Whether the command only sends, and so logs in only if it has to fetch. Nodes see who logs in, and could link the
+   * envelope that follows to that login.
+   */
   readonly isWriting: boolean
-  /** Whether it goes on until it is stopped, as a program does. */
+  /** Whether the command keeps running until it is stopped, as a program does. */
   readonly isStaying?: boolean
-  /** What to say where a name does not list this device: what to type. */
+  /** Creates the error for a name that does not list this device. Its message tells the user which command to run. */
   readonly unlisted: (name: string) => Promise<ClientError>
-  /** Told when its end has to wait until something has left. */
+  /** Called if `close` has to wait for unsent messages. */
   readonly onLeaving?: () => void
 }
 
-/** What works beside the messenger of an active name, on its own: ballots. */
+/** A task that runs in the background beside the messenger of an active name. Its one use is to send ballots. */
 export interface Companion {
-  /** Takes up what a program before has left. */
+  /** Resumes the work that an earlier run has left unfinished. */
   goOn(): void
-  /** Lets leave what is on its way, for so long. */
+  /** Waits up to `timeoutMs` for the work that is due to be sent. */
   settle(timeoutMs: number, signal: AbortSignal): Promise<void>
-  /** Resolves when nothing is under way. */
+  /** Stops the task, and resolves when nothing is in progress any more. */
   close(): Promise<void>
 }
 
-/** What an active name needs to know of others in the same place. They use the same client. */
+/** The link from an active name to the other active names that share its storage and client. */
 export interface OtherActiveNames {
-  /** Whether none of them speaks for this name. */
+  /** Whether none of the others acts as this name. */
   readonly isFree: (name: string) => boolean
-  /** Told when this one has closed what is its own. */
+  /** Called when this active name has closed its own resources. */
   readonly onClosed: () => void
 }
 
 export interface ActiveNameParts {
   readonly place: Place
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly client: Client | undefined
-  /** Steers the client's carrier. Undefined if that has no traffic modes. */
+  /** Controls the client's transport. Undefined if the transport has no traffic modes. */
   readonly trafficControl?: TrafficControl | undefined
-  /** 32 bytes. */
+  /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
   readonly options: CommonOptions
   readonly listeners: Listeners
-  /** By what ballots are counted faster than in pages. */
+  /** Loads native signature checks, which count ballots faster than the portable code that browsers use. */
   readonly countChecks?: (() => Promise<CountChecks>) | undefined
-  /** Checked by plain JavaScript when undefined. */
+  /** Verifies signatures. Defaults to the implementation in plain JavaScript. */
   readonly signatures?: Signatures | undefined
-  /** Undefined: it speaks alone, and closes client and place. */
+  /** Undefined if this is the only active name, which then also closes the client and the storage. */
   readonly others?: OtherActiveNames
-  /** As in `OpeningParts`. */
+  /** Whether the storage will be opened again soon. If so, `close` does not wait for unsent messages. */
   readonly goesOn?: boolean | undefined
-  /** Undefined: it is a program. */
+  /** Set for a command of `rookery`. Undefined for a program that uses the library. */
   readonly command?: CommandNeeds | undefined
 }
 
-/** What is still on its way may take so long to leave. */
+/** The longest time that `close` waits for unsent messages, and likewise for ballots. */
 const leavingMsMax = 20_000
 
 export interface OpenMessaging extends Messaging {
@@ -81,16 +87,16 @@ export interface OpenMessaging extends Messaging {
 export class ActiveName {
   readonly timeoutMs: number
   readonly #parts: ActiveNameParts
-  /** Ours when it was opened. */
+  /** The user's names that the storage had when it was opened. */
   readonly #names: readonly string[]
   readonly #closing = new AbortController()
   #name: string | undefined
   #opening: Promise<OpenMessaging> | undefined
-  /** False: it was asked, and nothing has been changed here since. */
+  /** False if the name was found not to list this device, and this home has not changed the registration since. */
   #mayBeListed = true
   #open: OpenMessaging | undefined
   #closed: Promise<void> | undefined
-  /** What is here, for a name that does not list this device. */
+  /** An offline messenger for reading the stored messages of a name that does not list this device. */
   #reader: Promise<Messaging> | undefined
   #companion: Companion | undefined
 
@@ -102,22 +108,25 @@ export class ActiveName {
     this.#name = name === undefined ? undefined : normalName(name)
   }
 
-  /** Undefined: none is here yet, or there are several. */
+  /**
+   * The chosen name, or else the home's only one. Undefined if the home has no name yet, or has several and none was
+   * chosen.
+   */
   get name(): string | undefined {
     return this.#name ?? (this.#names.length === 1 ? this.#names[0] : undefined)
   }
 
-  /** Goes on when this one does, and ends with it. */
+  /** Sets the background task, which resumes when the messenger opens and is closed with it. */
   accompany(companion: Companion): void {
     this.#companion = companion
   }
 
-  /** Fires when nothing is waited for any more. */
+  /** A signal that is aborted during `close`, to end all remaining waits. */
   get signal(): AbortSignal {
     return this.#closing.signal
   }
 
-  /** Undefined as long as nobody has needed it. */
+  /** The messenger if it is open. Undefined until a call has needed it. */
   get openMessenger(): Messenger | undefined {
     return this.#open?.messenger
   }
@@ -126,7 +135,7 @@ export class ActiveName {
     return this.#parts.command?.isWriting ?? false
   }
 
-  /** Whether it goes on until it is stopped. */
+  /** Whether the process keeps running until it is stopped, unlike a short-lived command. */
   get isStaying(): boolean {
     const { command } = this.#parts
     return command === undefined || (command.isStaying ?? false)
@@ -136,12 +145,15 @@ export class ActiveName {
     return { timeoutMs: call.timeoutMs ?? this.timeoutMs, signals: [call.signal, this.signal] }
   }
 
-  /** @throws ClientError `closed` */
+  /** @throws ClientError `closed` if `close` has been called */
   expectOpen(): void {
     if (this.#closed !== undefined) throw new ClientError('closed', 'This Rookery is closed.')
   }
 
-  /** @throws ClientError `closed`, `unreachable` */
+  /**
+   * Returns the client.
+   * @throws ClientError `closed`, or `unreachable` when offline
+   */
   expectClient(): Client {
     this.expectOpen()
     const { client } = this.#parts
@@ -149,7 +161,10 @@ export class ActiveName {
     throw new ClientError('unreachable', 'This Rookery was opened offline.')
   }
 
-  /** Lets a name speak that lists us since just now, unless another one does. @returns whether it speaks */
+  /**
+   * Makes a name that has just listed this device the active one, unless another is active already.
+   * @returns Whether it is now the active name.
+   */
   registered(name: string): boolean {
     this.#mayBeListed = true
     const isFree = this.#parts.others?.isFree(name) ?? true
@@ -157,15 +172,19 @@ export class ActiveName {
     return this.name === name
   }
 
-  /** @throws ClientError `closed`, `no-name`, `not-owner`, and those of opening a messenger */
+  /**
+   * Returns the messenger, and opens it on first use.
+   * @throws ClientError `closed`, `no-name`, `not-owner`, and the errors of opening a messenger
+   */
   async messenger(): Promise<Messenger> {
     this.expectOpen()
     return (await this.messaging()).messenger
   }
 
   /**
-   * For what is only read: a home that was restored has its history before its name lists this device.
-   * @throws ClientError as `messenger`, but for `not-owner`
+   * Returns the messaging for read-only calls. It works even if the name does not list this device, because a restored
+   * home has its history before it is added.
+   * @throws The same errors as `messenger`, except that an unlisted device is no error.
    */
   async reading(): Promise<Messaging> {
     this.expectOpen()
@@ -180,7 +199,10 @@ export class ActiveName {
     }
   }
 
-  /** @throws ClientError `not-owner`: no key of the name is here */
+  /**
+   * Opens the offline messenger that only reads stored messages.
+   * @throws ClientError `not-owner` if this home has no key of the name
+   */
   #readAlone(): Promise<Messaging> {
     const open = async () => {
       const { place } = this.#parts
@@ -202,13 +224,16 @@ export class ActiveName {
     await reader?.messenger.close()
   }
 
-  /** @throws ClientError as `messenger` */
+  /**
+   * Returns the messenger with its services, and opens them on first use.
+   * @throws The same errors as `messenger`.
+   */
   messaging(): Promise<OpenMessaging> {
     this.#opening ??= this.#openNow().catch((error: unknown) => {
       this.#opening = undefined
-      // What was closed meanwhile says so.
+      // If the Rookery was closed during the opening, throw `closed` instead.
       this.expectOpen()
-      // Whoever only reads need not ask once more.
+      // Remember the outcome, so that read-only calls need not look the name up again.
       if (error instanceof ClientError && error.code === 'not-owner') this.#mayBeListed = false
       throw error
     })
@@ -223,7 +248,10 @@ export class ActiveName {
     return this.#open
   }
 
-  /** @throws ClientError `no-name` */
+  /**
+   * Returns the active name.
+   * @throws ClientError `no-name`
+   */
   expectName(): string {
     if (this.name !== undefined) return this.name
     const sentence =
@@ -244,7 +272,7 @@ export class ActiveName {
     const call = { timeoutMs: this.timeoutMs, signal: this.signal }
     const device = await deviceOf(place, name, client, call)
     if (device === undefined) throw await this.#unlisted(name)
-    // One at a time works with what is here.
+    // Only one messenger at a time may use the message store.
     await this.#closeReader()
     const messaging = await openMessaging({
       ...this.#common(name, device),
@@ -255,12 +283,15 @@ export class ActiveName {
     return messaging
   }
 
-  /** Whoever logs in sends what a program before has not finished, and who stays goes on with old messages. */
+  /**
+   * Resumes the work of an earlier run. A process that logs in resumes file transfers and ballots, and one that keeps
+   * running also resumes history transfers.
+   */
   #goOn({ files, messenger, history }: Messaging): void {
     const { listeners } = this.#parts
     files.onProgress(listeners.tell)
     if (!this.isWriting) files.goOn()
-    // Whoever writes lets nothing else leave at that time.
+    // A send-only command sends nothing else at the same time, not even ballots.
     if (!this.isWriting) this.#companion?.goOn()
     if (!this.isStaying) return
     const begin = async () => (await history()).goOn()
@@ -296,7 +327,10 @@ export class ActiveName {
     }
   }
 
-  /** Lets what is on its way leave, and closes what nobody else uses. Safe to call twice. */
+  /**
+   * Waits briefly for unsent messages, and closes everything that no other active name uses. It is safe to call more
+   * than once.
+   */
   close(): Promise<void> {
     this.#closed ??= this.#close()
     return this.#closed
@@ -313,7 +347,7 @@ export class ActiveName {
       await this.#letBallotsLeave()
       this.#closing.abort()
       await this.#companion?.close()
-      // Whatever opens just now ends with the client.
+      // Closing the client makes an opening that is still in progress fail.
       if (this.#open === undefined) await closeClient()
       const last = this.#open ?? (await this.#opening?.catch(() => undefined))
       await last?.messenger.close()
@@ -337,7 +371,7 @@ export class ActiveName {
     const { client, goesOn = false, command } = this.#parts
     const { signal = this.signal } = command ?? {}
     if (client === undefined || goesOn || signal.aborted) return
-    // What cannot be changed now, since the disk is full, leaves the next time.
+    // If the disk is full, the delayed messages cannot be rescheduled, and are sent in the next run.
     await messenger.hurry().catch(() => {})
     if (pending.untried > 0) command?.onLeaving?.()
     await pending.settle(Math.min(leavingMsMax, this.timeoutMs), signal)

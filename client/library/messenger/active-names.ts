@@ -1,4 +1,4 @@
-/** Several names that speak in one place, by one client. */
+/** Manages several active names that share one storage and one client. Each has its own Rookery. */
 import { normalName } from '../../core/names/lookup.js'
 import { rookeryOf } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
@@ -8,18 +8,19 @@ import { ownNames } from './own-names.js'
 
 export interface ActiveNames {
   /**
-   * Gives all who ask for a name the same Rookery: two would encrypt with the same keys. Its `close` leaves place and client open.
-   * @param name undefined: the only one that is here. Where there is none, or several, what is given speaks for the first name that
-   *   it registers
+   * Returns the Rookery of a name. All callers get the same one, because two would encrypt with the same keys. Its
+   * `close` leaves the storage and the client open.
+   * @param name Defaults to the home's only name. If the home has none or several, the returned Rookery acts as the
+   *   first name that it registers.
    */
   activeName(name?: string): Promise<Rookery>
-  /** Closes all that were given. Place and client stay open. */
+  /** Closes all Rookeries that were returned. The storage and the client stay open. */
   close(): Promise<void>
 }
 
 interface OpenActiveName {
   readonly rookery: Rookery
-  /** That were here when it was opened. */
+  /** The home's names at the time when the Rookery was opened, joined by commas. */
   readonly names: string
 }
 
@@ -50,7 +51,7 @@ export function activeNamesIn(parts: Omit<ActiveNameParts, 'listeners' | 'others
       const names = await ownNames(place)
       const only = names.length === 1 ? names[0] : undefined
       const name = asked === undefined ? only : normalName(asked)
-      // Nothing is waited for from here on: somebody else may ask for the same name.
+      // There must be no `await` from here on, because a concurrent call may ask for the same name.
       const known = [...opened].find(
         (one) => one.rookery.name === name && (name !== undefined || one.names === names.join()),
       )

@@ -1,21 +1,25 @@
-/** Fetches everything that waits for us, however much it is. */
+/** Fetches everything that waits at the home nodes, however long that takes. */
 import { ClientError } from '../../core/errors.js'
 import { expectGoingOn } from '../../core/waiting.js'
 import type { Messenger } from '../../messaging/messenger.js'
 
-/** What home nodes say that they have is believed up to here: one could promise more for ever. */
+/**
+ * The upper limit on the number of envelopes that home nodes claim to have. A dishonest node could otherwise keep the
+ * fetch going for ever.
+ */
 const lettersMax = 100_000
 
 export interface Fetching {
   readonly signal: AbortSignal
-  /** @param messages that have come by now */
+  /** Called for each new message, with the number received so far. */
   readonly onProgress: (messages: number) => void
 }
 
 /**
- * Goes on until everything is here that was there when it began: what comes meanwhile may never end.
- * @returns how many letters wait at the home nodes still, or again
- * @throws ClientError when no home answers, and nothing comes any more; `aborted`
+ * Fetches until everything has arrived that was waiting at the start. It does not wait for later envelopes, which might
+ * never stop coming.
+ * @returns The number of envelopes that still wait at the home nodes, including new ones.
+ * @throws ClientError if no home node answers and no more messages arrive; `aborted`
  */
 export async function fetchWaiting(
   messenger: Pick<Messenger, 'fetch' | 'homes' | 'onEvent'>,
@@ -27,7 +31,7 @@ export async function fetchWaiting(
     messages += 1
     onProgress(messages)
   })
-  /** Undefined before a home node has said how many there are. */
+  /** The number of envelopes still to fetch. Undefined until the home nodes have reported how many they have. */
   let toCome: number | undefined
   try {
     for (;;) {
@@ -45,7 +49,10 @@ export async function fetchWaiting(
   }
 }
 
-/** @returns how many letters were taken; undefined: it takes longer than a call may, and goes on */
+/**
+ * Fetches once, and returns the number of envelopes. Returns undefined if the call timed out while messages are still
+ * arriving.
+ */
 async function fetchOnce(
   messenger: Pick<Messenger, 'fetch'>,
   isComing: () => boolean,

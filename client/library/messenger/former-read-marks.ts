@@ -1,6 +1,6 @@
 /**
- * Takes over what homes of earlier versions know of messages that were shown: a mark for each conversation, sealed in the
- * home's settings, which tells what was shown behind a place. Everything before that place was.
+ * Migrates the read marks of homes from earlier versions. Those kept one encrypted mark per conversation in the
+ * settings: every message before the position `floor` was read, and `shown` lists the read messages after it.
  */
 import { base64url } from '@scure/base'
 import { sha256 } from '../../../proto/signatures/sha256.js'
@@ -18,7 +18,11 @@ interface FormerMark {
   readonly shown: ReadonlySet<string>
 }
 
-/** Before a messenger has the memory open. Does nothing the next time. @param name whose messages */
+/**
+ * Converts the old marks to rows of unread messages (the table `news`). It must run before a messenger opens the store,
+ * and does nothing once the migration is complete.
+ * @param name The name whose messages the store holds.
+ */
 export async function takeOverMarks(
   place: Pick<Place, 'keys' | 'setting'>,
   name: string,
@@ -47,13 +51,16 @@ async function formerMark(
   const label = `shown ${name} ${conversation}`
   const sealed = setting(`shown ${base64url.encode(vault.blind(label))}`)
   const content = sealed && vault.unseal(base64url.decode(sealed), label)
-  // What cannot be read is as good as none: everything is shown again.
+  // An unreadable mark counts as no mark, so all messages of the conversation become unread.
   if (!content) return { floor: 0, shown: new Set() }
   const { floor, shown } = JSON.parse(new TextDecoder().decode(content))
   return { floor, shown: new Set(shown) }
 }
 
-/** As many bits as nobody finds another message for. */
+/**
+ * Returns the short hash by which old marks identify a message. Its 96 bits are enough that no other message with the
+ * same hash can be found.
+ */
 function shortOf(key: string): string {
   return base64url.encode(sha256(new TextEncoder().encode(key))).slice(0, 16)
 }

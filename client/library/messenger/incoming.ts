@@ -1,16 +1,19 @@
-/** What comes in, handed out once: the loops of `messages()` and the marks of what they have dealt with. */
+/**
+ * Feeds the loops of `messages()`. Each incoming message is yielded once, and is marked as read when its loop has
+ * handled it.
+ */
 import { ClientError } from '../../core/errors.js'
 import type { Message } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { ShownMarks } from './read-marks.js'
 
-/** So many wait in memory; the rest is read again from the history when it is their turn. */
+/** The most messages that wait in memory. Further ones are read from the history when it is their turn. */
 const queueMax = 1_000
 
-/** A message in somebody's hand. */
+/** A message that a loop is currently handling. */
 export interface InHand {
   readonly message: Message
-  /** Notes that it is dealt with. Safe to call twice. */
+  /** Marks the message as handled. It is safe to call more than once. */
   done(): Promise<void>
 }
 
@@ -18,9 +21,12 @@ export class Incoming {
   readonly #messenger: Pick<Messenger, 'conversations' | 'onEvent'>
   readonly #marks: ShownMarks
   readonly #queue: Message[] = []
-  /** Keys of what loops deal with. */
+  /** The keys of the messages that loops are currently handling. */
   readonly #inHand = new Set<string>()
-  /** Keys of what was in hand since the history began to be read, which may show it once more. */
+  /**
+   * The keys of the messages that were being handled at any time during the current read of the history. That read may
+   * find them again, and must skip them.
+   */
   #handedOut = new Set<string>()
   readonly #waiting = new Set<() => void>()
   #loops = 0
@@ -28,7 +34,7 @@ export class Incoming {
   #reading: Promise<void> | undefined
   #stopListening = () => {}
   #isEnded = false
-  /** Why nothing more comes. */
+  /** The storage error that has stopped the delivery of messages. */
   #failure: ClientError | undefined
   #isSettled = false
   #marking: Promise<unknown> = Promise.resolve()
@@ -39,7 +45,8 @@ export class Incoming {
   }
 
   /**
-   * Until `end`, the signal, or its user ends it. Whoever asks for the next one has dealt with the one before.
+   * Yields incoming messages until `end` is called, the signal is aborted or the caller leaves the loop. Asking for the
+   * next message marks the previous one as handled.
    * @throws ClientError `memory`
    */
   async *each(signal: AbortSignal | undefined): AsyncGenerator<InHand, void, undefined> {
@@ -55,13 +62,16 @@ export class Incoming {
     }
   }
 
-  /** Loops end when they ask for the next one. */
+  /** Ends every loop when it next asks for a message. */
   end(): void {
     this.#isEnded = true
     this.#wake()
   }
 
-  /** Resolves when nothing is written any more. What is in hand then is handed out again another time. */
+  /**
+   * Stops marking messages, and resolves when the last mark is written. Messages that are still being handled are
+   * yielded again in the next run.
+   */
   async settled(): Promise<void> {
     this.#isSettled = true
     await this.#marking.catch(() => undefined)
@@ -83,7 +93,7 @@ export class Incoming {
       await done()
     } finally {
       this.#inHand.delete(key)
-      // Its loop broke off: the next one gets it.
+      // The loop ended without handling the message, so the next loop gets it.
       if (marked === undefined) {
         this.#queue.unshift(message)
         this.#wake()
@@ -102,7 +112,7 @@ export class Incoming {
     return undefined
   }
 
-  /** Resolves when there may be something to do. */
+  /** Resolves when a message may be available, or the loop may have to end. */
   #news(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
       const wake = () => {
@@ -129,14 +139,15 @@ export class Incoming {
         this.#wake()
       }
       if (event.kind !== 'message' || event.message.direction !== 'in') return
-      // In its turn, where older ones are still to be read.
+      // While older messages are still to be read from the history, the new one is not queued. It is read from there in
+      // its turn.
       this.#isBehind ||= this.#queue.length >= queueMax
       if (!this.#isBehind) this.#queue.push(event.message)
       this.#wake()
     })
   }
 
-  /** Nobody asks: what comes stays in the history. */
+  /** Unregisters a loop. After the last one, new messages are no longer queued, and stay unread in the history. */
   #leave(): void {
     this.#loops -= 1
     if (this.#loops > 0) return
@@ -157,7 +168,7 @@ export class Incoming {
     this.#isBehind = false
     this.#handedOut = new Set(this.#inHand)
     const found: Message[] = []
-    // What is queued or in hand is not marked yet, and found once more.
+    // Messages that are queued or being handled are not marked yet and are found again, so the limit allows for them.
     const limit = queueMax + this.#queue.length + this.#handedOut.size + 1
     for (const { key } of this.#messenger.conversations()) {
       const unshown = await this.#marks.unshown(key, limit)

@@ -1,4 +1,7 @@
-/** A mailbox that is opened when somebody fetches from it. Whoever only writes does not log in, and no node sees him do both. */
+/**
+ * Returns a mailbox that logs in only when it is first fetched from. A send-only command then does not log in, so no
+ * node can link its login to the messages that it sends.
+ */
 import type { Mailbox } from '../../messaging/mail/mail.js'
 
 export function lateMailbox(open: () => Promise<Mailbox>): Mailbox {
@@ -28,7 +31,7 @@ export function lateMailbox(open: () => Promise<Mailbox>): Mailbox {
     fetch: async (deadline) => (await openOnce()).fetch(deadline),
     follow: async (deadline) => (await openOnce()).follow(deadline),
     ringAt(place) {
-      // Whoever only writes does not log in for it.
+      // A send-only command does not log in just to set up push notifications.
       opened?.ringAt(place)
     },
     onChange(listener) {

@@ -1,4 +1,7 @@
-/** The messenger of one of our names, with what a program needs beside it. */
+/**
+ * Opens the messenger of one of the user's names, with the services around it: file transfers, history transfers, read
+ * marks and the tracking of unsent work.
+ */
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
@@ -28,41 +31,47 @@ import { type ShownMarks, shownMarks } from './read-marks.js'
 
 export interface MessagingParts {
   readonly place: Place
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly client: Client | undefined
-  /** 32 bytes. */
+  /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
   readonly name: string
-  /** Key of the place that may log in for the name. */
+  /** The public key with which this device logs in as the name. */
   readonly device: Uint8Array
   readonly timeoutMs: number
   readonly timings: Partial<Timings>
-  /** Checked by plain JavaScript when undefined. */
+  /** Verifies signatures. Defaults to the implementation in plain JavaScript. */
   readonly signatures?: Signatures | undefined
   readonly isDirect?: boolean
   readonly fetchesPictures?: boolean
-  /** It writes, and logs in only when it has to fetch. */
+  /** Whether this is a send-only command, which logs in only if it has to fetch. */
   readonly isWriting?: boolean
   readonly onEvent: (event: MessengerEvent) => void
-  /** Ends the opening. */
+  /** Aborts the opening. */
   readonly signal: AbortSignal
 }
 
 export interface Messaging {
   readonly messenger: Messenger
-  /** Key that it logs in with. */
+  /** The public key with which this device logs in. */
   readonly device: Uint8Array
   readonly pending: PendingWork
-  /** Closed with the messenger. */
+  /** The uploads and downloads of files. They are closed with the messenger. */
   readonly files: FileTransfers
-  /** Old messages that go to other devices of the name, or come from them. Loaded when somebody needs it; closed with the messenger. */
+  /**
+   * Returns the history transfers to and from the name's other devices. They are loaded on first use, and closed with
+   * the messenger.
+   */
   readonly history: () => Promise<HistoryTransfers>
   readonly marks: ShownMarks
-  /** When a home node had last given all that it kept, before this was opened; 0: never. */
+  /** The last time before this run at which a mailbox was fetched completely. 0 if that has never happened. */
   readonly readAtMs: number
 }
 
-/** The caller closes the messenger. @throws ClientError `not-owner`, and what `openMessenger` throws */
+/**
+ * Opens the messenger and its services. The caller must close the messenger.
+ * @throws ClientError `not-owner`, and the errors of `openMessenger`
+ */
 export async function openMessaging(parts: MessagingParts): Promise<Messaging> {
   const { place, name, device, federationId, timeoutMs, timings, isDirect, onEvent } = parts
   const [signer, opener] = [await place.keys.signer(device), await place.keys.opener(device)]
@@ -97,7 +106,10 @@ export async function openMessaging(parts: MessagingParts): Promise<Messaging> {
 
 type HomesOf = FileTransfersParts['homesOf']
 
-/** Home nodes of a name; of those that are remembered, when nobody can be asked. */
+/**
+ * Returns a function that looks up the home nodes of a name. If no node can be reached, it falls back to the locally
+ * stored registration.
+ */
 function homesAsked(
   { place, timeoutMs }: MessagingParts,
   addressees: Addressees | undefined,
@@ -141,7 +153,7 @@ function historyOf(
   }
   closeFirst(messenger, async () => (await opening?.catch(() => undefined))?.close())
   return () => {
-    // A page may have no way to its scripts just now.
+    // Do not cache a failure: a web page may be unable to load its scripts at the moment.
     opening ??= open().catch((error: unknown) => {
       opening = undefined
       throw error
@@ -150,7 +162,7 @@ function historyOf(
   }
 }
 
-/** Before the messenger, which they use. */
+/** Makes the messenger's `close` first close a service that uses the messenger. */
 function closeFirst(messenger: Messenger, closeOther: () => Promise<unknown>): void {
   const { close } = messenger
   Object.assign(messenger, {
@@ -161,7 +173,10 @@ function closeFirst(messenger: Messenger, closeOther: () => Promise<unknown>): v
   } satisfies Partial<Messenger>)
 }
 
-/** A text that is read while the messenger closes goes as one that nobody has read. */
+/**
+ * Reports read messages to the messenger, which starts their expiry timers. A message that is read while the messenger
+ * closes expires like an unread one.
+ */
 async function noteShown(messenger: Messenger, keys: readonly string[]): Promise<void> {
   try {
     await messenger.noteShown(keys)
@@ -186,7 +201,7 @@ async function openFiles(
     fetchesPictures,
     homesOf,
   })
-  // They note with their texts what became of them.
+  // File transfers record their outcome in their messages, so they must be closed before the messenger.
   closeFirst(messenger, () => files.close())
   return files
 }

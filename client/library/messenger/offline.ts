@@ -1,4 +1,7 @@
-/** The way of envelopes when nobody can be reached: what is written waits in the home. */
+/**
+ * Stand-ins for the mail service and the mailbox when offline. Every request fails as `unreachable`, so outgoing
+ * messages wait in the home.
+ */
 import { ClientError } from '../../core/errors.js'
 import type { Mail, Mailbox } from '../../messaging/mail/mail.js'
 

@@ -1,4 +1,4 @@
-/** Which names are ours, and which device of them we are. */
+/** Finds the user's names in a home, and the device key with which the home logs in as each. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { loginKeys, type Registration } from '../../../proto/names/registration.js'
 import type { CallOptions, Client } from '../../core/connect.js'
@@ -10,7 +10,7 @@ interface Kept {
   readonly memory: Memory
 }
 
-/** The names that a key here speaks for, or may soon. */
+/** Returns the names as which this home has a key to act, now or once a pending change completes. */
 export async function ownNames({ keys, memory }: Kept): Promise<readonly string[]> {
   const names = [...new Set((await keys.list()).map(({ name }) => name))].sort()
   const areOwn = await Promise.all(names.map((name) => isOwnName({ keys, memory }, name)))
@@ -18,9 +18,10 @@ export async function ownNames({ keys, memory }: Kept): Promise<readonly string[
 }
 
 /**
- * The key here that may log in for a name, by the newest registration that is remembered, or else by asking.
- * @param client undefined: nobody can be asked
- * @returns undefined: the name lists no device of ours
+ * Returns the key with which this home may log in as a name. It checks the locally stored registration first, and then
+ * looks the name up.
+ * @param client Undefined when offline.
+ * @returns Undefined if the name lists no key of this home.
  */
 export async function deviceOf(
   kept: Kept,

@@ -1,26 +1,30 @@
 /**
- * What a messenger still has to send. A command that is done waits until each of these was tried once, so that
- * receipts leave, and what an earlier command could not send does.
+ * Tracks what a messenger still has to send. Before a command exits, it waits until each item has been tried once, so
+ * that its receipts are sent, along with anything that an earlier command could not send.
  */
 import type { Change, MessageMemory, Row, Table } from '../../messaging/store/message-store.js'
 
 /**
- * Rows that are sent: texts and commits on their way, first texts, changes of groups, receipts, and questions whether a group
- * has gone on without us.
+ * The tables whose rows have to be sent: messages and commits in flight, messages that are not encrypted yet
+ * (`drafts`), pending group changes (`wishes`), receipts (`owed`), and checks whether a group has moved on without this
+ * device (`doubts`).
  */
 const tables = ['outbox', 'drafts', 'pendings', 'unproven', 'wishes', 'owed', 'doubts'] as const
 type SentTable = (typeof tables)[number]
 
 export interface PendingWork {
-  /** To be given to the messenger instead of the one that is watched. */
+  /** A wrapper of the message store that observes its changes. The messenger must use it instead of the original. */
   readonly memory: MessageMemory
-  /** How many rows were not tried since this began. */
+  /** The number of rows that are due and have not been tried since the tracking began. */
   readonly untried: number
-  /** Resolves when all were tried, or after so long. */
+  /** Resolves when every due row has been tried, or after `timeoutMs`. */
   settle(timeoutMs: number, signal: AbortSignal): Promise<void>
 }
 
-/** @param receiptsPatienceMs how much longer than they say receipts wait (`loginPatienceMs`) */
+/**
+ * Starts tracking the unsent rows of a message store.
+ * @param extraReceiptDelayMs How long receipts wait beyond their due time: the messenger's `loginPatienceMs`.
+ */
 export async function watchPendingWork(
   memory: MessageMemory,
   receiptsPatienceMs = 0,
@@ -33,7 +37,7 @@ export async function watchPendingWork(
     const id = idOf(table, row.key)
     const now = attemptsOf(row)
     const before = attempts.get(id)
-    // The messenger counts anew when it takes up what was put off.
+    // The messenger resets the count of attempts when it retries postponed work.
     if (before === undefined || now < before) attempts.set(id, now)
     const patienceMs = table === 'owed' ? receiptsPatienceMs : 0
     if (isWaiting(row, patienceMs) && now === attempts.get(id)) untried.add(id)
@@ -82,15 +86,21 @@ function attemptsOf(row: Row): number {
   return 'attempts' in row && typeof row.attempts === 'number' ? row.attempts : 0
 }
 
-/** What failed lately is tried again later than anybody wants to wait. */
+/**
+ * Only rows that are due within this time are waited for. A row that failed recently is retried later than a user would
+ * want to wait.
+ */
 const dueMsMax = 5_000
-/** Letters that leave one by one, and were not tried yet. */
+/** The corresponding limit for untried envelopes that are deliberately sent one by one, spread over some seconds. */
 const spreadMsMax = 11_000
 
-/** A letter that a node has is only asked after. */
+/**
+ * Whether a row is about to be sent, and so is worth waiting for. An envelope that a node has stored is not, because
+ * only status checks remain.
+ */
 function isWaiting(row: Row, patienceMs: number): boolean {
   if ('stage' in row && row.stage === 'taken') return false
-  // What is said once the user accepts somebody is not waited for.
+  // These receipts are sent only once the user accepts their sender, so they are not waited for.
   if ('about' in row && (row.about === 'wanted-later' || row.about === 'deleted')) return false
   const dueAtMs = 'dueAtMs' in row && typeof row.dueAtMs === 'number' ? row.dueAtMs : 0
   const isSpread = 'lane' in row && attemptsOf(row) === 0

@@ -1,4 +1,4 @@
-/** Which messages of a conversation were shown or dealt with, so that each is new once. */
+/** Tracks which incoming messages are unread. The table `news` has one row for each unread message. */
 
 import { messageOf } from '../../messaging/conversations/history.js'
 import { newsPlaceAfter } from '../../messaging/conversations/unread-messages.js'
@@ -9,17 +9,22 @@ import { rowsOf } from '../../messaging/store/row-pages.js'
 const pageRowsMax = 200
 
 export interface ShownMarks {
-  /** Messages of others that were not shown, oldest first. @param limit so many of them at most @param after this place */
+  /**
+   * Returns the unread incoming messages of a conversation, oldest first.
+   * @param limit The maximum number to return.
+   * @param after Only messages after this position are returned.
+   */
   unshown(conversation: string, limit?: number, after?: number): Promise<readonly Message[]>
-  /** How many there are. */
+  /** Returns the number of unread messages in a conversation. */
   count(conversation: string): Promise<number>
-  /** Notes that these were shown. */
+  /** Marks messages as read. */
   add(messages: readonly Pick<Message, 'key' | 'direction'>[]): Promise<void>
 }
 
 /**
- * What it reads grows with what is new, not with what was said.
- * @param onShown is told the keys of messages before they are marked
+ * Creates the read marks of a message store. The cost of each call grows with the number of unread messages, not with
+ * the length of the history.
+ * @param onRead Called with the keys of messages before they are marked as read.
  */
 export function shownMarks(
   memory: MessageMemory,

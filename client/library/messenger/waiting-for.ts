@@ -1,17 +1,17 @@
-/** Waiting for something that a messenger tells of. */
+/** Waits for a condition that depends on a messenger's events. */
 
 import type { MessengerEvent } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 
 export interface Until {
   readonly timeoutMs: number
-  /** Each of them ends it. */
+  /** The wait ends when any of these signals is aborted. */
   readonly signals: readonly (AbortSignal | undefined)[]
 }
 
 /**
- * Looks now and at every event, until there is something to be found.
- * @returns undefined when the time is up, or a signal fires, first
+ * Calls `check` at once and after every event of the messenger, until it returns a value.
+ * @returns That value, or undefined if the timeout passes or a signal is aborted first.
  */
 export function waitingFor<Found>(
   messenger: Pick<Messenger, 'onEvent'>,

@@ -1,4 +1,4 @@
-/** An account at a nymCHAT server, online. */
+/** Connects a stored nymCHAT account to its server. */
 import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
@@ -20,19 +20,22 @@ export interface OnlineAccount {
   readonly account: NymchatAccount
   readonly memory: NymchatMemory
   readonly client: NymchatClient
-  /** Our own in the mixnet. */
+  /** This client's own mixnet address. */
   readonly address: string
-  /** Of which one is the server's, as far as it was found out by now. */
+  /** Returns the candidates for the server's signing key, as far as its answers have narrowed them down. */
   serverKeys(): readonly Uint8Array[] | undefined
   /** Reports an action of the user, for the traffic mode `balanced`. */
   noteActivity(): void
-  /** Notes that the server knows the account. */
+  /** Records that the account is registered at the server. */
   registered(): void
-  /** Called with every text that comes, once it is kept. @returns how to stop */
+  /**
+   * Adds a listener that is called with each incoming message after it has been stored.
+   * @returns A function that removes the listener.
+   */
   onText(listener: (text: NymchatText) => void): () => void
 }
 
-/** What the home has of an account. */
+/** A nymCHAT account and its stores in a home. */
 export interface AccountAtHome {
   readonly home: Home
   readonly accounts: NymchatAccounts
@@ -41,21 +44,26 @@ export interface AccountAtHome {
 }
 
 interface Server {
-  /** In the mixnet. */
+  /** The server's mixnet address. */
   readonly address: string
-  /** Whoever answers is taken for the server, and remembered as such. */
+  /**
+   * Whether to ignore the stored server keys. The key that signs the next answers is then trusted and stored as the
+   * server's.
+   */
   readonly isForgotten: boolean
   readonly timeoutMs: number
 }
 
 interface Connecting {
   readonly mixnet: CarrierConfiguration
-  /** Ends what the account waits for. */
+  /** Aborts the account's pending requests. */
   readonly signal: AbortSignal
   readonly warn: (sentence: string) => void
 }
 
-/** Connects for some work, and afterwards lets leave what is on its way. */
+/**
+ * Connects, runs `work`, and disconnects after the received messages are processed and the outgoing frames are sent.
+ */
 export async function withOnlineAccount<T>(
   server: Server,
   found: AccountAtHome,
@@ -82,7 +90,10 @@ export async function withOnlineAccount<T>(
   }
 }
 
-/** @param asker closed by whoever opened it */
+/**
+ * Creates the client of an account on an open transport.
+ * @param transport The caller remains responsible for closing it.
+ */
 export async function openAccount(
   server: Server,
   { home, accounts, account: opened, memory }: AccountAtHome,
@@ -144,7 +155,7 @@ export async function openAccount(
   }
 }
 
-/** As it is kept. */
+/** Converts an incoming message to the form in which it is stored. */
 export function memorisedText({
   sender,
   text,
@@ -162,7 +173,10 @@ export function memorisedText({
   }
 }
 
-/** What comes again is nothing to tell of: a server cannot know what has arrived. */
+/**
+ * Warns the user about a problem. Duplicates are not reported: they are normal, because a server cannot know which
+ * messages have arrived.
+ */
 function tellProblem({ code, sender }: NymchatProblem, warn: (sentence: string) => void): void {
   if (code === 'repeated') return
   const who = sender === undefined ? 'somebody' : `'${showable(sender, 'line')}'`

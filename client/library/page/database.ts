@@ -1,7 +1,10 @@
-/** The database of a page's home: one IndexedDB, whose transactions are durable when they resolve. */
+/** The IndexedDB database of a home in a browser. Writes are durable when they resolve. */
 import { noteSaving } from './disk-room.js'
 
-/** What is known under a name: settings, manifests, nodes, drafts, and how the passphrase is checked. */
+/**
+ * A row of the key-value store `facts`, which holds settings, manifests, nodes, pending registrations and the data for
+ * checking the passphrase.
+ */
 export interface FactRow {
   readonly name: string
   readonly content: unknown
@@ -13,7 +16,10 @@ export interface CertificateRow {
   readonly content: Uint8Array
 }
 
-/** A sealed row of messages; `shelf` and `place` are there when it has them. */
+/**
+ * An encrypted row of the message store. `space` is the blinded name of its table. Only rows in an ordered partition
+ * have `shelf` (the blinded partition) and `place` (the position in it).
+ */
 export interface MessageRow {
   readonly space: string
   readonly key: string
@@ -25,12 +31,15 @@ export interface MessageRow {
 export const stores = ['facts', 'certificates', 'keys', 'messages', 'texts'] as const
 type Store = (typeof stores)[number]
 /**
- * Earlier versions must not open it any more. 2: they would misread rows of messages. 3: they would leave deleted texts in the
- * store `texts` (text-index.ts).
+ * The schema version. It is raised when older clients must no longer open the database. Before version 2 they would
+ * misread message rows, and before version 3 they would leave deleted texts in the store `texts` (text-index.ts).
  */
 const version = 3
 
-/** @param facts of a new one: it is made with them, or not at all */
+/**
+ * Opens a database, and creates it if it does not exist.
+ * @param facts The initial rows of a new database, which is created atomically with them.
+ */
 export async function openPageDatabase(
   factory: IDBFactory,
   name: string,
@@ -39,7 +48,10 @@ export async function openPageDatabase(
   return new PageDatabase(factory, await connected(factory, name, facts))
 }
 
-/** @param facts undefined: it fails where there is no such database */
+/**
+ * Opens a connection, and upgrades the schema if needed.
+ * @param facts The initial rows of a new database. If undefined, the call fails instead of creating one.
+ */
 async function connected(
   factory: IDBFactory,
   name: string,
@@ -67,7 +79,7 @@ async function connected(
   try {
     return await settled(request)
   } catch (error) {
-    // The request itself tells only that it was cut off.
+    // The request's own error says only that it was aborted, so prefer the recorded cause.
     throw problem ?? error
   }
 }
@@ -81,7 +93,9 @@ function makeStores(database: IDBDatabase, facts: readonly FactRow[]): void {
   for (const fact of facts) first.put(alone(fact))
 }
 
-/** Browsers close databases of pages in the background. Whoever needs this one next has it opened again. */
+/**
+ * A database connection that reopens itself on the next use, because browsers close the databases of background pages.
+ */
 export class PageDatabase {
   readonly name: string
   readonly #factory: IDBFactory
@@ -95,7 +109,10 @@ export class PageDatabase {
     this.#connection = connection
   }
 
-  /** @param work begins a transaction at once, which may not wait for anything else */
+  /**
+   * Runs `work` with the connection, and once more with a new connection if the first was lost.
+   * @param work Must start its transaction at once, and the transaction must not wait for anything else.
+   */
   async use<Result>(work: (connection: IDBDatabase) => Promise<Result>): Promise<Result> {
     await this.#connecting
     const used = this.#connection
@@ -104,7 +121,7 @@ export class PageDatabase {
     } catch (error) {
       if (this.#isClosed || !isLost(error)) throw error
     }
-    // Others may have noticed it, too.
+    // A concurrent call may already have reconnected.
     if (used === this.#connection) {
       this.#connecting ??= this.#connect().finally(() => {
         this.#connecting = undefined
@@ -120,15 +137,19 @@ export class PageDatabase {
   }
 
   async #connect(): Promise<void> {
-    // It may be open still, as when the browser has only ended a transaction. Then nobody could remove the database.
+    // The old connection may still be open, as when the browser has only aborted a transaction. It would then block the
+    // removal of the database.
     this.#connection.close()
-    // What the browser has removed is not made anew: its keys would be others.
+    // A database that the browser has removed is not created again, because it would have different keys.
     this.#connection = await connected(this.#factory, this.name, undefined)
     if (this.#isClosed) this.#connection.close()
   }
 }
 
-/** Also of a transaction that was under way, which has changed nothing then. WebKit has a word of its own for it. */
+/**
+ * Whether an error shows that the connection was lost. A transaction that was running has then changed nothing. WebKit
+ * reports this as `UnknownError`.
+ */
 function isLost(error: unknown): boolean {
   const names = ['InvalidStateError', 'AbortError', 'UnknownError']
   return error instanceof Error && names.includes(error.name)
@@ -137,8 +158,8 @@ function isLost(error: unknown): boolean {
 export type WritableStore = Pick<IDBObjectStore, 'add' | 'delete' | 'get' | 'index' | 'put'>
 
 /**
- * Resolves when all that `change` asked for is on the disk; when it rejects, nothing was changed.
- * @param names `change` gets the first store; the others are in the same transaction
+ * Runs a write transaction, and resolves when all its changes are on disk. If it rejects, nothing was changed.
+ * @param names The stores of the transaction. `change` receives the first one.
  */
 export async function write(
   database: PageDatabase,
@@ -163,7 +184,7 @@ export async function write(
     })
   })
   await writing.then(
-    // What only deletes something finds no room.
+    // A write that only deletes does not show that the disk has free space.
     () => hasAdded && noteSaving(),
     (error: unknown) => {
       noteSaving(error)
@@ -189,8 +210,9 @@ function savingAlone(store: IDBObjectStore, added: () => void): WritableStore {
 }
 
 /**
- * A row whose bytes are no part of a larger memory. Browsers save that as a whole, and the encoder of messages shares its own
- * between them: a text would lie in the open beside a certificate.
+ * Copies every byte array in a row that is a view of a larger buffer. Browsers store the whole underlying buffer, and
+ * the message encoder shares its buffer between messages, so a plaintext could otherwise end up on disk beside a
+ * certificate.
  */
 function alone<Value>(value: Value): Value
 function alone(value: unknown): unknown {
@@ -209,7 +231,7 @@ export function completed(transaction: IDBTransaction): Promise<void> {
   })
 }
 
-/** Where a browser gives no reason. */
+/** Creates the error for a transaction that the browser has aborted without giving a reason. */
 function cutOff(): DOMException {
   return new DOMException('The browser has ended the transaction.', 'AbortError')
 }

@@ -1,9 +1,12 @@
 /** Decodes a picture that the user has chosen, in a page. */
 import { pictureSizeOf } from '../../messaging/files/picture-size.js'
 
-/** The largest cameras of phones have 200 megapixels. */
+/** The most pixels to decode. The largest phone cameras have 200 megapixels. */
 const pixelsMax = 210_000_000
-/** Enough for the headers of any photo. The user may choose a file that does not fit into memory. */
+/**
+ * The most bytes that are read to find a picture's size. It is enough for the headers of any photo, and the whole file
+ * may not fit into memory.
+ */
 const measuredBytesMax = 64 * 2 ** 20
 
 /**

@@ -1,20 +1,23 @@
-/** Whether the browser still has room for what its pages save. */
+/** Tracks whether the browser's storage quota is exhausted. */
 
 const listeners = new Set<(isFull: boolean) => void>()
 let isFull = false
 
-/** Whether that is what went wrong, or what caused it. */
+/** Whether an error, or one of its causes, reports that the quota is exceeded. */
 export function isNoRoom(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   return error.name === 'QuotaExceededError' || isNoRoom(error.cause)
 }
 
-/** Called whenever the disk is found full, or has room again. */
+/** Adds a listener that is called whenever the storage becomes full, or has free space again. */
 export function onRoom(listener: (isFull: boolean) => void): void {
   listeners.add(listener)
 }
 
-/** Notes what came of an attempt to save something. @param error undefined: it was saved */
+/**
+ * Records the outcome of a write.
+ * @param error The error of the write. Undefined if it succeeded.
+ */
 export function noteSaving(error?: unknown): void {
   const wasFull = isFull
   if (error === undefined) isFull = false

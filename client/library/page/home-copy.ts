@@ -1,4 +1,7 @@
-/** A home of this browser once more, under another passphrase: nothing in the copy can be opened by the former one. */
+/**
+ * Copies a home in this browser and encrypts the copy with a new passphrase. The old passphrase opens nothing in the
+ * copy.
+ */
 import { databaseName } from '../../mixnet/browser-messages.js'
 import { readDatabase, writeDatabase } from '../../mixnet/indexed-db-content.js'
 import { HomeError } from '../../store/errors.js'
@@ -24,26 +27,26 @@ import { accountOf, messageCopier, type RowCopier } from './messages.js'
 import { nymchatCopier } from './nymchat-archive.js'
 import { clientIdOf } from './ways.js'
 
-/** So many rows are written at a time. */
+/** The number of rows that are written in one transaction. */
 const pageRows = 200
 
 export interface HomeCopying {
   readonly from: PageHomeOptions
-  /** There is no such home yet. */
+  /** The new home, which must not exist yet. */
   readonly to: PageHomeOptions
-  /** Called with the share of the messages that are copied, 0 to 1. */
+  /** Called with the fraction of the messages that have been copied, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined
   /**
-   * Gets both while no other page can open one of them. What it does decides which of them is used from now on.
-   * @param names that the home knows
+   * Called with both homes while no other page can open either. It decides which of them is used from then on.
+   * @param names The names whose certificates the home has stored.
    */
   readonly adopt: (former: Place, copy: Place, names: readonly string[]) => Promise<void>
 }
 
 /**
- * Copies a home whole, and opens the copy. The former one stays.
- * @throws HomeError `locked` (another page has one of them open), `passphrase`, `damaged`, `exists`; what the browser says
- *   when its disk is full
+ * Copies a whole home, opens the copy and passes both to `adopt`. The original is kept.
+ * @throws HomeError `locked` (another page has one of them open), `passphrase`, `damaged`, `exists`; the browser's
+ *   error if its storage is full
  */
 export async function copyPageHome({
   from,
@@ -73,7 +76,10 @@ export async function copyPageHome({
   }
 }
 
-/** @throws HomeError `damaged` when something did not arrive */
+/**
+ * Opens the copy as a storage, after checking that it has all rows and keys of the original.
+ * @throws HomeError `damaged` if anything is missing
+ */
 async function wholePlace(former: HomeDatabase, copy: HomeDatabase): Promise<Place> {
   const place = await placeIn(copy)
   const countIn = ({ database }: HomeDatabase) =>
@@ -160,7 +166,7 @@ async function* pagesOf<Row>(
   }
 }
 
-/** The copy keeps the address in the mixnet. */
+/** Copies the Nym client's identity, so that the new home keeps the mixnet address. */
 async function copyMixnetIdentity(from: PageHomeOptions, to: PageHomeOptions): Promise<void> {
   const { factory = indexedDB } = from
   const identity = await readDatabase(factory, databaseName(clientIdOf(from.name)))

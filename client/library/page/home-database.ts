@@ -1,4 +1,7 @@
-/** The database of a home in a browser, opened by its passphrase. One page at a time has it. */
+/**
+ * Creates, locks and opens the database of a home in a browser. Its passphrase unlocks it, and only one page at a time
+ * can have it open.
+ */
 import { systemRandom } from '../../core/ports.js'
 import { removeDatabase } from '../../mixnet/indexed-db-content.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from '../../store/cipher.js'
@@ -12,8 +15,8 @@ export interface PageHomeOptions {
   readonly passphrase: string
   readonly factory?: IDBFactory
   /**
-   * Of a new home: how dear it is to try a passphrase. A low one is enough for a passphrase that nobody could find by trying,
-   * as 32 random bytes.
+   * The scrypt parameters of a new home, which set the cost of guessing its passphrase. A low cost is enough for a
+   * passphrase that cannot be guessed, such as 32 random bytes.
    */
   readonly scryptCost?: ScryptCost | undefined
 }
@@ -30,20 +33,23 @@ interface VaultFact {
 }
 
 const probeLabel = 'rookery passphrase probe'
-/** Says how the passphrase is checked. */
+/** The key of the row with the salt, the scrypt cost and the probe by which the passphrase is checked. */
 const vaultFact = 'vault'
-/** In a home that is being made. */
+/** The key of the row that marks a home whose creation has not finished. */
 const unfinished = 'unfinished'
 export const settingPrefix = 'setting '
 
-/** What belongs to one database, and not to what is in it. */
+/** The keys of the rows that describe the database itself, not its content. They are not copied to another home. */
 export const factsOfDatabase: readonly string[] = [vaultFact, unfinished]
 
 export function pageHomeDatabase(name: string): string {
   return `rookery-home-${name}`
 }
 
-/** Of a home that the caller has taken. @throws HomeError `passphrase` */
+/**
+ * Opens and unlocks the database of a home. The caller must hold the home's lock.
+ * @throws HomeError `passphrase`
+ */
 export async function openHomeDatabase(options: PageHomeOptions): Promise<HomeDatabase> {
   const { name, factory = indexedDB } = options
   const database = await openFinished(factory, name)
@@ -56,9 +62,9 @@ export async function openHomeDatabase(options: PageHomeOptions): Promise<HomeDa
 }
 
 /**
- * Makes a home that is there whole, or not at all, whatever interrupts it: until it is finished, it bears a mark by which it
- * counts as not there. The caller has taken it.
- * @param fill gets the new home, which is closed afterwards
+ * Creates a home atomically. Until it is finished it has a marker row, so a home whose creation was interrupted counts
+ * as missing. The caller must hold the home's lock.
+ * @param fill Writes the content of the new home, which is closed afterwards.
  * @throws HomeError `exists`, `passphrase`
  */
 export async function makeHomeDatabase<Made>(
@@ -80,14 +86,18 @@ export async function makeHomeDatabase<Made>(
   }
 }
 
-/** Without what somebody began to make and did not finish. */
+/** Opens a home's database, and empties it first if its creation was interrupted. */
 async function openFinished(factory: IDBFactory, home: string): Promise<PageDatabase> {
   const database = await openPageDatabase(factory, pageHomeDatabase(home))
   if ((await factIn(database, unfinished)) === undefined) return database
   return emptied(factory, database)
 }
 
-/** A home that has neither a federation nor a key was opened in vain. @throws HomeError `exists` */
+/**
+ * Opens an empty database for a new home. An existing one is overwritten only if it has neither an invite nor a key, as
+ * after a failed first opening.
+ * @throws HomeError `exists`
+ */
 async function openEmpty(factory: IDBFactory, home: string): Promise<PageDatabase> {
   const database = await openFinished(factory, home)
   const invite = await factIn(database, `${settingPrefix}invite`)
@@ -108,7 +118,11 @@ export async function factIn(database: PageDatabase, name: string): Promise<unkn
   return row?.content
 }
 
-/** @throws HomeError `passphrase` */
+/**
+ * Derives the vault from the passphrase. In a new home, it also stores the data by which the passphrase is checked
+ * later.
+ * @throws HomeError `passphrase`
+ */
 async function unlock(
   database: PageDatabase,
   { passphrase, scryptCost = scryptCostDefault }: PageHomeOptions,
@@ -130,8 +144,8 @@ async function unlock(
 }
 
 /**
- * Two pages would encrypt with the same keys.
- * @returns how to give it back: others may have it when that resolves
+ * Takes the Web Lock of a home. Two pages with the same home open would encrypt with the same keys.
+ * @returns A function that releases the lock. Other pages can open the home once it has resolved.
  * @throws HomeError `locked`
  */
 export async function takeHome(name: string): Promise<() => Promise<void>> {

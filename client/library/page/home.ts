@@ -1,4 +1,7 @@
-/** A home in a browser: what a home on disk keeps, in IndexedDB, for one page at a time. */
+/**
+ * A home in a browser. It stores the same data as a home on disk, in IndexedDB, and only one page at a time can open
+ * it.
+ */
 
 import {
   decodeCertifiedManifest,
@@ -29,7 +32,10 @@ import { pageNymchatArchive } from './nymchat-archive.js'
 
 export { type PageHomeOptions, pageHomeDatabase } from './home-database.js'
 
-/** @throws HomeError `locked` (another page has it open), `passphrase`, `damaged` */
+/**
+ * Locks and opens a home, and creates it if it does not exist.
+ * @throws HomeError `locked` (another page has it open), `passphrase`, `damaged`
+ */
 export async function openPageHome(options: PageHomeOptions): Promise<Place> {
   const release = await takeHome(options.name)
   let home: HomeDatabase | undefined
@@ -44,8 +50,8 @@ export async function openPageHome(options: PageHomeOptions): Promise<Place> {
 }
 
 /**
- * Makes a home that is there whole, or not at all, whatever interrupts it.
- * @param fill gets the new home, which is closed afterwards
+ * Creates a home atomically, so that an interruption leaves no partial home behind.
+ * @param fill Writes the content of the new home, which is closed afterwards.
  * @throws HomeError `exists`, `locked`, `passphrase`
  */
 export async function makePageHomeWhole<Made>(
@@ -60,7 +66,10 @@ export async function makePageHomeWhole<Made>(
   }
 }
 
-/** @param release gives the home back to other pages */
+/**
+ * Builds the storage interface on an open database.
+ * @param release Releases the home's lock when the storage is closed.
+ */
 export async function placeIn(
   { database, vault }: HomeDatabase,
   release: () => Promise<void> = async () => {},
@@ -82,7 +91,7 @@ export async function placeIn(
     },
     setting: (key) => settings.get(key),
     async saveSettings(given) {
-      // Most are as they were: a full disk keeps nobody from connecting.
+      // Write only the settings that differ. Usually none do, so a full disk does not prevent connecting.
       const changed = Object.fromEntries(
         Object.entries(given).filter(([key, value]) => settings.get(key) !== value),
       )
@@ -96,7 +105,7 @@ export async function placeIn(
     },
     storedBytes: async () => (await navigator.storage?.estimate())?.usage,
     close() {
-      // What is being written is finished first.
+      // IndexedDB finishes the running transactions before it closes the connection.
       database.close()
       return release()
     },

@@ -1,4 +1,7 @@
-/** What a messenger remembers, in a page's home: as client/store keeps it, each row sealed and its names blinded. */
+/**
+ * The messenger's store in a browser home. As in client/store, each row is encrypted, and its table name and key are
+ * blinded.
+ */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import {
   type Change,
@@ -21,18 +24,21 @@ import { type ChangedRows, clearIndex, forgetTexts, indexedTexts } from './text-
 interface Prepared {
   readonly table: Table
   readonly changed: readonly ChangedRows[]
-  /** Does its part of a transaction, and then calls for the next one. */
+  /** Applies this change within a transaction, and then calls `next`. */
   apply(store: WritableStore, next: () => void): void
 }
 
-/** Names rows of an account so that they say nothing without the key of the vault. */
+/**
+ * Returns a function that blinds the table names and keys of an account, so that they reveal nothing without the
+ * vault's key.
+ */
 function blinding(vault: Vault, account: string) {
   return (...words: readonly string[]) => bytesToHex(vault.blind([account, ...words].join(' ')))
 }
 
 const labelOf = (table: Table, key: string) => `rookery message row ${table} ${key}`
 
-/** Whose messages. */
+/** Returns the id under which the messages of one name and device are stored. */
 export function accountOf(name: string, deviceKey: Uint8Array): string {
   return `${name} ${bytesToHex(deviceKey)}`
 }
@@ -57,7 +63,7 @@ export function pageMessages(
     return { space: blinded(table), shelf: blinded(table, shelf) }
   }
 
-  /** Sealed before the transaction begins: what cannot be kept changes nothing. */
+  /** Encrypts a change before the transaction begins, so that an invalid row fails without changing anything. */
   function prepared(change: Change): Prepared {
     const { table } = change
     if ('remove' in change) {
@@ -73,7 +79,7 @@ export function pageMessages(
     }
     if ('removeBelow' in change) {
       const { removeBelow: before } = change
-      // Places begin at 0.
+      // Positions begin at 0, so there is nothing to remove.
       if (!(before > 0)) return { table, changed: [], apply: (_, next) => next() }
       const shelf = shelfOf(table, change.shelf)
       return {
@@ -108,7 +114,7 @@ export function pageMessages(
   return {
     async all(table) {
       const space = blinded(table)
-      // Hex comes before any such letter.
+      // Keys are hex digits, which all sort before 'z'.
       const range = IDBKeyRange.bound([space, ''], [space, 'z'])
       const rows = await read<MessageRow[]>(database, 'messages', (store) => store.getAll(range))
       return opened(table, rows)
@@ -139,18 +145,18 @@ export function pageMessages(
       const changed = all.flatMap((one) => (one.table === 'history' ? one.changed : []))
       const save = () =>
         write(database, ['messages', 'texts'], (store, transaction) => {
-          // One after the other: a later one may put what an earlier one removes.
+          // Apply the changes one after another, because a later one may put a row that an earlier one removes.
           const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
           forgetTexts(transaction, changed)
           from(0)
         })
       const written = save().catch(async (error: unknown) => {
-        // Messages go first: the index can be made again.
+        // If the disk is full, drop the search index and retry. Messages matter more, and the index can be rebuilt.
         if (!isNoRoom(error) || !(await clearIndex(database))) throw error
         await save()
       })
       await written.catch((cause: unknown) => {
-        // IndexedDB takes back what it does not finish.
+        // IndexedDB rolls back an unfinished transaction, so nothing was saved.
         throw new NothingSavedError(cause instanceof Error ? cause.message : String(cause), {
           cause,
         })
@@ -181,7 +187,7 @@ function sealedRow(
   }
 }
 
-/** What a row of one vault is in another. @returns undefined: it is not of these */
+/** Re-encrypts a row for another vault. Returns undefined if the row is not of the kind that this copier handles. */
 export type RowCopier = (row: MessageRow) => MessageRow | undefined
 
 export const tables = Object.keys({

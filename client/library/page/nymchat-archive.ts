@@ -1,4 +1,7 @@
-/** Names at nymCHAT servers that came with a backup. A page cannot use them: they lie sealed in its home, for its next backup. */
+/**
+ * Stores the nymCHAT accounts that came with a backup. A web page cannot use them, so it only keeps them, encrypted,
+ * for its next backup.
+ */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { NymchatBackup } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
@@ -16,7 +19,7 @@ const labelOf = (list: string, key: string) => `rookery ${list} ${key}`
 
 export function pageNymchatArchive(database: PageDatabase, vault: Vault): NymchatArchive {
   const accounts = sealedList<NymchatBackup>(database, vault, accountsList)
-  /** In parts, as they came. */
+  /** Returns the list of an account's messages. Each entry is a batch, as it was added. */
   const textsOf = (account: { readonly server: string; readonly name: string }) =>
     sealedList<readonly NymchatText[]>(database, vault, textsList(account))
   return {
@@ -56,11 +59,11 @@ export async function nymchatCopier(
 
 interface SealedList<Content> {
   add(content: Content): Promise<void>
-  /** In the order in which they were added, read as they are asked for. */
+  /** Yields the entries in the order in which they were added, reading each on demand. */
   each(): AsyncGenerator<Content, void, undefined>
 }
 
-/** Keys are numbers from 0. */
+/** Creates an append-only list of encrypted entries. The keys of its rows are the indexes, from 0. */
 function sealedList<Content>(
   database: PageDatabase,
   vault: Vault,
@@ -69,7 +72,7 @@ function sealedList<Content>(
   const space = bytesToHex(vault.blind(name))
   return {
     async add(content) {
-      // Digits come before any letter.
+      // Keys are decimal digits, which all sort before 'a'.
       const all = IDBKeyRange.bound([space, ''], [space, 'a'])
       const key = `${await read(database, 'messages', (store) => store.count(all))}`
       const row: MessageRow = {

@@ -1,4 +1,4 @@
-/** `restoreHome` in a page: a new home in this browser from a backup. */
+/** Implements `restoreHome` for web pages: creates a new home in this browser from a backup. */
 import { text } from '../../../proto/basics/input-kinds.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
@@ -7,23 +7,24 @@ import type { BackupFile, RestoredHome } from '../homes/restoring.js'
 import { restoringOptions } from '../option-kinds.js'
 import { makePageHomeWhole } from './home.js'
 
-/** The new home that `restoreHome` makes in this browser. */
+/** Options of `restoreHome` in a browser, which describe the new home. */
 export interface RestorePageOptions {
-  /** A name under which there is no home in this browser yet. */
+  /** The name of the new home. This browser must not have a home of that name yet. */
   readonly home: string
-  /** Of the new home. */
+  /** The passphrase of the new home. */
   readonly passphrase: string
-  /** As that of `PageOptions`. */
+  /** The scrypt parameters of the new home, as in `PageOptions`. */
   readonly scryptCost?: ScryptCost | undefined
 }
 
 const optionKinds = restoringOptions(text)
 
 /**
- * Makes a home from a backup: whole, or not at all. `openRookery` opens it, without an invite.
- * @param file as an `<input type="file">` gives it
- * @throws HomeError `exists` (there is one), `passphrase` (the backup has another one, or the new one is empty),
- *   `backup` (the file is none, damaged or cut off), `locked` (another page has a home of this name open)
+ * Creates a home in this browser from a backup, such as a file from an `<input type="file">`. If it fails, it leaves no
+ * partial home behind. `openRookery` can then open the home without an invite.
+ * @throws HomeError `exists` (the home already exists), `passphrase` (the backup's passphrase is wrong, or the new one
+ *   is empty), `backup` (the file is not a backup, or is damaged or truncated), `locked` (another page has a home of
+ *   this name open)
  */
 export async function restoreHome(
   options: RestorePageOptions,

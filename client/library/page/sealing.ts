@@ -1,4 +1,7 @@
-/** The secrets of a page's home: sealed, and their names blinded, as in a home on disk (client/store/vault.ts). */
+/**
+ * The vault of a browser home. It encrypts data and blinds row names, as the vault of a home on disk does
+ * (client/store/vault.ts).
+ */
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concatBytes } from '../../../proto/basics/bytes.js'
@@ -16,9 +19,12 @@ export interface Sealed {
 }
 
 export interface PageVault extends Vault {
-  /** As `unseal`, by the browser's own cipher: many at once take a fifth of the time, and most of it beside the page. */
+  /**
+   * Decrypts many items with Web Crypto. That takes a fifth of the time of `unseal`, and most of the work is done off
+   * the main thread.
+   */
   unsealEach(all: readonly Sealed[]): Promise<readonly (Uint8Array | undefined)[]>
-  /** As `seal`, by the browser's own cipher. */
+  /** Encrypts like `seal`, but with Web Crypto, which suits large content. */
   sealLong(content: Uint8Array, label: string): Promise<Uint8Array>
 }
 

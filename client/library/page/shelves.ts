@@ -1,23 +1,30 @@
-/** Reads the sealed rows of a shelf by their places. */
+/**
+ * Reads the encrypted rows of a partition in the order of their positions. In stored rows, `shelf` is the partition and
+ * `place` is the position.
+ */
 import type { MessageRow, PageDatabase } from './database.js'
 
-/** By its blinded names. */
+/** A partition of a table, identified by the blinded names of the table (`space`) and of the partition (`shelf`). */
 export interface Shelf {
   readonly space: string
   readonly shelf: string
 }
 
-/** That IndexedDB takes. */
+/** The largest count that `IDBCursor.advance` accepts. */
 const advanceMax = 2 ** 32 - 1
 
-/** @param before above `lowest`: IndexedDB throws for a range that could hold nothing */
+/**
+ * Returns the key range of the positions from `lowest` up to, but not including, `before`.
+ * @param before Must be above `lowest`, because IndexedDB throws for an empty range.
+ */
 export function placesOf({ space, shelf }: Shelf, lowest: number, before: number): IDBKeyRange {
   return IDBKeyRange.bound([space, shelf, lowest], [space, shelf, before], false, true)
 }
 
 /**
- * By falling place. Instead of calling for each row, the browser says where the last ones begin, and then gives all at once.
- * @returns more than `limit` where several share the place of the last one
+ * Returns the last `limit` rows of a range, highest position first. To avoid a callback for each row, it finds the
+ * first of them with a cursor, and then reads them all at once.
+ * @returns More than `limit` rows if several share the lowest returned position.
  */
 export function lastRows(
   database: PageDatabase,

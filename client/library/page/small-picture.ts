@@ -1,11 +1,11 @@
-/** `smallPicture` in a page. */
+/** Implements `smallPicture` for web pages. */
 import { fittingPicture, noPicture } from '../chats/fitting-picture.js'
 import { decodePicture } from './decode-picture.js'
 
 /**
- * Cuts a square out of the middle of a picture, and makes it small: for `profiles.set`. Where it was taken, and with which
- * camera, is not in it.
- * @throws ClientError `invalid-input`: the browser cannot read it as a picture
+ * Makes a profile picture for `profiles.set`: crops a square from the centre of a picture, and scales it down. The
+ * result has no metadata, such as the location or the camera.
+ * @throws ClientError `invalid-input` if the browser cannot read the file as a picture
  */
 export async function smallPicture(file: Blob): Promise<Uint8Array> {
   const whole = await decodePicture(file).catch((cause: unknown) => {
@@ -16,7 +16,7 @@ export async function smallPicture(file: Blob): Promise<Uint8Array> {
       const canvas = new OffscreenCanvas(side, side)
       const context = canvas.getContext('2d')
       if (context === null) throw noPicture(undefined)
-      // JPEG knows nothing that one can see through.
+      // JPEG has no transparency, so draw on white.
       context.fillStyle = 'white'
       context.fillRect(0, 0, side, side)
       context.imageSmoothingQuality = 'high'

@@ -1,7 +1,7 @@
 /**
- * Makes a search quick: a page takes some 70 µs to open one row, so the texts of many rows are sealed once more, together, as a
- * block. Whoever reads texts writes the blocks that are missing. A transaction that changes a row deletes its block, so no block
- * has a text that was edited or removed.
+ * An index that makes searching fast. A browser takes about 70 µs to decrypt one row, so the texts of many rows are
+ * also encrypted together, as a block. Reading texts creates the missing blocks. A transaction that changes a row
+ * deletes its block, so no block contains a text that was edited or removed.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
@@ -12,11 +12,11 @@ import { completed, type MessageRow, type PageDatabase, read } from './database.
 import type { PageVault } from './sealing.js'
 import { lastRows, placesOf, type Shelf } from './shelves.js'
 
-/** The texts of all rows of a shelf from the place `first` to `last`. No two overlap. */
+/** The texts of all rows of a partition at the positions from `first` to `last`. Blocks never overlap. */
 interface TextBlock extends Shelf {
   readonly first: number
   readonly last: number
-  /** How many rows it was made of. */
+  /** The number of rows from which the block was built. */
   readonly rows: number
   readonly sealed: Uint8Array
 }
@@ -24,9 +24,12 @@ interface TextBlock extends Shelf {
 type BlockKey = [space: string, shelf: string, first: number, last: number]
 
 const blockRows = 1_000
-/** Of the newest block: most conversations are searched no further when there is much to find. */
+/**
+ * The number of rows in a conversation's newest block. It is small, because a search with many matches reads no further
+ * in most conversations.
+ */
 const newestRows = 50
-/** A smaller block joins the rows behind it. */
+/** A block with fewer rows than this is merged with the newer rows that follow it. */
 const smallRows = 200
 
 export interface TextIndexParts {
@@ -35,7 +38,7 @@ export interface TextIndexParts {
   readonly opened: (rows: readonly MessageRow[]) => Promise<readonly HistoryRow[]>
 }
 
-/** The next texts below a place. */
+/** Returns the next page of texts below the position `before`, and builds its block if that is missing. */
 export async function indexedTexts(
   parts: TextIndexParts,
   shelf: Shelf,
@@ -50,13 +53,13 @@ export async function indexedTexts(
     return makeBlock(parts, shelf, block.rows < smallRows ? block.first : behind, before)
   }
   const [content] = await vault.unsealEach([{ sealed: block.sealed, label: labelOf(block) }])
-  // A damaged one is no loss.
+  // A damaged block is simply rebuilt.
   if (content === undefined) return makeBlock(parts, shelf, block.first, before)
   const texts: BareText[] = JSON.parse(new TextDecoder().decode(content))
   return { texts: texts.filter(({ place }) => place < before), from: block.first }
 }
 
-/** Of the last rows from the place `lowest` on. */
+/** Builds and saves a block of the last rows between the positions `lowest` and `before`, and returns its texts. */
 async function makeBlock(
   { database, vault, opened }: TextIndexParts,
   shelf: Shelf,
@@ -74,7 +77,7 @@ async function makeBlock(
       new TextEncoder().encode(JSON.stringify(texts)),
       labelOf(range),
     )
-    // Without room on the disk, a search is only slower.
+    // Ignore a failure, such as a full disk. Without the block, searching is only slower.
     await saveBlock(database, { ...range, rows: rows.length, sealed }, rows).catch(() => undefined)
   }
   return { texts, from: first }
@@ -84,7 +87,7 @@ function labelOf({ space, shelf, first, last }: Omit<TextBlock, 'rows' | 'sealed
   return `rookery texts ${space} ${shelf} ${first} ${last}`
 }
 
-/** Those that begin below a place. */
+/** Returns the key range of the blocks that begin below the position `before`. */
 function blocksBelow({ space, shelf }: Shelf, before: number): IDBKeyRange {
   return IDBKeyRange.bound([space, shelf], [space, shelf, before])
 }
@@ -98,7 +101,10 @@ async function blockBelow(
   return (await read(database, 'texts', (blocks) => blocks.openCursor(range, 'prev')))?.value
 }
 
-/** Saves nothing if the rows have changed since they were read. @param rows by falling place */
+/**
+ * Saves a block, unless its rows have changed since they were read.
+ * @param rows The rows from which it was built, highest position first.
+ */
 function saveBlock(
   database: PageDatabase,
   block: TextBlock,
@@ -122,7 +128,10 @@ function saveBlock(
   })
 }
 
-/** Makes room on a full disk. @returns whether that has freed any */
+/**
+ * Deletes the whole index, to free space on a full disk.
+ * @returns Whether there was anything to delete.
+ */
 export function clearIndex(database: PageDatabase): Promise<boolean> {
   const clearing = database.use(async (connection) => {
     const transaction = connection.transaction('texts', 'readwrite')
@@ -134,7 +143,7 @@ export function clearIndex(database: PageDatabase): Promise<boolean> {
   return clearing.catch(() => false)
 }
 
-/** Deletes the blocks that have a place from `first` to `last`. */
+/** Deletes the blocks that overlap the positions from `first` to `last`. */
 function dropBlocks(
   blocks: IDBObjectStore,
   shelf: Shelf,
@@ -151,17 +160,20 @@ function dropBlocks(
   }
 }
 
-/** What a transaction is about to change in the history. */
+/** The rows of the history that a transaction is about to change. */
 export type ChangedRows =
-  /** The row with this key, wherever it is now. */
+  /** The row with this key, at whatever position it currently has. */
   | { readonly key: IDBValidKey }
   | { readonly shelf: Shelf; readonly first: number; readonly last: number }
 
-/** Call it before a transaction changes rows: the browser answers requests in their order. */
+/**
+ * Deletes the blocks that contain changed rows. Call it before the transaction changes the rows: IndexedDB runs
+ * requests in order, so this still reads their old positions.
+ */
 export function forgetTexts(transaction: IDBTransaction, changed: readonly ChangedRows[]): void {
   if (changed.length === 0) return
   const blocks = transaction.objectStore('texts')
-  // Without blocks, as while a backup is restored, most requests can be spared.
+  // If there are no blocks, as while a backup is restored, most requests can be skipped.
   const any = blocks.getAllKeys(null, 1)
   any.onsuccess = () => {
     if (any.result.length === 0) return

@@ -1,4 +1,4 @@
-/** The way of a page into the mixnet, through the Nym SDK. */
+/** Creates the mixnet transports of a web page, which use the Nym SDK. */
 import type { ConnectOptions } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
@@ -11,34 +11,36 @@ import {
 import { ackPatienceLocalMs, nymApiUrls } from '../../mixnet/settings.js'
 import { type TrafficControl, type TrafficMode, trafficModeOf } from '../../mixnet/traffic-modes.js'
 
-/** The way of a page into the mixnet. */
+/** The option `mixnet` of `openRookery` in a browser: how the page connects to the mixnet. */
 export interface PageMixnet
   extends Pick<BrowserCarrierOptions, 'preferredGateway' | 'forceTls' | 'coverTraffic'> {
-  /** nym: the public network; local: a cluster of one's own, without dummy packets or delays. */
+  /** `nym` for the public network, or `local` for your own cluster, which runs without dummy packets or delays. */
   readonly kind: 'nym' | 'local'
   /** How much cover traffic is sent: by default `balanced` on the public network, and `save-data` on a local one. */
   readonly trafficMode?: TrafficMode
-  /** Of nym-api; needed for a local one. */
+  /** The URL of nym-api, or several. Required for a `local` mixnet. */
   readonly apiUrl?: string | readonly string[]
   /**
-   * Where `rookery/worker.js` is served. Bundlers copy it for `new URL('rookery/worker.js', import.meta.url)`; docs/library.md says more.
+   * The URL at which `rookery/worker.js` is served. Vite and webpack copy the file if you write
+   * `new URL('rookery/worker.js', import.meta.url)`; docs/library.md covers other bundlers.
    */
   readonly workerUrl: string | URL
 }
 
 export interface PageWaysOptions {
-  /** Steers the carrier, in place of the mode that `mixnet` names. */
+  /** Controls the transport's traffic mode, and overrides the mode in `mixnet`. */
   readonly trafficControl: TrafficControl
-  /** How long whoever opens them waits. */
+  /** How long the caller waits for a transport to open. */
   readonly timeoutMs?: number | undefined
-  /** As in `OpeningParts`. */
+  /** Whether the home will be opened again soon. If so, closing does not wait for acknowledgements. */
   readonly goesOn?: boolean
-  /** Told how the connection stands. */
+  /** Called when the state of the connection changes. */
   readonly onState?: CarrierEvents['onState']
 }
 
 /**
- * @param home keeps the mixnet address; undefined: it goes with the page
+ * Returns the functions that open the main transport and the separate, unlinkable ones.
+ * @param home The home that keeps the mixnet address. If undefined, the address is lost when the page is closed.
  * @throws ClientError `invalid-input`
  */
 export function pageWays(
@@ -46,13 +48,13 @@ export function pageWays(
   home: string | undefined,
   { trafficControl, timeoutMs = timeoutMsDefault, goesOn = false, onState }: PageWaysOptions,
 ): Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> {
-  // It gives up before whoever waits for it: it knows the reason.
+  // The transport times out before its caller does, because its error gives the more specific reason.
   const connectTimeoutMs = Math.ceil(0.9 * timeoutMs)
   const carrier = {
     ...carrierOptions(mixnet),
     connectTimeoutMs,
     trafficControl,
-    // Whoever opens the home next sends what was not acknowledged.
+    // The next Rookery that opens the home resends whatever was not acknowledged.
     ...(goesOn && { closeGraceMs: 0 }),
   }
   return {
@@ -70,13 +72,16 @@ export function pageTrafficMode(mixnet: PageMixnet): TrafficMode {
   return trafficModeOf(mixnet, mixnet.kind === 'nym' ? 'balanced' : 'save-data')
 }
 
-/** As a home on disk keeps it, for whoever restores a backup there. */
+/**
+ * Returns the setting `mixnet` in the form that a home on disk uses, so that a backup of this home can be restored
+ * there.
+ */
 export function mixnetSetting({ kind, apiUrl = [] }: PageMixnet): string {
   const urls = [apiUrl].flat().map((url) => new URL(url, location.href).href)
   return JSON.stringify({ kind, ...(urls.length > 0 && { apiUrl: urls }) })
 }
 
-/** Of the Nym client's identity that belongs to a home. */
+/** Returns the id under which the Nym client stores the mixnet identity of a home. */
 export function clientIdOf(home: string): string {
   return `rookery-home-${home}`
 }

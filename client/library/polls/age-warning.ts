@@ -1,13 +1,13 @@
-/** Warns the creator of a poll whose minimum age may exclude everybody. */
+/** Warns the creator of a poll whose minimum age may exclude every voter. */
 import { dayMs, dayOf, dayText } from '../../../proto/basics/days.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { lastEligibleDay } from '../../../proto/polls/poll-file.js'
 import type { AgeWarning } from './polls.js'
 
 /**
- * Returns a warning unless the creator's own name is known to be old enough for a poll that begins now. A client cannot list the
- * names of a community, so its own name is the only evidence that anybody can vote.
- * @param newest the newest registration of the creator's name
+ * Returns a warning unless the creator's own name is known to be old enough for a poll that begins now. A client cannot
+ * list the names of a community, so its own name is the only evidence that anyone can vote.
+ * @param newest The newest registration of the creator's name.
  */
 export function ageWarningFor(
   newest: Pick<Registration, 'issuedAtMs' | 'sequence'>,
@@ -16,7 +16,7 @@ export function ageWarningFor(
 ): AgeWarning | undefined {
   const lastDay = lastEligibleDay({ firstDay: dayOf(nowMs), ageDays })
   if (ageDays === 0 || dayOf(newest.issuedAtMs) <= lastDay) return undefined
-  // A later registration does not tell when the name was claimed.
+  // Only the first registration shows when the name was claimed.
   const isCertain = newest.sequence === 0
   return {
     code: isCertain ? 'too-young' : 'maybe-too-young',

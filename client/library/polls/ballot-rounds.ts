@@ -1,4 +1,7 @@
-/** One round of questions to members, for a ballot of ours. What it is about is on disk before anybody is asked. */
+/**
+ * Runs one round of requests to the federation's members, either to obtain the user's ticket or to cast the ballot. The
+ * ticket or ballot is saved to disk before any request is sent.
+ */
 import { decodeBallot, encodeBallot, makeBallot } from '../../../proto/polls/ballot.js'
 import { castBallot } from '../../core/polls/cast-ballot.js'
 import { beginDraw, goOnDrawing, isDrawn, ticketOf } from '../../core/polls/draw-ticket.js'
@@ -33,7 +36,10 @@ export async function drawRound(
   })
 }
 
-/** A choice that was made before its ballot was there leaves at a time of its own, too. */
+/**
+ * Gives a vote a new random send time if the user chose before the ticket was complete. Otherwise it could be sent
+ * right after the ticket was obtained.
+ */
 function laterVote(
   { vote, endsAtMs }: PollRow,
   drawnAtMs: number,
@@ -60,7 +66,8 @@ export async function castRound(
   const isFurther = vote.receipts.length >= manifest.quorum
   const leaving = {
     ...vote,
-    // Always the same one: members that got others could tell by the signatures who answers this voter.
+    // Always send the same ballot. Otherwise members could compare the signatures in its versions, and learn which
+    // members answer this voter.
     ballot: vote.ballot ?? made(),
     ...(isFurther && { further: (vote.further ?? 0) + 1 }),
   }

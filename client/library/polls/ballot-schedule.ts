@@ -1,6 +1,6 @@
 /**
- * When what is next for our ballots is done: soon, hours later, or where a program before has ended. docs/protocol/polls.md, "Ballots",
- * says what times would tell.
+ * Schedules the next step for each of the user's ballots: at once, hours later, or after a restart. "Ballots" in
+ * docs/protocol/polls.md explains what the timing could reveal.
  */
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
@@ -15,36 +15,44 @@ import { nextStep, type PollFacts, putOff, type Step } from './own-ballot.js'
 export interface BallotScheduleParts {
   readonly polls: OpenedPolls
   readonly context: Context
-  /** Undefined: none speaks, and there is no ballot. */
+  /** The active name and its keys. Undefined if no name is active, in which case this client cannot vote. */
   readonly organising: Organising | undefined
-  /** One thing at a time is done for a poll. */
+  /** Runs the operations on one poll one after another. */
   readonly inTurn: ReturnType<typeof turns>
-  /** Whether the program goes on until it is stopped. */
+  /** Whether the process keeps running until it is stopped. */
   readonly isStaying: boolean
-  /** Ends all that is waited for. */
+  /** Aborts all waits. */
   readonly signal: AbortSignal
 }
 
-/** Of one round in the background. */
+/** The timeout of one round of requests in the background. */
 const roundMs = 60_000
-/** After members were asked in vain: first soon, then less and less often. */
+/**
+ * The backoff after an unsuccessful round that is needed for a quorum. The next two apply to rounds beyond the quorum.
+ */
 const neededPauses = { fromMs: 5_000, maxMs: 10 * 60_000 }
 const drawPauses = { fromMs: 10 * 60_000, maxMs: 3 * 3_600_000 }
 const castPauses = { fromMs: 3_600_000, maxMs: 12 * 3_600_000 }
-/** Timers stand still while a computer sleeps. */
+/** The longest delay of a single timer. Timers stand still while a computer sleeps, so long waits are split. */
 const timerMsMax = 10 * 60_000
-/** One that is later than this has slept: browsers let pages that nobody sees wait for a minute. */
+/**
+ * If a timer fires later than this, the computer is assumed to have slept. Browsers delay the timers of hidden pages by
+ * up to a minute.
+ */
 const sleptMs = 120_000
 
 export class BallotSchedule {
   readonly #parts: BallotScheduleParts
   readonly #timers = new Map<string, () => void>()
-  /** How often members were asked in vain. One that signs no more keeps no ballot from leaving. */
+  /**
+   * The number of unsuccessful rounds for each poll. The two steps are counted separately, so that a member that no
+   * longer signs tickets does not delay the ballot.
+   */
   readonly #attempts = { draw: new Map<string, number>(), cast: new Map<string, number>() }
   readonly #running = new Map<Promise<void>, { readonly isNeeded: boolean }>()
   #isClosed = false
 
-  /** Ballots whose time has passed while nothing ran get another one. */
+  /** Creates the schedule. Ballots whose send time passed while no program was running get a new one. */
   static async begin(parts: BallotScheduleParts): Promise<BallotSchedule> {
     const schedule = new BallotSchedule(parts)
     for (const key of parts.polls.keys) await schedule.#putOff(key)
@@ -55,12 +63,12 @@ export class BallotSchedule {
     this.#parts = parts
   }
 
-  /** By the nodes' clocks. */
+  /** The current time according to the nodes' clocks. */
   get #timeMs(): number {
     return this.#parts.context.federation.timeMs
   }
 
-  /** Does later what is next for a poll. */
+  /** Schedules the next step of a poll, and cancels any earlier timer for it. */
   plan(key: string): void {
     this.#timers.get(key)?.()
     this.#timers.delete(key)
@@ -72,7 +80,7 @@ export class BallotSchedule {
     const step = organising && nextStep(facts, nowMs)
     if (step === undefined) {
       polls.tellIfChanged(key)
-      // It may only seem to be over, by a clock that was set wrong.
+      // The poll may only seem to be over because the clock was set wrong, so check again at its latest possible end.
       const leftMs = endsAtMs - context.federation.earliestTimeMs
       if (leftMs > 0) this.#wakeIn(key, leftMs, async () => {})
       return
@@ -100,7 +108,10 @@ export class BallotSchedule {
     )
   }
 
-  /** Who logs in, or is awake again, is seen by members: a ballot that came at that moment would be his. */
+  /**
+   * Gives an overdue ballot a new random send time. Members see when a user logs in or wakes up, and could attribute a
+   * ballot that arrives at that moment to the user.
+   */
   async #putOff(key: string): Promise<void> {
     const { polls, context, inTurn, isStaying } = this.#parts
     if (!isStaying) return
@@ -112,23 +123,26 @@ export class BallotSchedule {
     )
   }
 
-  // ---------------------------------------------------------------- rounds of questions
+  // ---------------------------------------------------------------- rounds of requests
 
-  /** What comes next is not put off because something was in vain before. */
+  /** Resets the backoff of a poll, so that earlier failures do not delay its next step. */
   hurry(key: string): void {
     for (const counts of Object.values(this.#attempts)) counts.delete(key)
   }
 
-  /** What fails is tried again later. */
+  /** Runs the next step of a poll, and ignores a failure, because the step is retried later. */
   async #run(key: string): Promise<void> {
     const { context, signal } = this.#parts
     await unlessHindered(() => this.run(key, deadlineIn(context.clock, roundMs, signal)))
   }
 
-  /** Does what is next for a poll, if its time has come. @throws ClientError */
+  /**
+   * Runs the next step of a poll, if it is due.
+   * @throws ClientError
+   */
   async run(key: string, deadline: Deadline): Promise<void> {
     const { polls, inTurn } = this.#parts
-    // It may have made room for another one.
+    // The poll may have been evicted to make space for another one.
     if (!polls.has(key)) return
     const isNeeded = nextStep(polls.facts(key), this.#timeMs)?.isNeeded ?? false
     const running = inTurn(key, () => this.#step(key, deadline))
@@ -145,22 +159,22 @@ export class BallotSchedule {
     const { polls, organising } = this.#parts
     if (organising === undefined || !polls.has(key)) return
     const rounds = { draw: drawRound, cast: castRound }
-    // Whoever wants it to leave now need not wait for the next round.
+    // Try both steps in one run, so that a vote that is due at once need not wait for the next round.
     for (const kind of ['draw', 'cast'] as const) {
       const step = nextStep(polls.facts(key), this.#timeMs)
       if (step?.kind !== kind || step.atMs > this.#timeMs) continue
       const attempts = this.#attempts[kind]
       const before = reached(polls.facts(key))
-      // Until it is known that it has helped.
+      // Count the round as unsuccessful until it is known to have made progress.
       attempts.set(key, (attempts.get(key) ?? 0) + 1)
       await rounds[kind](organising, polls, key, deadline)
       if (reached(polls.facts(key)) > before) attempts.set(key, 1)
     }
   }
 
-  // ---------------------------------------------------------------- ending
+  // ---------------------------------------------------------------- shutdown
 
-  /** Resolves when what is due and matters has been tried once, or after so long. */
+  /** Resolves when every step that is due and needed for a quorum has been tried once, or after `timeoutMs`. */
   async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const { polls } = this.#parts
     for (const key of polls.keys.filter((one) => this.#timers.has(one))) {
@@ -175,7 +189,7 @@ export class BallotSchedule {
     await unlessHindered(() => within(Promise.all(needed), timeoutMs, { clock, signal }))
   }
 
-  /** Nobody knows whether a program runs here once more before the end. */
+  /** Makes a postponed ballot due now, during shutdown. No program may run in this home again before the poll ends. */
   async #bringForward(key: string): Promise<void> {
     const { polls } = this.#parts
     const { row, manifest } = polls.facts(key)
@@ -186,7 +200,7 @@ export class BallotSchedule {
     this.hurry(key)
   }
 
-  /** Resolves when nothing is under way. The signal has fired before. */
+  /** Cancels the timers, and resolves when no round is running. The caller must have aborted the signal. */
   async close(): Promise<void> {
     this.#isClosed = true
     for (const cancel of this.#timers.values()) cancel()
@@ -200,13 +214,16 @@ function pausesOf({ kind, isNeeded }: Step) {
   return kind === 'draw' ? drawPauses : castPauses
 }
 
-/** How often members have helped. */
+/**
+ * Returns the number of useful answers from members so far: acknowledgements and signatures of the ticket, and receipts
+ * of the ballot.
+ */
 function reached({ row: { draw, vote } }: PollFacts): number {
   const { notes = [], answers = [] } = draw ?? {}
   return notes.length + answers.length + (vote?.receipts.length ?? 0)
 }
 
-/** Members out of reach, or a full disk: there is another time. */
+/** Runs `work`, and ignores a ClientError, such as unreachable members or a full disk. The work is retried later. */
 async function unlessHindered(work: () => Promise<unknown>): Promise<void> {
   try {
     await work()

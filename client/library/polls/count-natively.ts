@@ -1,20 +1,24 @@
-/** Counting in Node.js, by a native library where there is one for the platform. */
+/** Counts polls in Node.js, with a native library if the platform has one. */
 import type { CountChecks } from '../../core/polls/count-result.js'
 import { type CountOptions, countPollFile as countPortably } from './count-poll-file.js'
 import type { PollCount } from './polls.js'
 
-/** Loaded with the first count. */
+/** Loads the native signature check. It is called for the first count. */
 export async function nativeChecks(): Promise<CountChecks> {
   const { loadSignerCheck } = await import('../../platform/native/signer-check.js')
   return { check: loadSignerCheck().check }
 }
 
 /**
- * Counts a poll again, by the file that `polls.count` gave. Asks nobody. Checks all that is in it: who the members are, by their
- * signatures from the first of them on, the poll, each ballot, and what each member says it held. Compare `federationId` with that of the
- * invite: anybody can make a federation of his own.
- * @param files of one poll, from several who have counted: together they never have fewer ballots
- * @throws ClientError `invalid-input`, saying what does not hold; `no-quorum`: lists of members are missing
+ * Recounts a poll offline, from the result file that `polls.count` returned. It verifies everything in the file: the
+ * federation's members, through the chain of signed manifests from the first one; the poll; each ballot; and each
+ * member's list of ballots. Compare the result's `federationId` with that of your invite, because anyone can create a
+ * federation.
+ *
+ * `files` can be several files of one poll from different people. They are merged, so the count includes the ballots of
+ * all.
+ * @throws ClientError `invalid-input` (the message says which check failed), `no-quorum` (the lists of too many members
+ *   are missing)
  */
 export async function countPollFile(
   files: string | readonly string[],

@@ -1,21 +1,26 @@
-/** Counts a poll again, by the file that its count has made. */
+/** Recounts a poll from its result file, in portable JavaScript. */
 import type { CheckSigners } from '../../../proto/polls/poll-checks.js'
 import type { PollCount } from './polls.js'
 
-/** How a poll is counted. */
+/** Options of `countPollFile`. */
 export interface CountOptions {
   /**
-   * Whether owners of these BLS12-381 keys have signed a message, by a native library: a tenth of the time. It agrees with
-   * `FastAggregateVerify` of the BLS signatures that Ethereum uses.
+   * A native function that checks whether the owners of some BLS12-381 keys have signed a message. With it, counting
+   * takes a tenth of the time. It must agree with `FastAggregateVerify` of the BLS signatures that Ethereum uses.
    */
   readonly check?: CheckSigners | undefined
 }
 
 /**
- * Asks nobody. Checks all that is in it: who the members are, by their signatures from the first of them on, the poll, each ballot, and
- * what each member says it held. Compare `federationId` with that of the invite: anybody can make a federation of his own.
- * @param files of one poll, from several who have counted: together they never have fewer ballots
- * @throws ClientError `invalid-input`, saying what does not hold; `no-quorum`: lists of members are missing
+ * Recounts a poll offline, from the result file that `polls.count` returned. It verifies everything in the file: the
+ * federation's members, through the chain of signed manifests from the first one; the poll; each ballot; and each
+ * member's list of ballots. Compare the result's `federationId` with that of your invite, because anyone can create a
+ * federation.
+ *
+ * `files` can be several files of one poll from different people. They are merged, so the count includes the ballots of
+ * all.
+ * @throws ClientError `invalid-input` (the message says which check failed), `no-quorum` (the lists of too many members
+ *   are missing)
  */
 export async function countPollFile(
   files: string | readonly string[],

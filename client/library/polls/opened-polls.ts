@@ -1,4 +1,4 @@
-/** The polls that were opened here, as they are kept and as they are shown. */
+/** Keeps the polls that were opened in this home, and converts their stored rows to the public `Poll` form. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { formatPollLink } from '../../../proto/invites/poll-link.js'
 import type { ManifestChain } from '../../../proto/members/manifest.js'
@@ -12,26 +12,28 @@ import type { Poll, PollEvent } from './polls.js'
 export interface OpenedPollsParts {
   readonly rows: PollRows
   readonly federationId: Uint8Array
-  /** Those known now. */
+  /** Returns the manifests that are currently known. */
   readonly chain: () => ManifestChain | readonly []
-  /** By the nodes' clocks. */
+  /** Returns the current time according to the nodes' clocks. */
   readonly timeMs: () => number
   readonly tell: (event: PollEvent) => void
 }
 
-/** Members are asked for each, and strangers can send any number of links. */
+/**
+ * The most polls that a home keeps. Each one causes requests to members, and strangers can send any number of links.
+ */
 const pollsKeptMax = 500
 
 interface Opened {
   readonly row: PollRow
   readonly file: PollFile
-  /** As it was told last. */
+  /** The JSON of the poll as it was last emitted, to detect changes. */
   readonly shown: string
 }
 
 export class OpenedPolls {
   readonly #parts: OpenedPollsParts
-  /** By hash in hex. */
+  /** The polls, by the hash of their file in hex. */
   readonly #polls = new Map<string, Opened>()
 
   static async load(parts: OpenedPollsParts): Promise<OpenedPolls> {
@@ -52,7 +54,10 @@ export class OpenedPolls {
     return this.#polls.has(key)
   }
 
-  /** @throws RangeError when it was not opened */
+  /**
+   * Returns the stored row, the file and the manifest of a poll.
+   * @throws RangeError if the poll was not opened
+   */
   facts(key: string): PollFacts {
     const opened = this.#polls.get(key)
     const manifest = this.#parts.chain()[opened?.file.head.epoch ?? 0]?.manifest
@@ -61,7 +66,7 @@ export class OpenedPolls {
     return { row: opened.row, file: opened.file, manifest }
   }
 
-  /** The newest first. */
+  /** Returns all polls, newest first. */
   list(): readonly Poll[] {
     return [...this.#polls.values()]
       .sort((a, b) => b.row.openedAtMs - a.row.openedAtMs)
@@ -85,7 +90,11 @@ export class OpenedPolls {
     }
   }
 
-  /** @param more is durable with it @throws ClientError `refused` when there are too many */
+  /**
+   * Stores a newly opened poll.
+   * @param more Further changes to commit in the same transaction.
+   * @throws ClientError `refused` if there are too many polls
+   */
   async add(file: PollFile, more: readonly Change[] = []): Promise<void> {
     const spare = this.#spare()
     const row: PollRow = {
@@ -100,7 +109,7 @@ export class OpenedPolls {
     this.#take(row, file)
   }
 
-  /** Durable when it resolves. */
+  /** Updates the row of a poll. The change is durable when the promise resolves. */
   async change(key: string, change: Partial<PollRow>): Promise<void> {
     await this.replace({ ...this.facts(key).row, ...change })
   }
@@ -112,7 +121,9 @@ export class OpenedPolls {
     this.tellIfChanged(row.key)
   }
 
-  /** Also when only time has passed. */
+  /**
+   * Emits `poll-changed` if the poll differs from when it was last emitted, even if only through the passing of time.
+   */
   tellIfChanged(key: string): void {
     const opened = this.#polls.get(key)
     const poll = this.shown(key)
@@ -127,7 +138,10 @@ export class OpenedPolls {
     this.#polls.set(row.key, { row, file, shown: JSON.stringify(this.shown(row.key)) })
   }
 
-  /** Those that make room for one more: over, or without a ballot and a choice. */
+  /**
+   * Returns the keys of the polls to evict to make space for one more. Only polls that are over, or have neither a
+   * ticket nor a vote, can be evicted.
+   */
   #spare(): readonly string[] {
     const count = this.#polls.size + 1 - pollsKeptMax
     if (count <= 0) return []

@@ -1,4 +1,7 @@
-/** What polls and passes have in common: by which device a name asks members, and how a new one begins. */
+/**
+ * The steps that polls and passes share: choosing the device that signs requests to members, and starting a new poll or
+ * service.
+ */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { dayOf } from '../../../proto/basics/days.js'
@@ -21,7 +24,7 @@ import type { PollRows } from './poll-rows.js'
 
 export interface Organising {
   readonly context: Context
-  /** Ours. */
+  /** The active name. */
   readonly name: string
   readonly keys: Pick<Keys, 'signer'>
   readonly rows: PollRows
@@ -31,15 +34,16 @@ export function draftKeyOf(kind: PollHeadContent['kind']): string {
   return `new ${kind}`
 }
 
-/** It begins today. */
+/** The content of the head of a new poll or service, whose first day is today. */
 export interface NewHead extends Omit<HeadWishes, 'firstDay' | 'lastDay'> {
-  /** Undefined: so many days after the first one. */
+  /** The last day. If undefined, it is `furtherDays` after the first one. */
   readonly lastDay?: number | undefined
   readonly furtherDays: number
 }
 
 /**
- * The head of a new poll, kept until its file is finished: members count heads, so one that was interrupted goes on, also after midnight.
+ * Signs the head of a new poll, and stores it until the poll's file is finished. Members count heads against a name's
+ * monthly limit, so an interrupted creation reuses its stored head, even after midnight.
  * @throws ClientError `invalid-input`, `not-owner`, `unknown-name`
  */
 export async function beginHead(
@@ -62,7 +66,7 @@ export async function beginHead(
   if (kept !== undefined) {
     const head = decodePollHead(kept.head)
     const isSame = essenceOf(head) === essenceOf({ ...wishes, ...daysFrom(head.firstDay) })
-    // Members take no earlier one.
+    // Members accept no head whose first day is before yesterday.
     const isNew = head.firstDay >= today - 1
     const isOfEpoch = head.epoch === context.federation.newest.epoch
     if (isSame && isNew && isOfEpoch && equalBytes(head.device, device.publicKey))
@@ -90,7 +94,10 @@ function essenceOf(one: HeadWishes): string {
   return JSON.stringify([organiser, question, choices, firstDay, lastDay, ageDays, kind])
 }
 
-/** The device that the name lists first: it alone draws, since two would divide the members. Undefined: it is not here. */
+/**
+ * Returns the signer of the name's first device, or undefined if that is another device. Only the first device obtains
+ * tickets, because two would split the members, and neither would get a quorum.
+ */
 export async function firstDevice(
   parts: Omit<Organising, 'rows'>,
   deadline: Deadline,
@@ -117,7 +124,10 @@ export async function ownRegistration(
   throw new ClientError('unknown-name', `'${name}' is not registered.`)
 }
 
-/** Runs a check of proto on what a user has given. @throws ClientError `invalid-input` */
+/**
+ * Runs a validation function of proto/ on user input, and converts its refusal to a ClientError.
+ * @throws ClientError `invalid-input`
+ */
 export function asInvalid<Value>(read: () => Value): Value {
   try {
     return read()

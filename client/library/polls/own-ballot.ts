@@ -1,4 +1,7 @@
-/** What has come of our ballot, and what is to be done for it next. Pure. */
+/**
+ * Pure functions that derive the state of the user's ballot and its next step. To `draw` is to obtain the blindly
+ * signed ticket, and to `cast` is to send the ballot.
+ */
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import {
@@ -13,13 +16,16 @@ import type { PollRow, VoteRow } from '../../messaging/store/message-store.js'
 import type { NoBallotCode, OwnBallot, OwnBallotState } from './polls.js'
 
 const hourMs = 3_600_000
-/** Members see who draws: a vote that followed at once would be his. */
+/**
+ * The minimum delay between obtaining a ticket and sending the vote. Members see who obtains a ticket, and could
+ * attribute a vote that follows at once.
+ */
 const apartMs = 5 * 60_000
 const spreadMsMax = 12 * hourMs
 
 /**
- * When a ballot leaves: at a random time, well before the end.
- * @param drawnAtMs when its ticket was complete
+ * Picks the time at which a ballot is sent: at random, and well before the poll ends.
+ * @param drawnAtMs The time at which its ticket was complete.
  */
 export function leavingTimeMs(
   { drawnAtMs, endsAtMs }: { readonly drawnAtMs: number; readonly endsAtMs: number },
@@ -36,18 +42,23 @@ function drawnTimeMs(fromMs: number, spreadMs: number, random: RandomBytes): num
   return Math.round(fromMs + (Math.max(0, spreadMs) * drawn) / 2 ** 32)
 }
 
-/** So long waits a ballot whose time has passed while nothing ran, */
+/** The longest new delay for a ballot whose send time passed while no program was running. */
 const missedMsMax = 30 * 60_000
-/** but only this part of what is left, */
+/** The new delay of an overdue ballot is at most the poll's remaining time divided by this. */
 const missedParts = 100
-/** and each time a fourth of it: somebody may look in for a minute a day, and has voted all the same. */
+/**
+ * Each further missed send time divides the delay by this, so that a user who is online for only a minute a day still
+ * gets to vote.
+ */
 const missedShares = 4
-/** Members that a quorum does without can wait. */
+/**
+ * The longest new delay for an overdue ballot that already has a quorum of receipts. The remaining members can wait.
+ */
 const furtherMsMax = 3 * hourMs
 
 /**
- * Gives a new time to a ballot whose own has passed while nothing ran.
- * @returns undefined: its time is to come, or it waits for nothing
+ * Picks a new send time for a ballot whose time passed while no program was running.
+ * @returns The updated vote, or undefined if it is not overdue or needs no new time.
  */
 export function putOff(
   { row: { vote, endsAtMs }, manifest }: PollFacts,
@@ -56,7 +67,8 @@ export function putOff(
 ): VoteRow | undefined {
   const leftMs = endsAtMs - nowMs
   if (vote === undefined || vote.leavesAtMs > nowMs || leftMs <= 0) return undefined
-  // Whoever wanted that knows what it tells. Once it has left, each further time would tell more.
+  // A user who asked to send at once has accepted what the timing reveals. That covers only the first attempt: each
+  // later one would reveal more.
   if (vote.isNow && vote.ballot === undefined) return undefined
   if (vote.receipts.length >= manifest.quorum) {
     const spreadMs = Math.min(furtherMsMax, leftMs / 3)
@@ -101,10 +113,13 @@ function stateOf(facts: PollFacts, nowMs: number): OwnBallotState {
   return { state: 'refused', code, reason: refusedDraw(refusals).message }
 }
 
-/** Codes of refusals that mean something to a voter. */
+/** The refusal codes that are meaningful to a voter, and so are passed on. */
 const told = ['has-ballot', 'too-young', 'poll-over'] as const satisfies readonly NoBallotCode[]
 
-/** Whether there will be no ballot until something changes. One that is here is good, whatever has changed since. */
+/**
+ * Whether the user cannot get a ticket until something changes. A complete ticket stays valid, whatever has changed
+ * since.
+ */
 function isHopeless({ row: { draw, obstacle }, file, manifest }: PollFacts): boolean {
   if (draw !== undefined && isDrawn(draw, manifest)) return false
   return obstacle !== undefined || (draw !== undefined && isRefused(draw, file, manifest))
@@ -115,12 +130,12 @@ const tooLate =
 
 export interface Step {
   readonly kind: 'draw' | 'cast'
-  /** False: it only reaches members that a quorum does without. */
+  /** Whether the step is needed for a quorum. False if it only reaches further members. */
   readonly isNeeded: boolean
   readonly atMs: number
 }
 
-/** Undefined: there is nothing to do until the user does something. */
+/** Returns the next step for a ballot, or undefined if there is nothing to do until the user acts. */
 export function nextStep(facts: PollFacts, nowMs: number): Step | undefined {
   const { row, file, manifest } = facts
   const { draw, vote, obstacle, endsAtMs } = row
@@ -129,15 +144,18 @@ export function nextStep(facts: PollFacts, nowMs: number): Step | undefined {
     return { kind: 'draw', isNeeded: true, atMs: nowMs }
   }
   const cast = vote && castStep(facts, vote)
-  // What is drawn after it was made is of no use to a ballot.
+  // Once the ballot is built or due, further signatures of the ticket are of no use.
   if (vote !== undefined && (vote.ballot !== undefined || vote.leavesAtMs <= nowMs)) return cast
-  // The more have signed it, the less it says whose signatures a ballot has.
+  // Otherwise keep collecting signatures. The more members have signed, the less the ballot's set of signers reveals.
   const isSignedByAll = draw.answers.length + draw.refusals.length >= file.members.length
   if (isSignedByAll || obstacle !== undefined) return cast
   return { kind: 'draw', isNeeded: false, atMs: nowMs }
 }
 
-/** A member that never signs for a ballot would otherwise see, as often as it likes, at which times its voter is here. */
+/**
+ * The most rounds after a quorum has signed receipts. Without a limit, a member that never signs could keep seeing when
+ * this voter is online.
+ */
 const furtherRoundsMax = 3
 
 function castStep(

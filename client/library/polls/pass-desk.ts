@@ -1,4 +1,4 @@
-/** Makes services and draws passes. Loaded when somebody needs it, since its mathematics are large. */
+/** Creates services and obtains passes. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { dayMs, dayOf, dayText } from '../../../proto/basics/days.js'
@@ -26,13 +26,16 @@ import type { DrawOptions, PassServiceWishes } from './passes.js'
 import { formatServiceFile, readServiceFile } from './service-file.js'
 
 const ageDaysDefault = 7
-/** Between two rounds of questions. */
+/** The pause between two rounds of requests. */
 const pauseMs = 2_000
-/** In a poll file, and of what is in it beside the keys. */
+/** The size of one member's key in a poll file. `otherBytesMax` is the most that the rest of the file takes. */
 const keyBytes = 201
 const otherBytesMax = 1_500
 
-/** @returns the text of its file @throws ClientError as `create` of `Passes` */
+/**
+ * Creates a service, and returns the text of its file.
+ * @throws The same errors as `Passes.create`.
+ */
 export async function createService(
   parts: Organising,
   what: string,
@@ -62,13 +65,19 @@ export async function createService(
   return formatServiceFile({ passes, quorum })
 }
 
-/** Each member has a key for each day, and all have to fit into the file. */
+/**
+ * Returns the most days that a service can have. Each member has a key for each day, and all keys must fit into the
+ * file.
+ */
 function daysMaxOf({ members }: Pick<Manifest, 'members'>): number {
   const room = pollFileBytesMax - otherBytesMax
   return Math.min(passDaysMax, Math.floor(room / (members.length * keyBytes)))
 }
 
-/** @returns the pass @throws ClientError as `draw` of `Passes` */
+/**
+ * Obtains the pass for a day, or returns the stored one.
+ * @throws The same errors as `Passes.draw`.
+ */
 export async function drawPass(
   parts: Organising,
   serviceFile: string,
@@ -94,7 +103,7 @@ export async function drawPass(
   const draw = known?.draw ?? beginDraw(passes, context.random, date - firstDay)
   const row = { key, endsAtMs: (date + 1) * dayMs, draw }
   const old = kept.filter(({ endsAtMs }) => endsAtMs + dayMs < nowMs)
-  // On disk before anybody is asked: members sign one for each name and day.
+  // Save the blinded ticket before asking any member, because members sign only one for each name and day.
   await rows.commit([
     ...old.map((one) => ({ table: 'passes', remove: one.key }) as const),
     { table: 'passes', put: row },
@@ -106,7 +115,10 @@ export async function drawPass(
   return pass
 }
 
-/** Of the members who sign. @throws ClientError `invalid-input` when these are not their keys */
+/**
+ * Returns the manifest of the members who sign the service's passes.
+ * @throws ClientError `invalid-input` if the keys in the service file are not theirs
+ */
 async function manifestFor(
   { context: { federation } }: Organising,
   passes: PollFile,
@@ -132,7 +144,10 @@ interface Drawing {
   readonly row: PassRow
 }
 
-/** Asks until a quorum has signed. @throws ClientError `refused`, `no-quorum`, `not-owner` */
+/**
+ * Repeats the requests until a quorum has signed the ticket.
+ * @throws ClientError `refused`, `no-quorum`, `not-owner`
+ */
 async function drawnBy(
   parts: Organising,
   { passes, manifest, row }: Drawing,
@@ -144,7 +159,7 @@ async function drawnBy(
     const sentence = `You can only get passes on the first device of '${name}'.`
     throw new ClientError('refused', sentence)
   }
-  // Something may be better now: a name grows older.
+  // Discard earlier refusals, which may no longer apply: the name may be old enough by now.
   let draw: Draw = { ...row.draw, refusals: [] }
   for (;;) {
     draw = await goOnDrawing(context, manifest, { file: passes, draw, name, device }, deadline)

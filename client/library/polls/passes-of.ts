@@ -1,4 +1,4 @@
-/** `passes` of a Rookery: loads what works on them when somebody asks. */
+/** Implements `rookery.passes`, and loads `pass-service.ts` on first use. */
 
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions } from '../../core/connect.js'
@@ -17,7 +17,7 @@ interface PassesParts extends Pick<OfPolls, 'whileOpen'> {
 }
 
 export function passesOf({ activeName, place, whileOpen }: PassesParts): Passes {
-  // Two at once would draw two passes of one day, and members sign one.
+  // Calls run one after another. Two at once would request two passes for one day, and members sign only one.
   const inTurn = turns()
   async function ask<Answer>(
     call: CallOptions,

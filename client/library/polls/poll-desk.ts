@@ -1,4 +1,4 @@
-/** What `polls` of a Rookery does. Loaded when somebody needs it, since its mathematics are large. */
+/** The logic behind `rookery.polls`. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { dayOf, dayText } from '../../../proto/basics/days.js'
@@ -41,31 +41,31 @@ import type {
 import { resultOf } from './result-of.js'
 
 export interface PollDeskParts {
-  /** Undefined: none speaks, and there is no ballot. */
+  /** The active name. Without one, this client cannot vote. */
   readonly name: string | undefined
   readonly rows: PollRows
   readonly keys: Pick<Keys, 'signer'>
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly context: Context | undefined
   readonly federationId: Uint8Array
-  /** From the genesis on, where nobody can be reached. */
+  /** The stored manifests from the genesis on, which are used when offline. */
   readonly manifests: readonly CertifiedManifest[]
   readonly tell: (event: PollEvent) => void
   readonly checks: (() => Promise<CountChecks>) | undefined
-  /** Whether the program goes on until it is stopped. */
+  /** Whether the process keeps running until it is stopped. */
   readonly isStaying: boolean
-  /** Ends all that is waited for. */
+  /** Aborts all waits. */
   readonly signal: AbortSignal
 }
 
 const daysDefault = 7
-/** While somebody waits. */
+/** The backoff between ticket requests while a `vote` call is waiting. */
 const waitingPauses = { fromMs: 1_000, maxMs: 10_000 }
 
 export class PollDesk {
   readonly #parts: PollDeskParts
   readonly #polls: OpenedPolls
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly #ballots: BallotSchedule | undefined
   readonly #clock: Clock
   readonly #inTurn: ReturnType<typeof turns>
@@ -100,7 +100,7 @@ export class PollDesk {
     this.#clock = parts.context?.clock ?? systemClock
   }
 
-  /** Begins with what a program before has left. */
+  /** Resumes the ballots that an earlier run has left unfinished. */
   goOn(): void {
     for (const key of this.#polls.keys) this.#ballots?.plan(key)
   }
@@ -197,46 +197,55 @@ export class PollDesk {
     const counted = countResult(result, errors)
     const vote = known?.row.vote
     const { ballot } = vote ?? {}
-    // One that has never left is not among them either.
+    // A vote that was never sent has no ballot, and so was not counted.
     const isOwnCounted =
       vote && ballot !== undefined && isCounted(counted.count, ballotId(decodeBallot(ballot)))
     return { count: resultOf(counted, isOwnCounted), file: writePollResult(result) }
   }
 
-  // ---------------------------------------------------------------- ending
+  // ---------------------------------------------------------------- shutdown
 
-  /** Resolves when what is due and matters has been tried once, or after so long. */
+  /** Resolves when every ballot step that is due and needed for a quorum has been tried once, or after `timeoutMs`. */
   async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
     await this.#ballots?.settle(timeoutMs, signal)
   }
 
-  /** Resolves when nothing is under way. The signal has fired before. */
+  /** Resolves when no request is running any more. The caller must have aborted the signal. */
   async close(): Promise<void> {
     await this.#ballots?.close()
   }
 
   // ---------------------------------------------------------------- polls
 
-  /** By the nodes' clocks. */
+  /** The current time according to the nodes' clocks, or to the local clock when offline. */
   get #timeMs(): number {
     return this.#parts.context?.federation.timeMs ?? this.#clock.nowMs()
   }
 
-  /** @throws ClientError `unreachable` */
+  /**
+   * Returns the context for requests to nodes.
+   * @throws ClientError `unreachable` when offline
+   */
   #expectContext(): Context {
     const { context } = this.#parts
     if (context !== undefined) return context
     throw new ClientError('unreachable', 'This Rookery was opened offline.')
   }
 
-  /** @throws ClientError `no-name` */
+  /**
+   * Returns the active name.
+   * @throws ClientError `no-name`
+   */
   #expectName(): string {
     const { name } = this.#parts
     if (name !== undefined) return name
     throw new ClientError('no-name', 'You need a name to vote. Register one first.')
   }
 
-  /** @throws ClientError `unreachable`, `no-name` */
+  /**
+   * Returns the active name with everything that it needs to make requests.
+   * @throws ClientError `unreachable`, `no-name`
+   */
   #organising(): Organising {
     const { keys, rows } = this.#parts
     const name = this.#expectName()
@@ -254,7 +263,10 @@ export class PollDesk {
     return file
   }
 
-  /** @returns its key */
+  /**
+   * Reads and stores the poll of a link, unless it is already stored.
+   * @returns The key of the poll.
+   */
   async #opened(link: string, deadline: Deadline): Promise<string> {
     const hash = this.#hashIn(link)
     const key = bytesToHex(hash)
@@ -264,9 +276,12 @@ export class PollDesk {
     })
   }
 
-  // ---------------------------------------------------------------- drawing and voting
+  // ---------------------------------------------------------------- tickets and votes
 
-  /** Something may be better now: a name grows older, and devices change. */
+  /**
+   * Discards earlier refusals of the ticket, which may no longer apply: the name may be old enough by now, or its
+   * devices may have changed.
+   */
   async #hopeAgain(key: string): Promise<void> {
     this.#ballots?.hurry(key)
     if (this.#parts.context === undefined) return
@@ -280,7 +295,10 @@ export class PollDesk {
     })
   }
 
-  /** Waits until there is a ballot, or time is up. @throws ClientError `refused` when there is none for us */
+  /**
+   * Waits until the ticket is complete, or until the deadline.
+   * @throws ClientError `refused` if the user gets no ticket
+   */
   async #drawn(key: string, deadline: Deadline): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       const { row, file, manifest } = this.#polls.facts(key)
@@ -291,7 +309,7 @@ export class PollDesk {
       const { random } = this.#expectContext()
       const { fromMs, maxMs } = waitingPauses
       const pauseMs = attempt === 0 ? 0 : backoffMs(attempt, fromMs, maxMs, random)
-      // It is drawn later then, and the choice waits for that.
+      // Out of time. The ticket is obtained later in the background, and the vote waits for it.
       if (pauseMs >= remainingMs(deadline)) return
       if (attempt > 0) await pause(pauseMs, deadline)
       await this.#runFor(key, deadline)
@@ -313,7 +331,10 @@ export class PollDesk {
     })
   }
 
-  /** For somebody who waits. @throws ClientError that no waiting mends */
+  /**
+   * Runs the next ballot step for a caller that is waiting, and ignores unreachable members.
+   * @throws ClientError if a retry cannot help
+   */
   async #runFor(key: string, deadline: Deadline): Promise<void> {
     this.#expectContext()
     try {
@@ -324,7 +345,10 @@ export class PollDesk {
   }
 }
 
-/** @throws ClientError `invalid-input` for what could deceive its readers */
+/**
+ * Checks that the question and the choices can be displayed safely.
+ * @throws ClientError `invalid-input` for text that could deceive its readers
+ */
 function expectReadable(head: Pick<PollFile['head'], 'question' | 'choices'>): void {
   asInvalid(() => {
     expectShowable(head.question, questionLengthMax, 'line', 'Question')

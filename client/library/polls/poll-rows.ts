@@ -1,4 +1,7 @@
-/** Polls that were opened in a place, with our ballots, for all devices that it has been for a name. */
+/**
+ * Stores a name's opened polls, ballots and passes. It merges the stores of all device keys that this home has had for
+ * the name.
+ */
 import { ClientError } from '../../core/errors.js'
 import {
   type Change,
@@ -15,13 +18,23 @@ import type { Place } from '../homes/storage-location.js'
 export interface PollRows {
   polls(): Promise<readonly PollRow[]>
   passes(): Promise<readonly PassRow[]>
-  /** @param key `draftKeyOf` */
+  /**
+   * Returns the stored draft of an unfinished poll or service.
+   * @param key A key from `draftKeyOf`.
+   */
   draft(key: string): Promise<PollDraftRow | undefined>
-  /** @throws ClientError `memory` when there is no room */
+  /**
+   * Saves changes to the store of the newest device key, and applies removals to the older stores too.
+   * @throws ClientError `memory` if the disk is full
+   */
   commit(changes: readonly Change[]): Promise<void>
 }
 
-/** @param name undefined: nothing is kept @throws HomeError `passphrase`, `damaged` */
+/**
+ * Opens the poll rows of a name.
+ * @param name If undefined, the rows are kept only in memory.
+ * @throws HomeError `passphrase`, `damaged`
+ */
 export async function pollRowsIn(
   { keys, messages }: Pick<Place, 'keys' | 'messages'>,
   name: string | undefined,
@@ -31,7 +44,10 @@ export async function pollRowsIn(
   return rowsOf(memories.length > 0 ? memories : [forgetfulMessageMemory()])
 }
 
-/** @param memories of the first device first: a later one has what changed since */
+/**
+ * Merges the stores of several device keys.
+ * @param stores Oldest first. A row in a later store overrides the same row in an earlier one.
+ */
 function rowsOf(memories: readonly MessageMemory[]): PollRows {
   const allOf = async <Name extends 'polls' | 'passes'>(table: Name): Promise<Tables[Name][]> => {
     const all = await Promise.all(memories.map((one) => one.all(table)))

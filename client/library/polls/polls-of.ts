@@ -1,4 +1,7 @@
-/** `polls` of a Rookery: loads what works on them once somebody asks, or a ballot has still to leave. */
+/**
+ * Implements `rookery.polls`. It loads `poll-service.ts` on first use, or at startup if a ballot may still have to be
+ * sent.
+ */
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
@@ -14,7 +17,7 @@ import type { PollEvent, Polls } from './polls.js'
 interface PollsParts {
   readonly activeName: ActiveName
   readonly place: Place
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly client: Client | undefined
   readonly federationId: Uint8Array
   readonly tell: (event: PollEvent) => void
@@ -26,19 +29,19 @@ interface OpenDesk {
   readonly desk: Promise<PollDesk>
 }
 
-/** Ballots of a large poll need some minutes through a mixnet. */
+/** The lowest default timeout of `count`. Fetching the ballots of a large poll through a mixnet takes some minutes. */
 const countingMsMin = 15 * 60_000
 
 export interface OfPolls extends Polls {
   readonly companion: Companion
-  /** The place is not closed before this has ended. */
+  /** Keeps the storage open until `work` has ended. */
   readonly whileOpen: <Answer>(work: Promise<Answer>) => Promise<Answer>
 }
 
 export function pollsOf(parts: PollsParts): OfPolls {
   const { activeName, place, client } = parts
   const context = client && contextOf(client)
-  /** They use the place, which is closed after them. */
+  /** The running calls. They use the storage, so it is closed only after them. */
   const underWay = new Set<Promise<unknown>>()
   let open: OpenDesk | undefined
   let going: Promise<void> | undefined
@@ -69,7 +72,7 @@ export function pollsOf(parts: PollsParts): OfPolls {
     activeName.expectOpen()
     const { name } = activeName
     if (open === undefined || open.name !== name) {
-      // A name has come meanwhile.
+      // This is the first use, or a name has become active since the service was opened.
       const before = open
       const opening = openDesk(name)
       open = { name, desk: opening }
@@ -100,7 +103,7 @@ export function pollsOf(parts: PollsParts): OfPolls {
     return deadlineIn(context?.clock ?? systemClock, timeoutMs, signals)
   }
 
-  /** Loads nothing when there is nothing to do. */
+  /** Resumes the ballots of polls that are still open. If there are none, the poll service is not loaded. */
   async function goOn(): Promise<void> {
     const nowMs = context?.federation.timeMs ?? 0
     const kept = await (await pollRowsIn(place, activeName.name)).polls()
@@ -131,7 +134,7 @@ export function pollsOf(parts: PollsParts): OfPolls {
       goOn() {
         if (context === undefined) return
         going = goOn().catch((error: unknown) => {
-          // It is closed already.
+          // A ClientError is expected here if the Rookery was closed in the meantime.
           if (!(error instanceof ClientError)) throw error
         })
       },

@@ -1,82 +1,104 @@
-/** Part of the interface of a Rookery: votes among all who have a name, where nobody learns who voted what. */
+/**
+ * The public interface of `rookery.polls`: secret votes among all names of a federation. docs/votes.md explains them.
+ */
 import type { CallOptions } from '../../core/connect.js'
 import type { BallotWarning } from '../../core/polls/draw-ticket.js'
 
 export type { BallotWarning }
 
-/** What has come of our own ballot. */
+/** The state of the user's own ballot in a poll. */
 export type OwnBallot = OwnBallotState & {
-  /** A member treats us in another way than others do, and may be marking whose ballot is whose. Know it before you vote. */
+  /**
+   * Present if a member of the federation treats the user differently from how other members do, and so may be trying
+   * to recognise the user's ballot. Show it before the user votes.
+   */
   readonly warning?: BallotWarning
 }
 
-/** Why there is no ballot for us, or why ours has not left. */
+/** The reason why the user has no ballot, or why the ballot was not sent. */
 export type NoBallotCode =
-  /** The device votes that the name lists first, and this is another one. */
+  /** Only the first device that the name lists can vote, and this is another device. */
   | 'other-device'
-  /** The name got its ballot in another home. */
+  /** The name has already obtained its ballot in another home. */
   | 'has-ballot'
-  /** The name is younger than the poll wants. */
+  /** The name is younger than the poll's minimum age. */
   | 'too-young'
-  /** The poll ended before there was one. */
+  /** The poll ended before a ballot was obtained. */
   | 'poll-over'
-  /** We have chosen, and the poll ended before that could leave. */
+  /** The user has voted, but the poll ended before the vote could be sent. */
   | 'too-late'
-  /** What `reason` says. */
+  /** The ballot was refused for another cause, which `reason` describes. */
   | 'refused'
 
-/** How far our own ballot is. */
+/** The progress of the user's own ballot. */
 export type OwnBallotState =
-  /** There is none yet. Members are being asked, unless the poll is over. */
+  /**
+   * The user has no ballot yet. This device is requesting one from the federation's members, unless the poll is over.
+   */
   | { readonly state: 'none' }
-  /** Members know that we have taken one, and nothing else. */
+  /** The user has a ballot, and has not voted. The members know only that the user has obtained one. */
   | { readonly state: 'drawn' }
-  /** Our choice is kept here, and leaves later, so that members cannot tell by the time whose it is. */
+  /**
+   * The choice is saved on this device. It is sent at `leavesAtMs`, so that members cannot identify the voter by the
+   * timing.
+   */
   | { readonly state: 'waiting'; readonly choice: number; readonly leavesAtMs: number }
-  /** So many members have signed that they hold it; `cast` once they are a quorum. */
+  /**
+   * The vote is being sent, and `holders` members have signed receipts for it. The state is `cast` once they form a
+   * quorum.
+   */
   | { readonly state: 'leaving' | 'cast'; readonly choice: number; readonly holders: number }
-  /** There is none for us, or it has not left before the end. The reason is a sentence for people, and says where to vote if that is elsewhere. */
+  /**
+   * The user gets no ballot, or it was not sent before the poll ended. `reason` is a message for the user. If the user
+   * must vote on another device, it says so.
+   */
   | { readonly state: 'refused'; readonly code: NoBallotCode; readonly reason: string }
 
-/** A poll that was opened here has changed: mostly `own`. */
+/** The event that reports a change in a poll that was opened in this home, usually in its `own` ballot. */
 export interface PollEvent {
   readonly kind: 'poll-changed'
   readonly poll: Poll
 }
 
-/** A question to everybody in the federation, as it stands here. */
+/** A poll, as this device knows it: a question to everyone in the federation. */
 export interface Poll {
-  /** `rookery-poll:…`: whoever has it can read the poll. */
+  /** The poll's link, `rookery-poll:…`. Anyone who has it can read the poll. */
   readonly link: string
   readonly question: string
   readonly choices: readonly string[]
-  /** A name. */
+  /** The registered name of the poll's creator. */
   readonly organiser: string
-  /** Votes are taken until then. */
+  /** The time until which votes are accepted, in milliseconds since 1970. */
   readonly endsAtMs: number
   readonly isOver: boolean
-  /** Names younger than that get no ballot. */
+  /** The minimum age of a voter's name, in days. Younger names get no ballot. */
   readonly ageDays: number
   readonly own: OwnBallot
 }
 
-/** Until when a new poll is open, and for whom. */
+/** Options of `polls.create`. */
 export interface PollWishes extends CallOptions {
-  /** The last day on which votes are taken, in UTC: any moment of it. A week from now when absent. */
+  /**
+   * Any time within the last day (UTC) on which votes are accepted, in milliseconds since 1970. Defaults to a week from
+   * now.
+   */
   readonly lastDayMs?: number
-  /** 7 when absent. */
+  /** The minimum age of a voter's name, in days. Defaults to 7. */
   readonly ageDays?: number
 }
 
-/** The minimum age to check before a poll is created. */
+/** Options of `polls.checkAge`. */
 export interface AgeCheckOptions extends CallOptions {
-  /** 7 when absent, as for a new poll. */
+  /** The minimum age to check, in days. Defaults to 7, as for a new poll. */
   readonly ageDays?: number
 }
 
-/** A minimum age that excludes the creator of a poll, and in a new community everybody. */
+/** A warning that the minimum age excludes the creator of a poll, and in a new community everyone. */
 export interface AgeWarning {
-  /** `maybe-too-young`: the name was changed recently, and its registration does not tell when it was claimed. */
+  /**
+   * `too-young` if the creator's name is too new. `maybe-too-young` if its registration was changed recently, and so
+   * does not show when the name was first claimed.
+   */
   readonly code: 'too-young' | 'maybe-too-young'
   /** The start of the last day, in UTC, on which a voter's name may have been registered. */
   readonly lastDayMs: number
@@ -84,38 +106,47 @@ export interface AgeWarning {
   readonly sentence: string
 }
 
-/** When a ballot leaves. */
+/** Options of `polls.vote`. */
 export interface VoteOptions extends CallOptions {
-  /** The ballot leaves at once. Members can guess then whose it is, if few others vote just now. */
+  /**
+   * Sends the vote at once instead of at a random later time. Members can then guess whose vote it is, if few others
+   * vote at that time.
+   */
   readonly isNow?: boolean
 }
 
-/** How a poll has ended. */
+/** The result of a poll. */
 export interface PollCount {
   readonly question: string
   readonly choices: readonly string[]
-  /** By choice. */
+  /** The number of votes for each choice, in the order of `choices`. */
   readonly votes: readonly number[]
-  /** Ballots by one key for several choices, which do not count. */
+  /** The number of ballots that do not count because their key voted for several choices. */
   readonly double: number
-  /** Ballots that too few members held when the poll ended, which do not count. */
+  /** The number of ballots that do not count because too few members held them when the poll ended. */
   readonly late: number
-  /** Members whose ballots were counted, of how many. More never take a ballot away. */
+  /**
+   * How many members' ballot lists were counted, and how many members there are. Further lists only add ballots, unless
+   * they reveal a double vote.
+   */
   readonly members: { readonly counted: number; readonly all: number }
-  /** Undefined: we have not voted here. */
+  /** Whether the user's own vote was counted. Undefined if the user has not voted in this home. */
   readonly isOwnCounted: boolean | undefined
-  /** Of the federation whose members have signed all this. */
+  /** The id of the federation whose members have signed the result. */
   readonly federationId: string
 }
 
-/** How a poll has ended, and what shows it. */
+/** The result of a poll, with the evidence for it. */
 export interface CountedPoll {
   readonly count: PollCount
-  /** Everything that somebody needs to count again, offline: `countPollFile` and `rookery poll count` read it. */
+  /**
+   * The text of the result file, which has everything needed to recount offline with `countPollFile` or
+   * `rookery poll count`.
+   */
   readonly file: string
 }
 
-/** Votes among all who have a name. A `link` may stand in the address of a page, or among other words. */
+/** Secret votes among all names of the federation. A `link` parameter may be part of a URL or of a longer text. */
 export interface Polls {
   /**
    * Checks the minimum age for a poll that would begin today. Call it before `create`: a name can create only two polls a month.
@@ -124,25 +155,32 @@ export interface Polls {
    */
   checkAge(options?: AgeCheckOptions): Promise<AgeWarning | undefined>
   /**
-   * Opens a poll for everybody in the federation whose name is old enough. Members can read the question. Ask the same again when it
-   * fails: it goes on where it was.
-   * @throws ClientError `invalid-input`, `no-name`, `refused` (two polls a month), `no-quorum` (too few members know polls, or answer)
+   * Creates a poll for every name in the federation that is old enough. The federation's members can read the question.
+   * If the call fails, repeat it with the same arguments, and it resumes where it stopped.
+   * @throws ClientError `invalid-input`, `no-name`, `refused` (a name can create only two polls a month), `no-quorum`
+   *   (too few members support polls or answer)
    */
   create(question: string, choices: readonly string[], options?: PollWishes): Promise<Poll>
   /**
-   * Reads a poll, and asks for our ballot in the background if we may have one: `poll-changed` events tell what came of it.
-   * @throws ClientError `invalid-input`, `unknown-name` (no member knows it), `no-quorum` (no member knows polls)
+   * Reads a poll. If the user may vote, it also requests a ballot in the background, and `poll-changed` events report
+   * the outcome.
+   * @throws ClientError `invalid-input`, `unknown-name` (no member knows the poll), `no-quorum` (no member supports
+   *   polls)
    */
   open(link: string, options?: CallOptions): Promise<Poll>
-  /** Those that were opened here, the newest first. Asks nobody. */
+  /** Returns the polls that were opened in this home, newest first. Makes no network request. */
   list(): Promise<readonly Poll[]>
   /**
-   * Votes, once and for good. Resolves when the choice is kept here; it leaves later, while this program or another one with this home
-   * runs. `poll-changed` events tell. With `isNow` it resolves when members have been asked to take it.
-   * @param choice from 0
-   * @throws ClientError `invalid-input`, `refused` (it is over, there is no ballot for us, or we have voted), `no-name`
+   * Votes for the choice with this index, counted from 0. A vote cannot be changed. The call resolves when the choice
+   * is saved on this device. The vote is sent later, while this or another program has the home open, and
+   * `poll-changed` events report the progress. With `isNow`, the call resolves after the vote was sent to the members.
+   * @throws ClientError `invalid-input`, `refused` (the poll is over, or the user gets no ballot or has already voted),
+   *   `no-name`
    */
   vote(link: string, choice: number, options?: VoteOptions): Promise<Poll>
-  /** Counts a poll that is over. @throws ClientError `refused` (it is not over), `no-quorum` */
+  /**
+   * Collects and counts the ballots of a poll that is over.
+   * @throws ClientError `refused` (the poll is not over), `no-quorum`
+   */
   count(link: string, options?: CallOptions): Promise<CountedPoll>
 }

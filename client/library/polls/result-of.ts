@@ -1,4 +1,4 @@
-/** What a program is told of a count. */
+/** Converts the internal result of a count to the public `PollCount`. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { CountedResult } from '../../core/polls/count-result.js'
 import type { PollCount } from './polls.js'

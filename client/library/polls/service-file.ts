@@ -1,6 +1,6 @@
 /**
- * The file by which a service checks passes, and people draw them: JSON, to be published where everybody gets the same one.
- * docs/votes.md, "Passes".
+ * The service file, with which users obtain passes and a service checks them. It is JSON, and must be published where
+ * everyone gets the same copy. See "Passes" in docs/votes.md.
  */
 import { base64 } from '@scure/base'
 import { RefusedError } from '../../../proto/errors.js'
@@ -9,23 +9,24 @@ import { decodePollFile, type PollFile } from '../../../proto/polls/poll-file.js
 import { ClientError } from '../../core/errors.js'
 
 export interface ServiceFile {
-  /** Of the kind `pass`. */
+  /** The poll file with the members' keys. Its kind is `pass`. */
   readonly passes: PollFile
-  /** How many members have to sign a pass. */
+  /** The number of members that must sign a pass. */
   readonly quorum: number
 }
 
 const format = 'rookery-service'
 const version = 1
 
-/** Ends its last line. */
+/** Returns the text of a service file, with a final newline. */
 export function formatServiceFile({ passes, quorum }: ServiceFile): string {
   const content = { format, version, quorum, passes: base64.encode(passes.bytes) }
   return `${JSON.stringify(content, undefined, 2)}\n`
 }
 
 /**
- * Not checked: whether its keys are those of members. Whoever writes the file of a service decides who gets in.
+ * Parses a service file. It does not check that the keys belong to members of a federation, so anyone who can write a
+ * service's file decides who is admitted.
  * @throws ClientError `invalid-input`
  */
 export function readServiceFile(text: string): ServiceFile {
@@ -46,7 +47,7 @@ export function readServiceFile(text: string): ServiceFile {
 
 function objectIn(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
-    // What somebody has edited may begin with a byte-order mark.
+    // A file that was saved by an editor may begin with a byte-order mark.
     const content: unknown = JSON.parse(text.replace(/^\ufeff/, ''))
     return Object(content)
   } catch {

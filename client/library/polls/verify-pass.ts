@@ -1,4 +1,4 @@
-/** What a service does with a pass. It needs no home, no name and no connection. */
+/** Verifies a pass on behalf of a service. It needs no home, no name and no connection. */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayOf, dayText } from '../../../proto/basics/days.js'
@@ -8,17 +8,17 @@ import { type Pass, parsePass, serviceMark } from '../../../proto/polls/pass.js'
 import { takeInput, takeOptions } from '../checked-calls.js'
 import { readServiceFile } from './service-file.js'
 
-/** Why a pass lets nobody in, as `code` of a PassError. */
+/** The reason why a pass was rejected: the `code` of a PassError. */
 export type PassErrorCode =
-  /** It is no pass, or not as it was given out. */
+  /** The text is not a pass, or was altered. */
   | 'damaged'
   | 'other-service'
-  /** It is of yesterday or earlier, or of a day to come. */
+  /** The pass is for an earlier or a later day. */
   | 'other-day'
-  /** Too few members have signed it. */
+  /** Too few members have signed the pass. */
   | 'forged'
 
-/** Why a pass lets nobody in: `code` for programs, `message` for whoever has shown it. */
+/** The error for a rejected pass. `code` is for programs, and `message` is for the person who presented the pass. */
 export class PassError extends Error {
   override readonly name = 'PassError'
   constructor(
@@ -29,25 +29,30 @@ export class PassError extends Error {
   }
 }
 
-/** When a pass is checked that is shown later, or in a test. */
+/** Options of `verifyPass`. */
 export interface PassOptions {
-  /** Milliseconds since 1970: the present time when absent. */
+  /**
+   * The time at which the pass must be valid, in milliseconds since 1970, for checking a pass afterwards or in a test.
+   * Defaults to now.
+   */
   readonly nowMs?: number
 }
 
-/** Whoever comes at midnight has a pass of the day that has just ended. */
+/**
+ * How long after midnight the previous day's passes are accepted. A visitor who arrives around midnight still has one
+ * of those.
+ */
 const lateMsMax = 600_000
-/** The clock of a service may be behind. */
+/** How long before midnight the next day's passes are accepted, because the service's clock may be behind. */
 const earlyMsMax = 120_000
 const optionKinds = options({ nowMs: number })
 
 /**
- * Checks that a member of the federation may come in today. Days begin at midnight UTC; in the first ten minutes the passes of the day before
- * are good, too.
- * @param serviceFile the text of the file that `passes.create` has given
- * @returns the id of the pass. Let in nobody whose id was here before, and remember it before you let somebody in. It begins with its day,
- *   and can be forgotten two days later.
- * @throws PassError; ClientError `invalid-input` (the service file)
+ * Checks that a pass is valid for this service today. `serviceFile` is the text that `passes.create` returned. Days
+ * begin at midnight UTC, and the previous day's passes are also accepted during the first ten minutes.
+ * @returns the id of the pass. Reject an id that you have seen before, and save each id before you admit its holder. An
+ *   id begins with its day, and can be deleted two days later.
+ * @throws PassError if the pass is not valid; ClientError `invalid-input` if the service file is not
  */
 export async function verifyPass(
   serviceFile: string,
@@ -68,7 +73,7 @@ export async function verifyPass(
     const sentence = `This pass is for ${dayText(day)}. Today is ${dayText(dayOf(nowMs))} (UTC).`
     throw new PassError('other-day', sentence)
   }
-  // The mathematics take a moment to load, which programs without passes need not wait for.
+  // Imported lazily, because the BLS code takes a moment to load, and programs without passes do not need it.
   const { isTicketOf } = await import('../../../proto/polls/poll-checks.js')
   if (!isTicketOf(passes, ticket, quorum)) {
     throw new PassError('forged', 'Too few members signed this pass.')
@@ -76,7 +81,10 @@ export async function verifyPass(
   return `${dayText(day)}-${bytesToHex(ticket.key)}`
 }
 
-/** @throws PassError `damaged` */
+/**
+ * Parses a pass.
+ * @throws PassError `damaged`
+ */
 function passIn(text: string): Pass {
   try {
     return parsePass(text)

@@ -1,11 +1,14 @@
-/** What went wrong in commands: each is a process, and the one that makes a report comes after it. */
+/**
+ * Saves recent problems in the home's settings. Each command is a separate process, so the one that makes a report
+ * could not see them otherwise.
+ */
 import type { PortableHome } from '../../store/portable-home.js'
 import { hourMs, type Problem, recentProblems, takeUpProblems } from './problems.js'
 
 type Settings = Pick<PortableHome, 'setting' | 'saveSettings'>
 
 const key = 'recent problems'
-/** Nobody asks about older ones. */
+/** How long problems are kept. Older ones are of no interest for a report. */
 const keptHours = 7 * 24
 
 export function loadProblems(home: Settings): void {
@@ -23,6 +26,6 @@ export async function keepProblems(home: Settings): Promise<void> {
   try {
     await home.saveSettings({ [key]: text })
   } catch {
-    // A full disk has its own error, and this one is worth none.
+    // Ignore the failure. A full disk is reported elsewhere, and losing this list does not justify another error.
   }
 }

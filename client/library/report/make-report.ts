@@ -1,4 +1,4 @@
-/** Makes a problem report: from numbers, and words of our own code. */
+/** Builds a problem report. It contains only numbers and strings from Rookery's own code, and no user data. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
@@ -17,21 +17,24 @@ import { version } from './version.js'
 interface ReportParts {
   readonly activeName: ActiveName
   readonly place: Place
-  /** Undefined: nobody can be reached. */
+  /** Undefined when offline. */
   readonly client: Client | undefined
 }
 
-/** How long a home node may keep somebody waiting who only wants to know whether it answers. */
+/** The longest time that a report waits for a home node to answer a ping. */
 const answerMsMax = 15_000
 
-/** Asks our home nodes whether they answer. @throws ClientError `closed`, `aborted` */
+/**
+ * Builds the report, and pings the home nodes for it.
+ * @throws ClientError `closed`, `aborted`
+ */
 export async function makeReport(
   { activeName, place, client }: ReportParts,
   call: CallOptions = {},
 ): Promise<ProblemReport> {
   activeName.expectOpen()
   const names = await ownNames(place)
-  // What is not open stays so: that may be what is wrong.
+  // Do not open the messenger if it is not open, because the opening may be what fails.
   const open = activeName.openMessenger && (await activeName.messaging())
   const storedBytes = await place.storedBytes?.()
   const nowHour = Math.floor(Date.now() / hourMs)
@@ -55,7 +58,7 @@ export async function makeReport(
   return { text: reportText(facts), ...facts }
 }
 
-/** To one digit: 34,712 is 30,000. */
+/** Rounds to one significant digit: 34,712 becomes 30,000. */
 function rough(count: number): number {
   const scale = 10 ** Math.floor(Math.log10(Math.max(1, count)))
   return Math.round(count / scale) * scale

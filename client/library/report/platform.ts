@@ -1,4 +1,4 @@
-/** What a program runs on, as far as many others run on the same. */
+/** Describes the platform for a problem report, coarsely enough that many users share the description. */
 
 interface Surroundings {
   readonly process?: {
@@ -9,7 +9,7 @@ interface Surroundings {
   readonly navigator?: { readonly userAgent?: string | undefined }
 }
 
-/** The first that fits: each of them says that it is some of those below, too. */
+/** Patterns for the user agent. The first match wins, because each browser also claims to be some of those below it. */
 const browsers = [
   ['Edge', /Edg\w*\/(\d+)/],
   ['Opera', /OPR\/(\d+)/],
@@ -28,12 +28,12 @@ const systems = [
   ['Linux', /Linux/],
 ] as const
 
-/** @param where `globalThis` */
+/** Returns the runtime with its version, and the operating system. Pass `globalThis` as the argument. */
 export function platformOf({ process, navigator }: Surroundings): string {
   const node = process?.versions?.node
   if (node !== undefined) return `Node.js ${node}, ${process?.platform} ${process?.arch}`
   const { userAgent = '' } = navigator ?? {}
-  // The rest of it may name a device.
+  // Keep only the browser and the system, because the rest of the user agent may identify the device.
   const browser = browsers.flatMap(([name, pattern]) => {
     const found = pattern.exec(userAgent)
     return found === null ? [] : [`${name} ${found[1]}`]

@@ -1,34 +1,39 @@
 /**
- * What went wrong lately in this process, for reports: by codes and places in our code, never by sentences. Those may quote names,
- * addresses or texts.
+ * Records the recent errors of this process for problem reports. It keeps only error codes and source locations. Error
+ * messages are never kept, because they may quote names, addresses or texts.
  */
 
-/** As a report has it. */
+/** A recorded problem. */
 export interface Problem {
-  /** A call, a request, or the kind of an event: `send`. */
+  /** The call, request or kind of event in which it occurred, such as `send`. */
   readonly during: string
-  /** Of the error, then of what caused it. */
+  /** The code of the error, followed by the codes of its causes. */
   readonly codes: readonly string[]
-  /** Files of Rookery with lines, the innermost first. */
+  /** The source locations in Rookery's code, innermost first. */
   readonly places: readonly string[]
-  /** The last time, in hours since 1970: the minute might be found in the log of somebody else. */
+  /**
+   * The time of the last occurrence, in hours since 1970. A more exact time could be matched with another party's log.
+   */
   readonly hour: number
   readonly times: number
 }
 
-/** Enough for a bad day, and for a person to read. */
+/** The most problems to keep: enough for a bad day, and few enough for a person to read. */
 const problemsMax = 20
 const placesMax = 4
 const causesMax = 4
 export const hourMs = 3_600_000
 
 let problems: readonly Problem[] = []
-/** Somebody has stopped it, or has no name yet. */
+/** The error codes that are not problems: the user has cancelled or closed something, or has no name yet. */
 const usual: readonly unknown[] = ['aborted', 'closed', 'no-name']
-/** Several layers see the same one. */
+/** The errors that were already recorded. Several layers may report the same one. */
 const seen = new WeakSet<object>()
 
-/** @param error or an event that tells of one. Once more changes nothing */
+/**
+ * Records a problem. Recording the same error object again has no effect.
+ * @param error An error, or an event that reports one.
+ */
 export function noteProblem(during: string, error: unknown, nowMs = Date.now()): void {
   const chain = chainOf(error)
   const isKnown = chain.length === 0 || seen.has(chain[0] ?? {})
@@ -43,18 +48,18 @@ export function noteProblem(during: string, error: unknown, nowMs = Date.now()):
   problems = [...others, { ...problem, times: 1 + (same?.times ?? 0) }].slice(-problemsMax)
 }
 
-/** The last one is the newest. */
+/** Returns the recorded problems, oldest first. */
 export function recentProblems(): readonly Problem[] {
   return problems
 }
 
-/** Of an earlier process. Once more changes nothing. */
+/** Adds the problems that an earlier process has saved. Problems that are already known are skipped. */
 export function takeUpProblems(earlier: readonly Problem[]): void {
   const unknown = earlier.filter((one) => sameAs(one) === undefined)
   problems = [...unknown, ...problems].slice(-problemsMax)
 }
 
-/** What differs only in time counts as one. */
+/** Returns the recorded problem that differs from this one only in its time and count, if any. */
 function sameAs(one: Problem): Problem | undefined {
   const idOf = ({ during, codes, places }: Problem) => JSON.stringify([during, codes, places])
   return problems.find((other) => idOf(other) === idOf(one))
@@ -62,7 +67,7 @@ function sameAs(one: Problem): Problem | undefined {
 
 type Facts = Readonly<Record<string, unknown>>
 
-/** An error or event, and what caused it. */
+/** Returns an error or event, followed by its causes. */
 function chainOf(error: unknown): readonly Facts[] {
   const chain: Facts[] = []
   for (let one = error; chain.length < causesMax; ) {
@@ -74,7 +79,7 @@ function chainOf(error: unknown): readonly Facts[] {
   return chain
 }
 
-/** Words that a program has chosen. What somebody has typed may look like others. */
+/** The form of error codes that programs define. Other strings are left out, because they could be user input. */
 const codePattern = /^([a-z]+(-[a-z]+)*|(E|SQLITE_)[A-Z0-9_]+)$/
 const namePattern = /^[A-Z][A-Za-z]*(Error|Exception)$/
 
@@ -87,18 +92,24 @@ function codesOf(one: Facts): string[] {
   return isNamed ? [one.name] : codes
 }
 
-/** In Firefox and Safari the function stands before the file, and in V8 the line ends with a bracket. */
+/**
+ * Matches the location in a line of a stack trace. In Firefox and Safari the function name precedes the file, and in V8
+ * the line ends with a parenthesis.
+ */
 const placePattern = /(?:\(|@|at (?:async )?|^)((?:\w+:\/\/|\/|[A-Z]:\\).*):(\d+):(\d+)\)?$/
 
 const fileIn = (line: string) => placePattern.exec(line.trim())?.[1]
 
-/** The folder of all our code: of the package, or of the files that a bundler has made of it. */
+/** The folder that contains Rookery's code: that of the package, or of the files that a bundler has made from it. */
 const ownFolder = (() => {
   const file = new Error().stack?.split('\n').map(fileIn).find(Boolean) ?? ''
   return file.replace(/(client\/library\/report\/)?[^/]*$/, '')
 })()
 
-/** Other folders may be called as their user is, and other files are of somebody else's program. */
+/**
+ * Returns the stack locations within Rookery's code, relative to its folder. The full path may contain the user's name,
+ * and other files belong to the calling program.
+ */
 function placesIn(stack: string): string[] {
   const places = stack.split('\n').flatMap((line) => {
     const [, file = '', row, column] = placePattern.exec(line.trim()) ?? []

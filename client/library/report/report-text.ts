@@ -1,4 +1,4 @@
-/** A problem report as people read it, who decide whether they send it. */
+/** Formats a problem report as text, which the user reads before deciding whether to send it. */
 import { counted } from '../../../proto/basics/count-with-noun.js'
 import type { ProblemReport, ReportedHomeNode, ReportedProblem } from './report.js'
 
@@ -30,7 +30,7 @@ function hereText({ names, conversations, storedBytes }: Omit<ProblemReport, 'te
   ].join(', ')
 }
 
-/** Up to nine they are exact. */
+/** Describes the number of conversations. Numbers up to nine are exact, and larger ones are rounded. */
 function roughly(conversations: number): string {
   return `${conversations < 10 ? '' : 'about '}${counted(conversations, 'conversation')}`
 }

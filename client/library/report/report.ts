@@ -1,52 +1,58 @@
-/** What a problem report has: rookery.ts documents the call. */
+/** The types of a problem report. rookery.ts documents the method `report`. */
 
-/** A home node of ours, by its number among the members of the federation. */
+/** A home node in a problem report, identified only by its index among the members of the federation. */
 export interface ReportedHomeNode {
-  /** Undefined: it is no member now, or nobody knows. */
+  /** The node's index among the members. Undefined if it is no longer a member, or the Rookery is offline. */
   readonly member: number | undefined
-  /** Undefined: nobody could be asked. */
+  /** Whether the node answered a ping. Undefined if the Rookery is offline. */
   readonly answers: boolean | undefined
-  /** How it stands for the name that speaks, as in `homes`. Undefined: nobody has logged in. */
+  /** The node's state for the active name, as in `Rookery.homes`. Undefined before the login. */
   readonly state: string | undefined
 }
 
-/** Something that went wrong, without the words in which it was told. */
+/** An error in a problem report. The error message is left out, because it may contain private data. */
 export interface ReportedProblem {
-  /** A call, or the kind of an event. */
+  /** The call, or the kind of event, in which the error occurred. */
   readonly during: string
-  /** Of the error, then of what caused it. */
+  /** The code of the error, followed by the codes of its causes. */
   readonly codes: readonly string[]
-  /** Where in the code of Rookery, the innermost place first. */
+  /** The source locations in Rookery's code, innermost first. */
   readonly places: readonly string[]
   readonly times: number
-  /** Since the last time. */
+  /** The number of hours since the last occurrence. */
   readonly hoursAgo: number
 }
 
 /**
- * How a Rookery stands, for whoever is to find out what is wrong. It has no names, keys, texts or addresses, and counts and
- * times are rough.
+ * The state and recent errors of a Rookery, for troubleshooting. It contains no names, keys, message texts or
+ * addresses, and its counts and times are rounded.
  */
 export interface ProblemReport {
-  /** All of it for people, in English: show it before it is sent. */
+  /** The whole report as English text. Show it to the user before it is sent. */
   readonly text: string
-  /** Of Rookery. */
+  /** The version of Rookery. */
   readonly version: string
-  /** Node.js or the browser, and the system. */
+  /** The version of Node.js or the browser, and the operating system. */
   readonly platform: string
-  /** `nym`, `local` or `nym-client`. */
+  /** The kind of mixnet: `nym`, `local` or `nym-client`. */
   readonly mixnet: string | undefined
-  /** How the gateway of the mixnet is reached: `connected`, `reconnecting`, `failed`; or `offline`, when nobody has tried. */
+  /**
+   * The state of the connection to the mixnet gateway: `connected`, `reconnecting` or `failed`; or `offline` if the
+   * Rookery was opened without connecting.
+   */
   readonly connection: string
   readonly homes: readonly ReportedHomeNode[]
-  /** Names that this place speaks for. */
+  /** The number of the user's names in this home. */
   readonly names: number
-  /** Undefined: they are not open. */
+  /** The approximate number of conversations. Undefined if the messenger is not open. */
   readonly conversations: number | undefined
-  /** That everything takes here. Undefined: nobody knows. */
+  /** The approximate size of the home. Undefined if it is not known. */
   readonly storedBytes: number | undefined
-  /** Texts, receipts and changes that have still to leave, and files that come or leave. Undefined: nobody has logged in. */
+  /**
+   * The number of unsent messages, receipts and group changes, and of running file transfers. Undefined if the
+   * messenger is not open.
+   */
   readonly waiting: { readonly unsent: number; readonly files: number } | undefined
-  /** The newest one first. */
+  /** The recent errors, newest first. */
   readonly problems: readonly ReportedProblem[]
 }

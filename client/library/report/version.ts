@@ -1,2 +1,5 @@
-/** Of the package. A page has no package.json to read it from; test/library/report.test.ts compares them. */
+/**
+ * The version of the package. A web page cannot read package.json, so it is repeated here; test/library/report.test.ts
+ * checks that they agree.
+ */
 export const version = '0.2.0'
