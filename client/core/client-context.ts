@@ -1,4 +1,6 @@
-/** Links each client to its context. This is apart from connect.ts, which commands load only when they connect. */
+/**
+ * The context of each client. This map is not in connect.ts, because commands load that file only when they connect.
+ */
 import type { Context } from './context.js'
 
 const contexts = new WeakMap<object, Context>()
@@ -9,7 +11,7 @@ export function registerContext(client: object, context: Context): void {
 
 /**
  * Returns the internals of a client, for layers that build on it, such as messaging.
- * @throws TypeError if `connect` did not return this object
+ * @throws TypeError if `connect` did not return this object.
  */
 export function contextOf(client: object): Context {
   const context = contexts.get(client)

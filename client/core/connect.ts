@@ -1,4 +1,7 @@
-/** The client: from an invite to names. README.md shows its use. */
+/**
+ * Implements `connect`, which turns an invite into a client that looks up and registers names. See docs/library.md,
+ * "Names only".
+ */
 import { RefusedError } from '../../proto/errors.js'
 import { type Invite, parseInvite } from '../../proto/invites/invite.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
@@ -40,92 +43,105 @@ import { turns } from './turns.js'
 import { backgroundDeadline, type Deadline, deadlineIn } from './waiting.js'
 
 export interface ConnectOptions {
-  /** As text (`rookery:<federation id>@<address>,…`) or parsed. */
+  /** The federation's invite, as text (`rookery:<federation id>@<address>,…`) or parsed. */
   readonly invite: string | Invite
   /**
-   * In which order the nodes of the invite are asked at first. Drawn when absent: everybody has the same invite, and
-   * no node should be everybody's.
+   * The order in which the invite's nodes are first contacted: `drawn` (random, the default) or `given`. All users have
+   * the same invite, so a fixed order would send them all to the same node.
    */
   readonly inviteOrder?: 'drawn' | 'given'
   readonly openCarrier: OpenCarrier
   /**
-   * Opens further lanes, each with new sender tags and for a short time: one for each name that is
-   * asked about or written to and is not ours. Without it the nodes see, by the one sender tag,
-   * which names belong together: wanted where somebody logs in.
+   * Opens additional short-lived lanes, that is, mixnet clients with new sender tags. The client uses one lane for each
+   * other user's name that it looks up or sends to. Without this option all requests have the same sender tag, so nodes
+   * can link those names. Set it if the client logs in.
    */
   readonly openSeparateCarrier?: OpenSeparateCarrier | undefined
-  /** Forgetful when absent: what is registered is lost with the process. */
+  /**
+   * The store for private keys. By default the keys are kept in memory only, so registered names are lost when the
+   * process ends.
+   */
   readonly keys?: Keys
-  /** Forgetful when absent. */
+  /** The store for verified manifests, known nodes and certificates. By default they are kept in memory only. */
   readonly memory?: Memory
   readonly signatures?: Signatures
   readonly clock?: Clock
   readonly random?: RandomBytes
   readonly patience?: Patience
-  /** For each operation, unless it says otherwise. */
+  /** The default timeout of each call, in milliseconds. A call can override it. */
   readonly timeoutMs?: number
-  /** How long one of several nodes may keep us waiting before the next is tried. */
+  /** The time that one node gets to respond before the client tries the next one, in milliseconds. */
   readonly nodeShareMs?: number
-  /** Of lookups that say nothing else; `one` when absent. */
+  /** The default assurance of lookups: `one` unless set. */
   readonly assurance?: Assurance
   readonly onEvent?: (event: ClientEvent) => void
-  /** Ends the first introduction. */
+  /** Aborts the initial connection, up to the first node's response. */
   readonly signal?: AbortSignal
 }
 
-/** How long a call may take, and what ends it earlier. */
+/** The timeout and the abort signal of a call. */
 export interface CallOptions {
-  /** In milliseconds. When absent, what was said when the client or the Rookery was opened. */
+  /** The timeout in milliseconds. It defaults to the `timeoutMs` with which the client or the Rookery was opened. */
   readonly timeoutMs?: number
-  /** Ends the call when it fires: ClientError `aborted`. */
+  /** Aborts the call, which then rejects with the ClientError `aborted`. */
   readonly signal?: AbortSignal
 }
 
-/** Whom a lookup asks, and how long it may take. */
+/** The options of a lookup: how many nodes it asks, and how long it may take. */
 export interface LookupOptions extends CallOptions {
-  /** `quorum` asks q different members, and shows what each of them said. */
+  /**
+   * `one` asks a single node. `quorum` asks a quorum of the federation's members, and reports each member's response.
+   */
   readonly assurance?: Assurance
 }
 
 /**
- * Asks the federation about names, and registers them. `client` of a Rookery is one, for what a Rookery has no call for.
- * Upper case in names counts as lower case. Every call may throw a ClientError.
+ * A client that looks up and registers names in a federation. A Rookery exposes one as `client`, for operations that it
+ * has no method for.
+ *
+ * Names are case-insensitive. Every method may throw a ClientError.
  */
 export interface Client {
   readonly federationId: Uint8Array
-  /** Verified, from the genesis to the newest epoch that is known here. */
+  /** The verified chain of manifests, from the genesis to the newest epoch that this client knows. */
   readonly manifests: ManifestChain
-  /** Our own mixnet address. */
+  /** This client's mixnet address. */
   readonly address: string
-  /** How the gateway of the mixnet can be reached now. */
+  /** The current state of the connection to the mixnet gateway. */
   readonly connection: CarrierState
   lookup(name: string, options?: LookupOptions): Promise<LookupResult>
   register(name: string, options?: CallOptions & ClaimWishes): Promise<OwnResult>
   update(name: string, options: CallOptions & ServiceWishes): Promise<OwnResult>
-  /** Replaces the owner key, and changes devices and home nodes with it where they are given. */
+  /**
+   * Replaces the name's owner key with a new one. The same registration also changes the devices and home nodes, if the
+   * options list them.
+   */
   rotate(name: string, options?: CallOptions & ServiceWishes): Promise<OwnResult>
   retire(name: string, options?: CallOptions): Promise<OwnResult>
-  /** Links for friends, of a name that is ours; `count` is 1 when absent. */
+  /** Creates invite links for friends on behalf of one of this client's names. `count` defaults to 1. */
   inviteFriends(
     name: string,
     options?: CallOptions & { readonly count?: number },
   ): Promise<FriendInvites>
   login(name: string, options?: CallOptions): Promise<Session>
   logout(session: Pick<Session, 'name' | 'node'>, options?: CallOptions): Promise<void>
-  /** At the first node that answers, unless one is named by its mixnet address. */
+  /** Pings the node with the mixnet address `node`, or by default the first node that responds. */
   ping(options?: CallOptions & { readonly node?: string }): Promise<Pong>
-  /** What the nodes that one node knows say about themselves; statements that do not hold are left out. */
+  /**
+   * Asks one node for the presences (signed self-descriptions) of all nodes that it knows. Presences that fail
+   * verification are left out.
+   */
   nodes(options?: CallOptions): Promise<readonly Verified<Presence>[]>
-  /** Ends what is under way with `closed`, and closes the carrier. */
+  /** Closes the mixnet transport. Calls in progress reject with the ClientError `closed`. */
   close(): Promise<void>
 }
 
 export { contextOf, nodeShareMsDefault, timeoutMsDefault }
 
 /**
- * Opens the carrier, asks a node of the invite for the genesis and the manifests that follow it, and
- * verifies them against the federation id in the invite.
- * @throws ClientError `invalid-input` (the invite), `unreachable`, `timeout`, `misbehaviour`, `memory`
+ * Connects to a federation. Opens the mixnet transport, fetches the genesis and the later manifests from a node of the
+ * invite, and verifies them against the invite's federation id.
+ * @throws ClientError `invalid-input` (a malformed invite), `unreachable`, `timeout`, `misbehaviour`, `memory`
  */
 export async function connect(options: ConnectOptions): Promise<Client> {
   const {
@@ -187,11 +203,11 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     tell({ kind: 'stage', stage: 'asking' })
     await federation.withNode(introduction, async () => {})
     if (invite.code !== undefined) {
-      // A full disk keeps nobody from connecting.
+      // A failure to save the code, as on a full disk, must not prevent the connection.
       await keepInvitation(memory, invite.code).catch(() => {})
     }
     meeting.start()
-    // A mirror alone could not tell that a name is free.
+    // If no member's address is known yet, wait for discovery: a mirror cannot confirm that a name is free.
     const { membersWithoutAddress: unknown, newest } = federation
     if (unknown.length === newest.members.length) await meeting.ended()
     context.onPushed('expiring', ({ sessionSeconds }) => tell({ kind: 'expiring', sessionSeconds }))
@@ -200,7 +216,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       closing.abort()
       await Promise.all([exchange.close(), closeOthers()])
       await Promise.all([meeting.ended(), certificatesTaken()])
-      // Without it the next run finds out by itself.
+      // If saving fails, the next run detects the unresponsive nodes again.
       await federation.keepSilences().catch(() => {})
     }
     return clientOf(context, { exchange, until, assurance, close })
@@ -210,7 +226,10 @@ export async function connect(options: ConnectOptions): Promise<Client> {
   }
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Parses the invite and shuffles its addresses, unless `inviteOrder` is `given`.
+ * @throws ClientError `invalid-input`
+ */
 function inviteToAsk({ invite, inviteOrder }: ConnectOptions, random: RandomBytes): Invite {
   const given = readInvite(invite)
   if (inviteOrder === 'given') return given
@@ -239,7 +258,8 @@ const nameChanges = () => import('./names/change-name.js')
 
 function clientOf(context: Context, { exchange, until, assurance, close }: ClientParts): Client {
   const { federation } = context
-  // Two drafts of one name at once would make their owner its own rival.
+  // Changes to one name run one at a time. Two concurrent registrations by the same owner would compete with each
+  // other.
   const inTurn = turns()
   const client: Client = {
     federationId: federation.id,

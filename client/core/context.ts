@@ -7,7 +7,10 @@ import type { Deadline } from './waiting.js'
 type PushedKind = 'decided' | 'expiring' | 'arrived'
 export type Pushed<Kind extends PushedKind = PushedKind> = Extract<ResponseBody, { kind: Kind }>
 
-/** What the client's operations share. */
+/**
+ * The state and services that all operations of a client share. A lane, here and elsewhere, is a mixnet client with its
+ * own sender tags, so that nodes cannot link its requests to those of other lanes.
+ */
 export interface Context {
   readonly federation: Federation
   readonly keys: Keys
@@ -15,12 +18,12 @@ export interface Context {
   readonly clock: Clock
   readonly random: RandomBytes
   readonly tell: Tell
-  /** Our own mixnet address. All lanes share it, so no request may contain it. */
+  /** This client's mixnet address. All lanes share it, so a request that contained it would link them. */
   readonly address: string
   /**
-   * Does something that is about one name. Where it is none of ours, a lane that serves nothing else asks, if the
-   * carrier has lanes: nodes recognise a sender tag, and must not see whose contacts it asks for.
-   * @throws ClientError `unreachable`, `timeout`, and what the work throws
+   * Runs `work`, which concerns one name. For another user's name it runs on a lane reserved for that name, if the
+   * transport has lanes. Nodes recognise sender tags, and must not learn which contacts a logged-in user has.
+   * @throws ClientError `unreachable`, `timeout`, and any error of `work`
    */
   readonly about: <T>(
     name: string,
@@ -28,37 +31,45 @@ export interface Context {
     work: (context: Context) => Promise<T>,
   ) => Promise<T>
   /**
-   * The same, also for a name of ours: whoever writes to it is not seen to be the one who is online as it, if there can be
-   * a further lane.
+   * Like `about`, but uses a separate lane for our own names too, if the transport has lanes. Nodes then cannot tell
+   * that the sender of a message to that name is the client that is logged in under it.
    */
   readonly apart: Context['about']
   /**
-   * Opens a lane for one long piece of work, under sender tags that no node has seen. Whoever opens it closes it. Where there can be no
-   * further one, it is the one that asks everything. @throws ClientError `unreachable`, `aborted`
+   * Opens a lane for one long task, with sender tags that no node has seen. The caller must close it. If the transport
+   * has no additional lanes, this returns the main lane.
+   * @throws ClientError `unreachable`, `aborted`
    */
   readonly openFresh: (deadline: Deadline) => Promise<FreshClient>
-  /** Whether there can be a further lane. */
+  /** Whether the transport can open additional lanes. */
   readonly canBeApart: boolean
   /**
-   * Returns a lane on which only this name of ours is online.
-   * @throws ClientError `invalid-input` when another one is and there can be no further lane, `unreachable`, `timeout`
+   * Reserves a lane on which this name, and none of our other names, logs in.
+   * @throws ClientError `invalid-input` if another name is online and the transport has no additional lanes;
+   *   `unreachable`, `timeout`
    */
   readonly onlineAs: (name: string, deadline: Deadline) => Promise<Online>
   /**
-   * Calls back with what comes unasked. From whom is not known: anybody who knows our address can push, so
-   * that it is a hint, or has to be verified. @returns how to stop
+   * Subscribes to pushed messages of one kind. Their sender is unknown, and anyone who knows our address can push, so
+   * verify them or treat them as hints.
+   * @returns A function that unsubscribes.
    */
   readonly onPushed: <Kind extends PushedKind>(
     kind: Kind,
     listener: (pushed: Pushed<Kind>) => void,
   ) => () => void
-  /** Calls back with every frame that is none of the protocol's, by whomever. @returns how to stop */
+  /**
+   * Subscribes to incoming frames that are not part of the request protocol, such as direct messages. They can come
+   * from anyone.
+   * @returns A function that unsubscribes.
+   */
   readonly onForeign: (listener: (bytes: Uint8Array) => void) => () => void
   /**
-   * Sends bytes to any mixnet address, without a way back. @throws ClientError `unreachable`, `closed`
+   * Sends bytes outside the request protocol to any mixnet address, without reply blocks.
+   * @throws ClientError `unreachable`, `closed`
    */
   readonly sendForeign: (address: string, bytes: Uint8Array) => Promise<void>
-  /** Fires when the client is closed: whoever waits for nothing but time ends. */
+  /** Fires when the client is closed, so that tasks which only wait for a timer can stop. */
   readonly closed: AbortSignal
 }
 
@@ -67,7 +78,7 @@ export interface FreshClient {
   close(): Promise<void>
 }
 
-/** Until `leave`, nobody else is online on this lane. */
+/** A lane that is reserved for one of our names. No other name logs in on it until `leave` is called. */
 export interface Online {
   readonly context: Context
   leave(): Promise<void>

@@ -1,4 +1,7 @@
-/** Chooses the lane that asks: one for our first name, one for each further one, and short-lived ones about all others. */
+/**
+ * Builds a client's context, which assigns requests to lanes: the main lane for our first name, one lane for each
+ * further name of ours, and short-lived lanes for other users' names.
+ */
 import type { Context, FreshClient } from './context.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
@@ -12,7 +15,10 @@ import {
 import { SeparateClients } from './requests/separate-clients.js'
 import type { Deadline } from './waiting.js'
 
-/** Opens another lane. @throws ClientError `unreachable`, `aborted` */
+/**
+ * Opens an additional lane.
+ * @throws ClientError `unreachable`, `aborted`
+ */
 export type OpenAnother = (
   listeners: Pick<ExchangeOptions, 'onUnasked' | 'onForeign'>,
   deadline: Deadline,
@@ -20,22 +26,24 @@ export type OpenAnother = (
 
 export interface ContextParts
   extends Pick<Context, 'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed'> {
-  /** The lane that is open anyway, and what it hears unasked. */
+  /** The exchange of the main lane. `unasked` has the listeners for its unsolicited messages. */
   readonly exchange: Exchange
   readonly unasked: UnaskedMessages
-  /** Undefined: there can be no other lane. */
+  /** Opens an additional lane. Undefined if the transport has only one. */
   readonly openAnother: OpenAnother | undefined
-  /** For opening lanes that several calls may wait for. */
+  /**
+   * Returns a new default deadline. Several calls may wait for one lane to open, so no single call's deadline applies.
+   */
   readonly until: () => Deadline
 }
 
 export interface OpenContext {
   readonly context: Context
-  /** Closes all lanes but the first. */
+  /** Closes all lanes except the main lane. */
   close(): Promise<void>
 }
 
-/** A lane for one name alone. */
+/** A lane that is used only for requests about one name. */
 interface SeparateClient {
   readonly federation: Federation
   close(): Promise<void>
@@ -84,7 +92,7 @@ export function createContext(parts: ContextParts): OpenContext {
         },
       }
       fresh.add(client)
-      // It was open just when everything was closed.
+      // The client was closed while this lane was opening.
       if (closed.aborted) await client.close()
       return client
     },
@@ -133,7 +141,7 @@ function contextAbout(name: string, context: Context, federation: Federation): C
   return separate
 }
 
-/** Of one of our names, on a lane of its own. */
+/** Returns the context of one of our names that logs in on its own lane. */
 function contextOnline(
   name: string,
   context: Context,

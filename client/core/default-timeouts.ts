@@ -1,5 +1,5 @@
-/** The time for one call of a client. */
+/** The default timeout of one call of a client. */
 export const timeoutMsDefault = 60_000
 
-/** The part of that time that one node gets to answer. */
+/** The default time that one node gets to respond before the client tries the next one. */
 export const nodeShareMsDefault = 15_000

@@ -1,75 +1,87 @@
-/** What can go wrong for somebody who asks the federation. Codes are stable; sentences may change. */
+/** Defines the errors of a client. Error codes are stable; error messages may change. */
 import { briefSentence } from '../../proto/basics/brief.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
 
 export type { Holder }
 
-/** What went wrong, as `code` of a ClientError. */
+/** The `code` of a ClientError, which says what went wrong. */
 export type ClientErrorCode =
-  /** Nobody answered in time. */
+  /** No node responded in time. */
   | 'timeout'
-  /** The mixnet cannot be reached, or does not take what we send. */
+  /** The mixnet cannot be reached, or did not accept a message. */
   | 'unreachable'
-  /** A node answered no, and said why (`details.refusal`), or is not the one to say so. */
+  /** A node refused the request (`details.refusal` has the reason), or has no authority to answer it. */
   | 'refused'
-  /** A node's statement does not hold: it lies, or is broken (`details.statement`, `details.node`). */
+  /**
+   * A node's response failed verification: the node is dishonest or broken. See `details.statement` and `details.node`.
+   */
   | 'misbehaviour'
-  /** A node's answer is older than what this client has verified before: it lags, or hides something. */
+  /**
+   * A node's response is older than data that this client has already verified: the node lags behind or withholds data.
+   */
   | 'outdated'
-  /** A node has not caught up with its epoch, so that what it knows may be old. */
+  /** A node has not caught up with its epoch, so its data may be stale. */
   | 'unsettled'
-  /** Fewer members than a quorum could say how a name stands (`details.quorum`). */
+  /**
+   * Fewer than a quorum of members gave a usable response. For a lookup, `details.quorum` has each member's response.
+   */
   | 'no-quorum'
-  /** Two certificates for one slot: more members are faulty than the federation can bear. */
+  /**
+   * Two different certificates exist for the same name and sequence number: more members are faulty than the federation
+   * tolerates.
+   */
   | 'contradiction'
-  /** Somebody else holds the name (`details.holder`). */
+  /** The name is registered to another owner (`details.holder`). */
   | 'taken'
-  /** Nobody holds the name. */
+  /** The name is not registered. */
   | 'unknown-name'
-  /** The name lists no home node, so that nobody keeps messages for it. */
+  /** The name lists no home node, so it has no mailbox. */
   | 'no-mailbox'
-  /** No device of the name can be written to: none has logged in at its home nodes yet. */
+  /** The name has no device that can receive messages: none has logged in at its home nodes yet. */
   | 'no-device'
-  /** A contact's owner key is not the one that was known; nothing is sent until that is accepted. */
+  /** A contact's owner key has changed. Nothing is sent to the contact until the new key is accepted. */
   | 'key-changed'
-  /** No name of ours can speak: there is none yet, or several and nobody has said which. */
+  /** There is no active name: either none is registered yet, or there are several and none was selected. */
   | 'no-name'
-  /** The key that holds the name is not ours (`details.holder`). */
+  /** This device does not have the name's key (`details.holder`). */
   | 'not-owner'
-  /** Another registration of one's own was decided instead. */
+  /** Another registration by the same owner was decided instead of this one. */
   | 'superseded'
-  /** Accepted by a node, not decided in time; asking again later tells. */
+  /** A node accepted the registration, but the federation did not decide it in time. Ask again later for the result. */
   | 'pending'
-  /** Names are by invitation, and there is none here, or none that is good. */
+  /** The federation requires an invitation to register a name, and this client has no valid one. */
   | 'not-invited'
-  /** The name breaks the grammar. */
+  /** The name violates the federation's rules for names. */
   | 'invalid-name'
-  /** The invite, or an option, cannot be used. */
+  /** The invite or an option is invalid. */
   | 'invalid-input'
-  /** The local clock and the node's are more than a day apart: neither is signed. */
+  /** The local clock and the node's clock are more than a day apart, so the client signs neither time. */
   | 'clock'
-  /** What this client remembers is of another federation, or damaged. */
+  /** The client's stored data is damaged or belongs to another federation. */
   | 'memory'
   | 'aborted'
   | 'closed'
 
-/** Which of a node's statements did not hold. */
+/** The kind of data from a node that failed verification. */
 export type Statement = 'answer' | 'manifest' | 'presence' | 'certificate' | 'absence'
 
-/** What a ClientError is about, as far as its `code` has it. */
+/** Details of a ClientError. Its `code` determines which of them are set. */
 export interface ClientErrorDetails {
   readonly refusal?: Refusal
   readonly statement?: Statement
-  /** Mixnet address of the node that this is about. */
+  /** The mixnet address of the node that caused the error. */
   readonly node?: string
   readonly holder?: Holder
   readonly quorum?: QuorumView
-  /** Key of a home node that does not answer, and is not left for that reason. */
+  /** The key of a home node that was not removed from the name because it does not respond. */
   readonly silentNode?: Uint8Array
 }
 
-/** Why a call failed: `code` for programs, `message` for people, `details` where there are some. */
+/**
+ * The error of a failed call. It has a stable `code` for programs, a `message` for people and, for some codes,
+ * `details`.
+ */
 export class ClientError extends Error {
   override readonly name = 'ClientError'
   constructor(
@@ -82,7 +94,7 @@ export class ClientError extends Error {
   }
 }
 
-/** A node said something that does not hold. */
+/** Creates the `misbehaviour` error for a node whose response failed verification. */
 export function misbehaviour(
   node: string,
   statement: Statement,
@@ -97,7 +109,7 @@ export function misbehaviour(
   )
 }
 
-/** The beginning of a mixnet address: enough for a person to tell nodes apart. */
+/** Abbreviates a mixnet address to a prefix that is long enough for a person to tell nodes apart. */
 export function shortAddress(address: string): string {
   return address.length <= 16 ? address : `${address.slice(0, 12)}…`
 }

@@ -1,29 +1,35 @@
-/** What a client tells while it works: for logs, spinners and warnings. */
+/** Defines the events that a client emits while it works, for logs, progress indicators and warnings. */
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { ClientError } from './errors.js'
 import type { Holder } from './names/quorum-view.js'
 
-/** What happens while nodes are asked, by `kind`. */
+/** An event that a client emits while it talks to nodes. `kind` identifies the event. */
 export type ClientEvent =
-  /** A request is sent again because no answer came. */
+  /** A request is being retransmitted because no response arrived. */
   | { readonly kind: 'repeat'; readonly node: string; readonly attempt: number }
-  /** A node is given up for now and the next one is asked. */
+  /** A node failed, and the client is trying the next one. */
   | { readonly kind: 'next-node'; readonly node: string; readonly reason: ClientError }
-  /** A node was caught; this client asks it nothing more. */
+  /** A node's response failed verification. This client sends it no further requests. */
   | { readonly kind: 'misbehaviour'; readonly node: string; readonly reason: ClientError }
-  /** The local clock is far from the node's, whose time is signed unless that is too far away. */
+  /**
+   * The local clock is `aheadMs` ahead of the node's clock (behind if negative). The client signs the node's time
+   * instead of its own, unless they are more than a day apart; then `isSigned` is false.
+   */
   | {
       readonly kind: 'clock-skew'
       readonly node: string
       readonly aheadMs: number
       readonly isSigned: boolean
     }
-  /** A registration from an earlier run, of which no answer came, is sent again unchanged. */
+  /** A registration from an earlier run, whose outcome is unknown, is being resent unchanged. */
   | { readonly kind: 'resuming'; readonly name: string; readonly action: string }
-  /** Signing again: the nodes found the earlier bytes too old. */
+  /** A registration is being signed again, because a node refused it as too old. */
   | { readonly kind: 'signing-again'; readonly name: string; readonly reason: string }
-  /** A name that was seen before has another owner key, and not one of ours. Told once. */
+  /**
+   * A name that this client has seen before has a new owner key, which is not one of this client's keys. Emitted once
+   * per change.
+   */
   | {
       readonly kind: 'key-changed'
       readonly name: string
@@ -32,11 +38,14 @@ export type ClientEvent =
     }
   | { readonly kind: 'working'; readonly tried: number; readonly expected: number }
   | { readonly kind: 'stage'; readonly stage: Stage }
-  /** A node says that a registration was decided; verified here. */
+  /** A node pushed the certificate of a decided registration, and this client has verified it. */
   | { readonly kind: 'decided'; readonly certificate: Verified<Certificate> }
-  /** A node says that the session ends soon. A hint: anybody who knows our address can say so. */
+  /**
+   * A node announced that the session expires soon. This is only a hint: anyone who knows the client's address can send
+   * it.
+   */
   | { readonly kind: 'expiring'; readonly sessionSeconds: number }
-  /** An envelope could not be taken, and stays in the mailbox; one that came directly is lost. */
+  /** An envelope could not be processed. It stays in the mailbox; if it was sent directly, it is lost. */
   | { readonly kind: 'not-taken'; readonly messageId: Uint8Array; readonly reason: unknown }
 
 export type Stage = 'asking' | 'looking-up' | 'working' | 'registering' | 'waiting-for-decision'

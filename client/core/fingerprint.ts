@@ -1,4 +1,4 @@
-/** A key in digits that two people can compare aloud. */
+/** Computes key fingerprints, which two people can compare aloud. */
 import { sha512 } from '@noble/hashes/sha2.js'
 import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
 
@@ -7,10 +7,10 @@ const groups = 6
 const bytesPerGroup = 5
 
 /**
- * A key as thirty digits, which two people can compare aloud.
+ * Returns the fingerprint of a public key: thirty digits that two people can compare aloud.
  *
- * They are about 99 bits of SHA-512, read off as safety numbers are: each of the six groups is five bytes (big-endian) modulo
- * 100,000.
+ * The digits hold about 99 bits of a SHA-512 hash, encoded like a safety number: each of the six groups is five bytes
+ * (big-endian) modulo 100,000.
  */
 export function fingerprintOf(publicKey: Uint8Array): string {
   const hash = sha512(concatBytes(prefix, publicKey))

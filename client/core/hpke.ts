@@ -1,11 +1,11 @@
-/** Decrypts with HPKE where a private key is kept. hpke-suite.ts has the cipher suite. */
+/** Decrypts HPKE messages with a locally stored private key. hpke-suite.ts has the cipher suite. */
 import type { CipherSuite } from '@hpke/core'
 
 /**
- * Opens what was sealed for one key, in base mode.
- * @param encapsulated 65 bytes
- * @param info what the seal is bound to
- * @returns undefined: not sealed for this key or this info, or damaged
+ * Decrypts an HPKE message (base mode) that was sealed for one key.
+ * @param encapsulated The encapsulated key, 65 bytes.
+ * @param info The HPKE `info` to which the ciphertext is bound.
+ * @returns The plaintext, or undefined if the message is damaged or was sealed for another key or `info`.
  */
 export type Opener = (
   encapsulated: Uint8Array,
@@ -14,14 +14,15 @@ export type Opener = (
 ) => Promise<Uint8Array | undefined>
 
 /**
- * @param privateKey the secret scalar, 32 bytes big-endian; a copy of it lives as long as the opener
- * @returns an opener that throws, once it is used, for a scalar outside [1, n-1]
+ * Creates the HPKE decryption function for a P-256 private key. If the scalar is outside [1, n-1], that function throws
+ * when it is used.
+ * @param privateKey The secret scalar, 32 bytes big-endian. The returned function keeps a copy of it.
  */
 export function hpkeOpener(privateKey: Uint8Array): Opener {
   const privateBytes = exactBuffer(privateKey)
   let loading: Promise<{ suite: CipherSuite; recipientKey: CryptoKey }> | undefined
   const load = async () => {
-    // Loaded on demand: most commands hold a key, but decrypt nothing.
+    // The suite is loaded on demand, because most commands hold a key but decrypt nothing.
     const suite = (await import('./hpke-suite.js')).sealingSuite()
     return { suite, recipientKey: await suite.kem.deserializePrivateKey(privateBytes) }
   }
@@ -40,7 +41,7 @@ export function hpkeOpener(privateKey: Uint8Array): Opener {
   }
 }
 
-/** A buffer that holds these bytes and no others, as @hpke/core wants it. */
+/** Copies the bytes into an ArrayBuffer of exactly their length, as @hpke/core requires. */
 export function exactBuffer(bytes: Uint8Array): ArrayBuffer {
   return Uint8Array.from(bytes).buffer
 }

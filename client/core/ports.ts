@@ -1,4 +1,4 @@
-/** What the client needs from the place where it runs. */
+/** Defines the interfaces that a client needs from its environment: transport, clock, randomness and storage. */
 
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
@@ -8,21 +8,24 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import type { Asker, CarrierEvents } from '../mixnet/carrier.js'
 import type { Opener } from './hpke.js'
 
-/** Opens the way into the mixnet; the client closes it. */
+/** Opens the transport into the mixnet (`carrier` in public names). The client closes it. */
 export type OpenCarrier = (events: CarrierEvents) => Promise<Asker>
 
-/** Opens a lane: a carrier with new sender tags, whose address may be that of the first. @param ownAddress of the first one */
+/**
+ * Opens a lane: a transport with new sender tags, whose address may equal that of the main transport.
+ * @param ownAddress The address of the main transport.
+ */
 export type OpenSeparateCarrier = (events: CarrierEvents, ownAddress: string) => Promise<Asker>
 
-/** @returns that many bytes fit for keys */
+/** Returns `length` cryptographically secure random bytes. */
 export type RandomBytes = (length: number) => Uint8Array
 
 export interface Clock {
-  /** The wall clock, ms since 1970. */
+  /** Returns the wall-clock time, in milliseconds since 1970. */
   nowMs(): number
-  /** A clock that never jumps, ms from anywhere. */
+  /** Returns the time of a monotonic clock, in milliseconds since an arbitrary origin. */
   elapsedMs(): number
-  /** Calls back once; the returned function cancels. */
+  /** Calls `callback` once after the delay. Returns a function that cancels the timer. */
   startTimer(delayMs: number, callback: () => void): () => void
 }
 
@@ -30,7 +33,7 @@ export type KeyPurpose = 'owner' | 'device'
 
 export interface KeyLabel {
   readonly purpose: KeyPurpose
-  /** The name that the key was made for. */
+  /** The name for which the key was created. */
   readonly name: string
 }
 
@@ -38,56 +41,72 @@ export interface KeyEntry extends KeyLabel {
   readonly publicKey: Uint8Array
 }
 
-/** The user's private keys. Asking for a signer or an opener may ask the user for a passphrase. */
+/** The store of the user's private keys. `signer` and `opener` may prompt the user for a passphrase. */
 export interface Keys {
-  /** Makes a P-256 key. Resolves when it is durable: what it signs may leave at once. */
+  /**
+   * Generates a P-256 key. Resolves only when the key is stored durably, so that its signatures can be sent
+   * immediately.
+   */
   create(label: KeyLabel): Promise<Signer>
-  /** Undefined: the private key is not here. */
+  /** Returns the signer for a public key, or undefined if the store does not have the private key. */
   signer(publicKey: Uint8Array): Promise<Signer | undefined>
-  /** Opens what is sealed for a key. Undefined: the private key is not here. */
+  /** Returns the HPKE decryption function for a public key, or undefined if the store does not have the private key. */
   opener(publicKey: Uint8Array): Promise<Opener | undefined>
-  /** Without private parts, oldest first; asks nobody for anything. */
+  /** Lists the public keys and their labels, oldest first. Never prompts for a passphrase. */
   list(): Promise<readonly KeyEntry[]>
 }
 
 /**
- * What a client remembers from run to run, as it was verified. Every `save` resolves when durable. What
- * comes back is verified again where that matters, so that damage cannot pass for truth.
+ * The store for verified data that a client keeps between runs. Every `save…` method resolves when the data is durable.
+ * The client verifies loaded data again where that matters, so that it does not trust damaged data.
  */
 export interface Memory {
-  /** Genesis first; empty when nothing is known yet. */
+  /** Returns the stored manifests, genesis first, or an empty list if there are none yet. */
   loadManifests(): Promise<readonly CertifiedManifest[]>
   saveManifests(chain: readonly CertifiedManifest[]): Promise<void>
-  /** Presence of nodes met before. */
+  /** Returns the stored presences of known nodes. */
   loadNodes(): Promise<readonly Presence[]>
   saveNodes(nodes: readonly Presence[]): Promise<void>
   /**
-   * When nodes were last asked in vain, in ms since 1970 by mixnet address. A memory that does not keep it lets each run
-   * wait for them anew.
+   * Returns the time of each node's last unanswered request, in milliseconds since 1970, by mixnet address. If a store
+   * omits this method, each run waits for those nodes again.
    */
   loadSilences?(): Promise<Readonly<Record<string, number>>>
   saveSilences?(silences: Readonly<Record<string, number>>): Promise<void>
-  /** The newest certificate verified for a name. */
+  /** Returns the newest verified certificate of a name, if any. */
   loadCertificate(name: string): Promise<Certificate | undefined>
-  /** Changes nothing when one of the same or a later sequence is known: lookups may overtake each other. */
+  /**
+   * Stores a certificate, unless one with the same or a higher sequence number is stored: concurrent lookups may finish
+   * out of order.
+   */
   saveCertificate(certificate: Certificate): Promise<void>
   /**
-   * A signed registration on its way. It is saved before it is first sent and repeated byte for byte
-   * until its outcome is known: two different claims would make their owner its own rival.
+   * Returns the name's draft, a signed registration that is not decided yet. The client saves it before sending it, and
+   * resends the same bytes until the outcome is known, since two different claims by one owner would compete with each
+   * other.
    */
   loadDraft(name: string): Promise<Registration | undefined>
   saveDraft(draft: Registration): Promise<void>
   dropDraft(name: string): Promise<void>
-  /** Where names are by invitation: until a name is registered with it. A memory that does not keep it needs it in each call. */
+  /**
+   * Returns the invitation that is stored until a name is registered with it. This applies only to federations that
+   * require invitations. If a store omits this method, the client cannot register with an invitation.
+   */
   loadInvitation?(): Promise<KeptInvitation | undefined>
-  /** @param kept undefined: it is used up */
+  /**
+   * Stores the invitation.
+   * @param kept Undefined deletes the invitation, because it is used up.
+   */
   saveInvitation?(kept: KeptInvitation | undefined): Promise<void>
 }
 
 export interface KeptInvitation {
-  /** As it is printed. */
+  /** The invitation code in its printed form. */
   readonly code: string
-  /** Registrations that it was shown for, the last one first: the node asks what became of it. */
+  /**
+   * The registrations for which the code was presented, newest first. The issuing member requires the previous one
+   * before it vouches for another.
+   */
   readonly shown: readonly Registration[]
 }
 

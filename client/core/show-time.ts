@@ -1,7 +1,9 @@
-/** Times and durations for people. */
+/** Formats times and durations for error messages. */
 import { counted } from '../../proto/basics/count-with-noun.js'
 
-/** Times that others wrote may be beyond what a date can say. */
+/**
+ * Formats a time as ISO 8601. A time from another party may be out of range for a Date, and is then shown as a number.
+ */
 export function showTime(timeMs: number): string {
   const date = new Date(timeMs)
   return Number.isNaN(date.getTime()) ? `${timeMs} ms after 1970` : date.toISOString()
@@ -13,7 +15,10 @@ const units: readonly (readonly [name: string, ms: number])[] = [
   ['minute', 60_000],
 ]
 
-/** Rounded up, in the largest unit that there are two of: `45 seconds`, `36 hours`, `30 days`. */
+/**
+ * Formats a duration, rounded up, in the largest unit that fits into it at least twice: `45 seconds`, `36 hours`,
+ * `30 days`.
+ */
 export function showDuration(durationMs: number): string {
   const unit = units.find(([, ms]) => durationMs >= 2 * ms)
   const [name, ms] = unit ?? ['second', 1_000]

@@ -1,6 +1,6 @@
 import type { RandomBytes } from './ports.js'
 
-/** The same in an order that is drawn anew. */
+/** Returns a copy of the list in random order. */
 export function shuffled<T>(all: readonly T[], random: RandomBytes): readonly T[] {
   const drawn = all.map((one) => {
     const [high = 0, low = 0] = random(2)

@@ -1,6 +1,9 @@
 import type { Clock } from './ports.js'
 
-/** Measures how long nodes keep us waiting. It is paused while one of the requests that it times waits in our own queue. */
+/**
+ * Measures how long we have waited for nodes. It is paused while one of the requests that it times is in our own send
+ * queue.
+ */
 export class Stopwatch {
   readonly #clock: Pick<Clock, 'elapsedMs'>
   readonly #startedAtMs: number
@@ -18,18 +21,18 @@ export class Stopwatch {
     return this.#pauses > 0
   }
 
-  /** The time since the start during which it was paused. */
+  /** The total time for which the stopwatch has been paused. */
   get pausedMs(): number {
     return this.#pausedMs + (this.isPaused ? this.#clock.elapsedMs() - this.#pausedAtMs : 0)
   }
 
-  /** The time since the start during which it ran. */
+  /** The total time for which the stopwatch has been running. */
   get elapsedMs(): number {
     const untilMs = this.isPaused ? this.#pausedAtMs : this.#clock.elapsedMs()
     return untilMs - this.#startedAtMs - this.#pausedMs
   }
 
-  /** Pauses may overlap. Returns a function that ends this one, and is safe to call twice. */
+  /** Pauses the stopwatch; pauses may overlap. Returns a function that ends this pause, and is safe to call twice. */
   pause(): () => void {
     let pauses = 1
     this.#addPauses(pauses)
@@ -39,7 +42,7 @@ export class Stopwatch {
     }
   }
 
-  /** From now on, the other stopwatch is paused whenever this one is. */
+  /** Makes another stopwatch pause whenever this one is paused. */
   addFollower(follower: Stopwatch): void {
     this.#followers.push(follower)
     follower.#addPauses(this.#pauses)

@@ -1,4 +1,4 @@
-/** Keys and memory that last as long as the process: for tests, pages and passing questions. */
+/** Implements the key store and the data store in memory only, for tests, pages and one-off lookups. */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'

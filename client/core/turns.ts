@@ -1,4 +1,4 @@
-/** @returns runs work that has one name one at a time, in the order in which it was given */
+/** Returns a function that runs tasks with the same name one at a time, in the order of the calls. */
 export function turns(): <T>(name: string, work: () => Promise<T>) => Promise<T> {
   const last = new Map<string, Promise<unknown>>()
   return (name, work) => {

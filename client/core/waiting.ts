@@ -1,35 +1,37 @@
-/** Waiting that ends: deadlines, pauses, and an abort that reaches everything. */
+/** Provides deadlines, sleeps and retries, all of which an abort signal can end. */
 import { type RetryDelays, retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { ClientError, type ClientErrorCode } from './errors.js'
 import type { Clock } from './ports.js'
 import { Stopwatch } from './stopwatch.js'
 
-/** Until when something may take, and what ends it earlier. */
+/** The time limit of an operation, and the signal that aborts it earlier. */
 export interface Deadline {
   readonly clock: Clock
-  /** The end that the caller has set, by `clock.elapsedMs`. Nothing postpones it. */
+  /**
+   * The absolute limit that the caller has set, by `clock.elapsedMs`. Time in our own send queue does not extend it.
+   */
   readonly atMs: number
   readonly signal: AbortSignal | undefined
-  /** Limits on the time that nodes may take. Time in our own queue does not count towards them. */
+  /** Limits on the time that nodes may take. Time in our own send queue does not count towards them. */
   readonly allowances?: readonly Allowance[]
 }
 
 interface Allowance {
   readonly stopwatch: Stopwatch
-  /** It ends when the stopwatch shows this time. */
+  /** The stopwatch reading at which the allowance is used up. */
   readonly endMs: number
 }
 
-/** Work in the background gives up if the queue delays it by more than this, so that a stream that is stuck shows. */
+/** The longest delay in our own send queue that background work tolerates, so that a stuck stream causes a timeout. */
 const queuedMsMax = 5 * 60_000
-/** While its requests are queued, a deadline that has almost passed is checked no more often. */
+/** The minimum interval between checks of a deadline that has almost passed while its requests are queued. */
 const recheckMs = 100
 
 export function deadlineIn(clock: Clock, timeoutMs: number, signal?: AbortSignal): Deadline {
   return { clock, atMs: clock.elapsedMs() + timeoutMs, signal }
 }
 
-/** Returns a deadline for work in the background. Time in our own queue does not count towards `timeoutMs`. */
+/** Returns a deadline for background work. Time in our own send queue does not count towards `timeoutMs`. */
 export function backgroundDeadline(
   clock: Clock,
   timeoutMs: number,
@@ -38,11 +40,11 @@ export function backgroundDeadline(
   return sooner(deadlineIn(clock, timeoutMs + queuedMsMax, signal), timeoutMs)
 }
 
-/** Returns the time that is left if no request has to wait in our own queue from now on. */
+/** Returns the remaining time, assuming that no further request has to wait in our own send queue. */
 export function remainingMs({ clock, atMs, allowances = [] }: Deadline): number {
   const left = allowances.map(({ stopwatch, endMs }) => endMs - stopwatch.elapsedMs)
   const leftMs = Math.min(atMs - clock.elapsedMs(), ...left)
-  // Rounding errors must not leave a rest that is too short for a timer.
+  // Rounding errors must not leave a remainder that is too short for a timer.
   return leftMs < 0.001 ? 0 : leftMs
 }
 
@@ -66,7 +68,7 @@ export function pauseWith({ allowances = [] }: Deadline, request: Stopwatch): vo
   for (const { stopwatch } of allowances) request.addFollower(stopwatch)
 }
 
-/** The deadline as if the time since `sinceMs` (by `clock.elapsedMs`), which was our own, had not passed. */
+/** Extends a deadline by the time since `sinceMs` (by `clock.elapsedMs`), which we spent on our own work. */
 export function notCounting(deadline: Deadline, sinceMs: number): Deadline {
   const ownMs = deadline.clock.elapsedMs() - sinceMs
   const allowances = (deadline.allowances ?? []).map((one) => ({
@@ -77,8 +79,8 @@ export function notCounting(deadline: Deadline, sinceMs: number): Deadline {
 }
 
 /**
- * Returns what `work` gives, or undefined when the deadline passes first.
- * @throws ClientError `aborted` as soon as the signal fires, and whatever `work` throws
+ * Returns the result of `work`, or undefined if the deadline passes first.
+ * @throws ClientError `aborted` as soon as the signal fires, and any error of `work`
  */
 export async function before<T extends NonNullable<unknown>>(
   work: Promise<T>,
@@ -96,14 +98,14 @@ export async function before<T extends NonNullable<unknown>>(
   }
 }
 
-/** @throws ClientError `aborted` */
+/** Throws the ClientError `aborted` if the signal has fired. */
 export function expectGoingOn(signal: AbortSignal | undefined): void {
   if (signal?.aborted) throw new ClientError('aborted', 'Stopped.')
 }
 
 /**
- * What `work` gives, or undefined when `delayMs` pass first.
- * @throws ClientError `aborted` as soon as the signal fires, and whatever `work` throws
+ * Returns the result of `work`, or undefined if `delayMs` passes first.
+ * @throws ClientError `aborted` as soon as the signal fires, and any error of `work`
  */
 export function within<T>(
   work: Promise<T>,
@@ -145,8 +147,9 @@ export function within<T>(
 const listeners = new WeakMap<AbortSignal, Set<() => void>>()
 
 /**
- * One listener of the signal serves all that wait: a messenger has dozens of them, and Node takes more than ten
- * for a leak. @returns how to stop
+ * Calls back when the signal fires. All callbacks of a signal share one event listener: a messenger has dozens of them,
+ * and Node.js warns of a leak above ten.
+ * @returns A function that removes the callback.
  */
 function listen(signal: AbortSignal | undefined, callback: () => void): () => void {
   if (signal === undefined) return () => {}
@@ -164,7 +167,10 @@ function listen(signal: AbortSignal | undefined, callback: () => void): () => vo
   }
 }
 
-/** @throws ClientError `aborted` */
+/**
+ * Waits for `delayMs`.
+ * @throws ClientError `aborted` as soon as the signal fires
+ */
 export async function pause(
   delayMs: number,
   deadline: Pick<Deadline, 'clock' | 'signal'>,
@@ -173,8 +179,9 @@ export async function pause(
 }
 
 /**
- * Does work again, ever more rarely, while it fails with one of these codes and there is time for another go.
- * @throws what it threw last; ClientError `aborted`
+ * Retries `work` with growing delays while it fails with one of the codes and the deadline leaves time for another
+ * attempt.
+ * @throws The last error of `work`, or ClientError `aborted`.
  */
 export async function withRetries<T>(
   work: () => Promise<T>,
@@ -193,7 +200,10 @@ export async function withRetries<T>(
   }
 }
 
-/** What `work` gives. It goes on when the signal fires. @throws ClientError `aborted` as soon as it does */
+/**
+ * Returns the result of `work`, unless the signal fires first. The work itself is not cancelled.
+ * @throws ClientError `aborted` as soon as the signal fires
+ */
 export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   return new Promise((resolve, reject) => {
     const onAbort = () => reject(new ClientError('aborted', 'Stopped.'))

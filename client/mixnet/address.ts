@@ -2,11 +2,11 @@ import { base58 } from '@scure/base'
 import { mixnetAddressOf, mixnetKeysOf } from '../../proto/invites/mixnet-address.js'
 import { CarrierError, type SenderTag } from './carrier.js'
 
-/** docs/protocol/nym.md, "Addresses and sender tags". */
+/** The length of a sender tag. See docs/protocol/nym.md, "Addresses and sender tags". */
 export const senderTagBytes = 16
 const senderTagCharactersMax = 22
 
-/** A Nym address taken apart: three public keys of 32 bytes, not checked to be curve points. */
+/** The three public keys of a Nym address, 32 bytes each. They are not checked to be valid curve points. */
 export interface NymAddress {
   readonly identity: Uint8Array
   readonly encryption: Uint8Array
@@ -14,7 +14,7 @@ export interface NymAddress {
 }
 
 /**
- * Parses `<identity>.<encryption>@<gateway>`, each base58 of 32 bytes.
+ * Parses `<identity>.<encryption>@<gateway>`, where each part is the base58 of 32 bytes.
  * @throws CarrierError `invalid-address`
  */
 export function parseAddress(text: string): NymAddress {
@@ -24,23 +24,26 @@ export function parseAddress(text: string): NymAddress {
   return { identity, encryption, gateway }
 }
 
-/** Base58 key of the gateway at which an address is. @throws CarrierError `invalid-address` */
+/**
+ * Returns the base58 key of the gateway in an address.
+ * @throws CarrierError `invalid-address`
+ */
 export function gatewayOf(address: string): string {
   return base58.encode(parseAddress(address).gateway)
 }
 
-/** The text form of an address; the inverse of `parseAddress`. */
+/** Formats an address as text. This is the inverse of `parseAddress`. */
 export function formatAddress({ identity, encryption, gateway }: NymAddress): string {
   return mixnetAddressOf([identity, encryption, gateway])
 }
 
-/** Makes the tag that crosses the seam from the 16 bytes that Nym gives. */
+/** Encodes Nym's 16 bytes as the sender tag that the transport interface uses. */
 export function senderTagFromBytes(bytes: Uint8Array): SenderTag {
   if (bytes.length !== senderTagBytes) throw new RangeError('a sender tag has 16 bytes')
   return base58.encode(bytes) as SenderTag
 }
 
-/** The 16 bytes of a tag, or undefined for text that no carrier ever handed out. */
+/** Returns the 16 bytes of a sender tag, or undefined if the text is not a valid tag. */
 export function senderTagToBytes(tag: string): Uint8Array | undefined {
   if (typeof tag !== 'string' || tag.length > senderTagCharactersMax) return undefined
   if (!/^[1-9A-HJ-NP-Za-km-z]+$/.test(tag)) return undefined

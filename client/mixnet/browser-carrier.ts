@@ -1,4 +1,4 @@
-/** The carrier of a page: Nym's SDK in web workers, with its identity in the browser's IndexedDB. */
+/** Implements the mixnet transport for browsers: Nym's SDK runs in web workers, and keeps its identity in IndexedDB. */
 import type { BrowserWorkerStart } from './browser-messages.js'
 import { type Asker, CarrierError, type CarrierEvents } from './carrier.js'
 import { openConnected } from './early-frames.js'
@@ -7,23 +7,29 @@ import type { StartThreads } from './nym-wasm-messages.js'
 import { SdkCarrier, type SdkCarrierOptions } from './sdk-carrier.js'
 
 export interface BrowserCarrierOptions extends SdkCarrierOptions {
-  /** Where browser-worker.ts is served, bundled; relative to the page. */
+  /** The URL of the bundled browser-worker.ts, relative to the page. */
   readonly workerUrl: string | URL
-  /** Names the identity in this browser's IndexedDB, so that the address survives a reload. */
+  /**
+   * The name under which the identity is stored in IndexedDB, so that the address survives a reload. It defaults to
+   * `rookery`.
+   */
   readonly clientId?: string
-  /** For a new identity: base58 key of its gateway, unless that one fails. */
+  /** The base58 key of the gateway for a new identity, or `best`. If that gateway fails, another one is used. */
   readonly preferredGateway?: string
-  /** Connect to the gateway by wss only: needed for gateways elsewhere when the page came by https. */
+  /** Whether to connect to the gateway over wss only. A page loaded over https needs this for remote gateways. */
   readonly forceTls?: boolean
 }
 
-/** Gateways that took no client of this page since one last connected there. A page opens one carrier after the other. */
+/**
+ * The gateways at which this page has failed to connect since its last success there. A page opens several transports
+ * in succession, and later ones avoid these gateways.
+ */
 const failedGateways = new Set<string>()
 
 /**
- * Opens the Nym SDK in a browser. One page at a time may use an identity. Nobody is told the address of a page, so it takes
- * another gateway when its own fails.
- * @throws CarrierError `disconnected`, `identity`, `configuration` (another page has this identity)
+ * Opens a mixnet transport in a browser. Only one page at a time may use an identity. A page's address is never
+ * published, so the transport moves to another gateway if its own fails.
+ * @throws CarrierError `disconnected`, `identity`, `configuration` (another page is using this identity)
  */
 export async function openBrowserCarrier(
   options: BrowserCarrierOptions,
@@ -65,12 +71,15 @@ function webWorkers(url: URL): StartThreads {
   }
 }
 
-/** The lock that a page holds while it uses an identity. */
+/** Returns the name of the Web Lock that a page holds while it uses an identity. */
 export function identityLock(clientId: string): string {
   return `rookery-mixnet-${clientId}`
 }
 
-/** Two pages with one identity would take turns in throwing each other off the gateway. */
+/**
+ * Acquires the lock on an identity, and returns a function that releases it. Two pages with one identity would keep
+ * disconnecting each other from the gateway.
+ */
 function takeIdentity(clientId: string): Promise<() => void> {
   if (navigator.locks === undefined) return Promise.resolve(() => {})
   return new Promise((resolve, reject) => {

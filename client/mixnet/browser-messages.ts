@@ -1,4 +1,4 @@
-/** What the browser carrier and the script of its workers agree on. */
+/** Defines the start message and the names that the browser transport shares with its worker script. */
 import type { WorkerStart } from './nym-wasm-messages.js'
 
 /** The first message to a worker. Without `start`, the worker is the pacer. */
@@ -7,12 +7,12 @@ export interface BrowserWorkerStart {
   readonly pacerPort?: MessagePort | undefined
 }
 
-/** A query parameter of the worker's URL. */
+/** The query parameter of the worker's URL that overrides the location of the SDK's script. */
 export const sdkParameter = 'sdk'
-/** Where the SDK's own worker lies, relative to ours, unless the parameter says otherwise. */
+/** The default location of the SDK's worker script, relative to our own. */
 export const sdkWorkerDefault = 'nym-sdk-worker.js'
 
-/** The Nym client's database (docs/protocol/nym.md, "Identity"). */
+/** Returns the name of the Nym client's IndexedDB database (docs/protocol/nym.md, "Identity"). */
 export function databaseName(clientId: string): string {
   return `wasm-client-storage-${clientId}`
 }

@@ -1,6 +1,6 @@
 /**
- * The script of both workers of the browser carrier. Bundle this file as a classic script, and serve the SDK's `web-worker-0.js`
- * beside it under the name `nym-sdk-worker.js`.
+ * The script of both workers of the browser transport. Bundle this file as a classic script, and serve the SDK's
+ * `web-worker-0.js` beside it under the name `nym-sdk-worker.js`.
  */
 import { type BrowserWorkerStart, sdkParameter, sdkWorkerDefault } from './browser-messages.js'
 import type { PlainSocket } from './gateway-websocket.js'
@@ -13,7 +13,10 @@ declare function importScripts(url: string): void
 const tell = (message: FromWorker): void => self.postMessage(message)
 const openSocket = (url: string): PlainSocket => new WebSocket(url) as unknown as PlainSocket
 
-/** The SDK's script begins by compiling the WASM inside it. We take the module, and never let its single client start. */
+/**
+ * Returns the SDK's compiled WASM module. The SDK's script begins by compiling the WASM embedded in it, so we intercept
+ * that call and never let the script start its own single client.
+ */
 function compileSdk(): Promise<WebAssembly.Module> {
   const { compile } = WebAssembly
   return new Promise((resolve) => {
@@ -26,7 +29,7 @@ function compileSdk(): Promise<WebAssembly.Module> {
   })
 }
 
-/** A trapped WASM instance is of no use any more. */
+/** Reports a WASM trap as a crash, because the instance is unusable afterwards. */
 function onTrap(problem: unknown): void {
   if (problem instanceof WebAssembly.RuntimeError)
     tell({ kind: 'crashed', problem: problem.message })

@@ -1,4 +1,7 @@
-/** The sending and receiving side of one lane of an SDK carrier. Nodes see other sender tags for each lane. */
+/**
+ * Implements sending and receiving for one lane of an SDK transport, on the caller's thread. Nodes see different sender
+ * tags for each lane.
+ */
 import {
   type Answerer,
   CarrierError,
@@ -21,7 +24,10 @@ export interface CarrierLaneParts {
   readonly messageBytesMax: number
 }
 
-/** Messages handed to the worker and not yet accepted: enough to hide the way there and back. */
+/**
+ * The maximum number of messages that the worker has received but not yet accepted. It is enough to hide the latency
+ * between the threads.
+ */
 const windowMax = 32
 
 export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
@@ -41,7 +47,7 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
         attemptsMax: 2,
         onWithdrawn: (id) => post({ kind: 'withdraw', lane, id }),
       },
-      // The bytes are copied, so that no larger buffer that they are a view of crosses with them.
+      // Copy the bytes, or posting a view would clone its whole underlying buffer.
       (id, job) =>
         post({ kind: 'job', lane, id, job: { ...job, bytes: new Uint8Array(job.bytes) } }),
     )
@@ -51,7 +57,7 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
     return this.#state
   }
 
-  /** The last reported reason why the carrier is not connected. */
+  /** The last reported reason why the transport is not connected. */
   get reason(): string | undefined {
     return this.#reason
   }
@@ -88,7 +94,10 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
     }
   }
 
-  /** Follows the state of the connection. `error` goes to all sends once that state is `closed` or `failed`. */
+  /**
+   * Updates the connection state. With `closed` or `failed`, pass the `error` with which all pending and later sends
+   * are rejected.
+   */
   setState(state: CarrierState, reason?: string, error?: CarrierError): void {
     if (this.#state === 'closed') return
     if (this.#state !== state || (reason !== undefined && this.#reason !== reason)) {
@@ -101,7 +110,10 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
     else this.#outbox.shutGate(reason)
   }
 
-  /** The thread is gone. What it had not accepted is handed to the next one, except replies: a new client has no SURBs for them. */
+  /**
+   * Handles the loss of the worker thread. Messages that it had not accepted go to the next thread. Replies are
+   * rejected, because a new client has no reply blocks for them.
+   */
   forgetThread(): void {
     this.#tags.clear()
     this.#outbox.takeBack()
@@ -109,7 +121,10 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
   }
 }
 
-/** Only addresses that are no curve points get here; their form was checked before. */
+/**
+ * Converts the Nym client's refusal of a message into an error. The format of the address was checked earlier, so an
+ * address is refused here only if its keys are not curve points.
+ */
 function refusal(reason: string): CarrierError {
   if (/recipient|address/i.test(reason)) {
     return new CarrierError('invalid-address', `the Nym client refuses this address: ${reason}`)

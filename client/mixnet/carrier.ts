@@ -1,105 +1,124 @@
 /**
- * The carrier seam: how bytes travel. Only address, bytes, SURB count and sender tag cross it; nothing
- * above it knows Nym. docs/protocol/nym.md, "Nym's client programs".
+ * Defines the interface of a mixnet transport, which public names call a carrier. Only addresses, bytes, counts of
+ * reply blocks (SURBs) and sender tags cross it, so the layers above know nothing about Nym. See docs/protocol/nym.md,
+ * "Nym's client programs".
  */
 import { briefSentence } from '../../proto/basics/brief.js'
 
 /**
- * Opaque handle of whoever sent an anonymous message: stable per (sender, recipient) pair for as long as
- * the sender's carrier lives, never to be logged, stored or shown (docs/protocol/peer-wire.md, "What nodes never
- * share").
+ * An opaque handle for the sender of an anonymous message. It is stable for a pair of sender and recipient while the
+ * sender's transport lives. Never log, store or display it (docs/protocol/peer-wire.md, "What nodes never share").
  */
 export type SenderTag = string & { readonly __brand: 'SenderTag' }
 
-/** One message that came out of the mixnet. Without a sender tag nobody can be answered. */
+/** A message received from the mixnet. It can be answered only if it has a sender tag. */
 export interface Frame {
   readonly bytes: Uint8Array
   readonly senderTag?: SenderTag
 }
 
 /**
- * connecting: not usable yet; connected; reconnecting: the network is out of reach, sends wait;
- * failed: given up, only `close` makes sense; closed.
+ * The connection state of a mixnet transport.
+ * - `connecting`: not usable yet.
+ * - `connected`: usable.
+ * - `reconnecting`: the network is unreachable, and sends wait.
+ * - `failed`: the transport has given up, and can only be closed.
+ * - `closed`: the transport was closed.
  */
 export type CarrierState = 'connecting' | 'connected' | 'reconnecting' | 'failed' | 'closed'
 
 /**
- * What a carrier tells its user. Given at opening, so that no early frame is lost; frames come only after
- * the opening has resolved, states also before.
+ * The callbacks of a transport. They are passed when it is opened, so that no early frame is lost. Frames are delivered
+ * only after the opening has resolved; state changes may come earlier.
  */
 export interface CarrierEvents {
   onFrame(frame: Frame): void
-  /** @param reason what keeps us from the network, as a sentence for people; for every state but `connected` */
+  /**
+   * Called when the connection state or its reason changes.
+   * @param reason A readable explanation of why the transport is not connected. It is never given for `connected`.
+   */
   onState?(state: CarrierState, reason?: string): void
-  /** Whether clients that start now find our gateway in nym-api's list; told often, where the carrier knows. */
+  /**
+   * Reports whether nym-api currently lists our gateway, which newly started clients need in order to reach us. Called
+   * repeatedly, by the transports that know this.
+   */
   onListing?(isListed: boolean): void
-  /** Aborted while the carrier is being opened, it ends that with `closed`. */
+  /** Aborts the opening of the transport, which then rejects with `closed`. */
   readonly signal?: AbortSignal
 }
 
-/** Bytes to and from the gateway since the opening, as websocket frames, and the downloads from nym-api. */
+/**
+ * The bytes exchanged with the gateway (as websocket frames) and downloaded from nym-api since the transport was
+ * opened.
+ */
 export interface CarrierTraffic {
   readonly sentBytes: number
   readonly receivedBytes: number
 }
 
-/** Hints for a carrier whose packets wait for slots. Other carriers ignore them. */
+/** Hints for a transport that paces its packets. Other transports ignore them. */
 export interface SendOptions {
   /** Withdraws the message if it is still waiting. The send then rejects with `closed`. */
   readonly signal?: AbortSignal | undefined
-  /** The message belongs to a file transfer, and may start a burst. */
+  /** Whether the message may start a burst of fast slots, as the chunks of a file do. */
   readonly isBulk?: boolean
 }
 
-/** Sends bytes with reply SURBs and receives what comes back (as frames without a sender tag). */
+/**
+ * The client side of a transport. It sends messages with reply blocks, and receives the replies as frames without a
+ * sender tag.
+ */
 export interface Asker {
-  /** Our own mixnet address, as others may send to it. */
+  /** The mixnet address at which others can reach this transport. */
   readonly address: string
   readonly state: CarrierState
   /**
-   * Hands one message to the mixnet. Resolves when it was accepted, which is not delivery: an address
-   * that nobody has any more is accepted too. A paced carrier accepts a message when its packets have left.
-   * The caller may reuse `bytes` once it resolved.
-   * @param replySurbs how many single-use reply blocks travel along, 0 to `replySurbsMax`; 0 sends
-   *   without any sender tag
-   * @throws CarrierError `invalid-address`, `oversized`, `disconnected` (the bounded wait is over),
+   * Hands one message to the mixnet. Resolves when the message is accepted, which does not mean delivered: an address
+   * that is no longer in use is accepted too. A paced transport accepts a message once its packets have left. The
+   * caller may reuse `bytes` after the promise resolves.
+   * @param replySurbs The number of single-use reply blocks to attach, from 0 to `replySurbsMax`. With 0, the message
+   *   has no sender tag.
+   * @throws CarrierError `invalid-address`, `oversized`, `disconnected` (the wait for the network timed out),
    *   `overloaded`, `failed`, `closed`
    */
   send(address: string, bytes: Uint8Array, replySurbs: number, options?: SendOptions): Promise<void>
   /**
-   * Stops and releases everything; safe to call twice. Messages already accepted get a moment to leave;
-   * sends still waiting are rejected with `closed`.
+   * Stops the transport and releases its resources. Accepted messages get a short time to leave, and sends that are
+   * still waiting are rejected with `closed`. Safe to call twice.
    */
   close(): Promise<void>
 }
 
-/** An asker that can also answer whoever sent a frame with a sender tag. */
+/** A transport that can also reply to frames that have a sender tag, as a node does. */
 export interface Answerer extends Asker {
   /**
-   * Answers by SURB. Like `send` it resolves on acceptance. Tags live in memory only: those of an
-   * earlier run (or of before the carrier had to restart its client) are unknown.
+   * Replies through the sender's reply blocks. Like `send`, it resolves on acceptance. Sender tags are kept in memory
+   * only, so tags from an earlier run, or from before a restart of the Nym client, are unknown.
    * @throws CarrierError `unknown-tag`, `oversized`, `disconnected`, `overloaded`, `failed`, `closed`
    */
   reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void>
   /**
-   * When the reply blocks that come now stop working at the latest, because the mixes change their keys;
-   * milliseconds since 1970. Undefined where the carrier cannot know: a day after they came.
+   * The latest time at which reply blocks that arrive now expire because the mixes rotate their keys, in milliseconds
+   * since 1970. Undefined if the transport cannot know it; then assume a day after their arrival.
    */
   readonly replyBlocksEndMs?: number | undefined
-  /** Absent where the carrier does not see it. */
+  /** The traffic counters. Absent if the transport cannot measure its traffic. */
   readonly traffic?: CarrierTraffic | undefined
   /**
-   * Gives up the running client and starts another under the same address, for when nothing comes back
-   * although the gateway answers. Sender tags of before are then unknown.
+   * Replaces the running Nym client with a new one at the same address. Use it when nothing arrives although the
+   * gateway responds. Earlier sender tags become unknown.
    */
   renew?(): void
 }
 
 /**
- * invalid-address, unknown-tag, oversized: the call was wrong and changed nothing; disconnected: the
- * network stayed out of reach for the whole bounded wait; overloaded: the bounded queue of sends is
- * full; identity: the stored identity is corrupt or its gateway is gone (nothing was overwritten);
- * configuration: options that cannot work; failed, closed: see CarrierState.
+ * The `code` of a CarrierError.
+ * - `invalid-address`, `unknown-tag`, `oversized`: the call was invalid and had no effect.
+ * - `disconnected`: the network stayed unreachable until the wait timed out.
+ * - `overloaded`: the send queue is full.
+ * - `identity`: the stored identity is corrupt, or its gateway is gone. Nothing was overwritten.
+ * - `configuration`: the options cannot work.
+ * - `failed`, `closed`: see TransportState.
  */
 export type CarrierErrorCode =
   | 'invalid-address'
@@ -124,8 +143,8 @@ export class CarrierError extends Error {
 }
 
 /**
- * Keeps a carrier's identity (so its address) over restarts: one opaque secret blob, replaced as a whole.
- * `save` resolves when the blob is durable.
+ * Stores a transport's identity, and thus its address, across restarts. The identity is one opaque secret blob that is
+ * replaced as a whole. `save` resolves when the blob is durable.
  */
 export interface IdentityStore {
   load(): Promise<Uint8Array | undefined>

@@ -2,7 +2,10 @@ import { parseAddress } from './address.js'
 import { CarrierError } from './carrier.js'
 import { replySurbsMax } from './settings.js'
 
-/** Checks that every carrier makes before a send. @throws CarrierError `invalid-address`, `oversized` */
+/**
+ * Validates the arguments of a send. Every transport calls this first.
+ * @throws CarrierError `invalid-address`, `oversized`
+ */
 export function checkSend(
   address: string,
   bytes: Uint8Array,
@@ -16,7 +19,10 @@ export function checkSend(
   }
 }
 
-/** @throws CarrierError `oversized` */
+/**
+ * Checks that a message does not exceed the size limit.
+ * @throws CarrierError `oversized`
+ */
 export function checkSize(bytes: Uint8Array, bytesMax: number): void {
   if (bytes.length > bytesMax) {
     const text = `a message has at most ${bytesMax} bytes here, this one has ${bytes.length}`

@@ -1,30 +1,36 @@
 import type { KeyRotations } from './network-directory.js'
 import { blocksPerRequestMax, replySurbsKeptMinDefault } from './settings.js'
 
-/** Settings of a Nym client that we change; what is absent keeps Nym's default. */
+/** The settings of a Nym client that a caller can change. */
 export interface NymClientTuning {
-  /** Mean delay at each mix, ms; Nym's default when absent. */
+  /** The mean delay at each mix, in milliseconds. It defaults to Nym's value. */
   readonly averageHopDelayMs?: number
   /**
-   * How long beyond the expected time the client waits for an ack before it repeats a packet, ms; Nym's
-   * 1,500 when absent. More keeps busy machines from repeating what is merely late; less recovers
-   * faster from loss.
+   * How long the client waits for an ack beyond the expected time before it retransmits a packet, in milliseconds.
+   * Nym's default is 1,500. A higher value keeps busy machines from retransmitting packets that are merely late; a
+   * lower one recovers faster from loss.
    */
   readonly ackPatienceMs?: number
-  /** SURBs to keep per sender before asking for more; see settings.ts. */
+  /** The number of reply blocks per sender below which the client asks for more. See settings.ts. */
   readonly replySurbsKeptMin?: number
 }
 
-/** Camel-case overrides as the Nym client takes them (docs/protocol/nym.md, "Settings"). */
+/**
+ * Overrides of the Nym client's configuration, in the camel-case form that it expects (docs/protocol/nym.md,
+ * "Settings").
+ */
 export type ClientOverride = Record<string, Record<string, number | boolean>>
 
-/** Nym's client looks for a new topology twelve times in an epoch of an hour; networks for tests have shorter ones. */
+/**
+ * Nym's client refreshes its topology twelve times in an epoch of one hour. We keep that ratio for test networks, whose
+ * epochs are shorter.
+ */
 const looksPerEpoch = 12
 const lookMsMin = 500
 
 /**
- * Adds how a client sees the network. Gateways with bad marks stay in its topology: it goes through one only
- * when its own address, or that of somebody it writes to, is there.
+ * Adds the topology settings. Gateways with poor performance stay in the topology, since the client routes through a
+ * gateway only if its own address or a recipient's address is there.
  */
 export function withTopology(
   override: ClientOverride,
@@ -40,10 +46,16 @@ export function withTopology(
   }
 }
 
-/** A user's client gives a packet up after so many repeats, so that a node which is gone does not occupy the stream. */
+/**
+ * The maximum number of retransmissions of a packet by a user's client, so that packets for a dead node do not occupy
+ * the stream.
+ */
 const repeatsMax = 4
 
-/** The SDK sends no dummies, and writes its packets at once: `stream/pacer.ts` paces them. */
+/**
+ * Returns our overrides of the Nym client's configuration. The SDK sends no dummy packets and writes its packets at
+ * once, because `stream/pacer.ts` paces them.
+ */
 export function clientOverride(
   tuning: NymClientTuning,
   { isUser }: { readonly isUser: boolean },

@@ -1,8 +1,11 @@
-/** Starts the threads of a carrier in Node.js. */
+/** Starts the worker threads of an SDK transport in Node.js. */
 import { MessageChannel, type MessagePort, type ResourceLimits, Worker } from 'node:worker_threads'
 import type { StartThreads } from './nym-wasm-messages.js'
 
-/** A user's threads handle few packets. With V8's default size, their young generations would take 30 MB more. */
+/**
+ * The heap limits for a user's threads, which handle few packets. With V8's default size, their young generations would
+ * take 30 MB more.
+ */
 const userLimits: ResourceLimits = { maxYoungGenerationSizeMb: 3 }
 
 export const startNodeThreads: StartThreads = (start, { onMessage, onEnd }) => {
@@ -37,7 +40,7 @@ function startWorker(
     workerData,
     resourceLimits,
     transferList: port ? [port] : [],
-    // Flags of this process (an inspector, --input-type) are not meant for the thread.
+    // The worker must not inherit this process's flags, such as an inspector or --input-type.
     execArgv: [],
     stdout: true,
     stderr: true,

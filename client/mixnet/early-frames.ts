@@ -3,8 +3,8 @@ import { closedError } from './checks.js'
 import { earlyBytesMax, earlyFramesMax } from './settings.js'
 
 /**
- * A gateway hands over what waited for us as soon as we are connected, but whoever opens a carrier can
- * answer only once he has it: until then frames are held, within bounds; beyond them the newest are lost.
+ * Buffers incoming frames until the caller has received the transport. A gateway delivers queued messages as soon as we
+ * connect, before the caller could reply to them. If the buffer is full, the newest frames are dropped.
  */
 export function holdEarlyFrames(events: CarrierEvents) {
   let held: Frame[] | undefined = []
@@ -23,7 +23,7 @@ export function holdEarlyFrames(events: CarrierEvents) {
       onState: (state: CarrierState, reason?: string) => events.onState?.(state, reason),
       onListing: (isListed: boolean) => events.onListing?.(isListed),
     },
-    /** To be called right before the opening resolves: the frames follow in a later turn. */
+    /** Delivers the buffered frames in a later turn of the event loop. Call it right before the opening resolves. */
     releaseTo(carrier: { readonly state: CarrierState }): void {
       setTimeout(() => {
         const frames = held ?? []
@@ -42,7 +42,10 @@ interface Opening {
   close(): Promise<void>
 }
 
-/** Connects a carrier whose early frames wait for it; one that cannot connect is closed. @throws as `connect`, and CarrierError `closed` */
+/**
+ * Creates and connects a transport, and buffers its early frames meanwhile. Closes the transport if it cannot connect.
+ * @throws The errors of the transport's `connect`, and CarrierError `closed` if the signal fires.
+ */
 export async function openConnected<Carrier extends Opening>(
   events: CarrierEvents,
   create: (events: CarrierEvents) => Carrier,

@@ -1,8 +1,8 @@
-/** Why a web address did not answer, in words for whoever wanted something there. */
+/** Returns a readable explanation of why a `fetch` failed. */
 export function fetchReason(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   if (error.name === 'TimeoutError') return 'no answer in time'
-  // What `fetch` says itself is "fetch failed"; the reason is in its cause.
+  // The message of `fetch` itself is only "fetch failed". The reason is in its cause.
   const { cause } = error
   const reason = cause instanceof Error ? cause : error
   const code = 'code' in reason ? reason.code : undefined

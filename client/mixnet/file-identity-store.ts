@@ -6,21 +6,21 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { CarrierError, type IdentityStore } from './carrier.js'
 import { corruptIdentity } from './checks.js'
 
-/** Only the owner may read: whoever holds the identity receives our messages. */
+/** Only the file's owner may read it, because anyone with the identity can receive our messages. */
 const privateMode = 0o600
 const privateFolderMode = 0o700
 
 const header = 'rookery mixnet identity 1'
-/** Header and checksum in hexadecimal, each a line. */
+/** The length of the first two lines: the header and the checksum in hexadecimal. */
 const headBytes = header.length + 1 + 64 + 1
-/** Refuses absurd files before they are hashed; a real identity takes about 3 KB. */
+/** The size above which a file is rejected before it is hashed. A real identity takes about 3 KB. */
 const fileBytesMax = 64 * 1024
 
 /**
- * Keeps a mixnet identity in one file: a line that names the format, a line with the SHA-256 of the rest,
- * and the identity, whose meaning is its carrier's business. `save` replaces the file as a whole and returns
- * when it is durable, so that a crash at any moment leaves the old content or the new.
- * @throws CarrierError `identity` when the file is not what `save` wrote, or the identity is too large
+ * Returns a store that keeps a mixnet identity in one file: a line that names the format, a line with the SHA-256 of
+ * the rest, and the opaque identity. `save` replaces the file atomically and resolves when it is durable, so a crash
+ * leaves either the old content or the new.
+ * @throws CarrierError `identity` if the file is not what `save` wrote, or the identity is too large
  */
 export function fileIdentityStore(path: string): IdentityStore {
   return {
@@ -28,7 +28,7 @@ export function fileIdentityStore(path: string): IdentityStore {
       const content = await readIfThere(path)
       if (content === undefined) return undefined
       const identity = unframe(path, content)
-      // A file copied from elsewhere may be readable by all; it must not stay so.
+      // A file copied from elsewhere may be world-readable, and must not stay so.
       await chmod(path, privateMode)
       return identity
     },

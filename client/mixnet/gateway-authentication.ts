@@ -4,10 +4,10 @@ import { base64 } from '@scure/base'
 
 const nonceBytes = 12
 
-/** Keys with which a client proves to its gateway who it is. */
+/** The keys with which a client authenticates to its gateway. */
 export interface GatewayKeys {
   readonly identitySeed: Uint8Array
-  /** Base58 of the gateway's own key. */
+  /** The gateway's identity key in base58. */
   readonly gateway: string
   readonly gatewayKey: Uint8Array
 }
@@ -37,7 +37,7 @@ export function authenticationFrame(
 
 const headBytes = 2 + nonceBytes
 
-/** Returns the plaintext of a binary frame (docs/protocol/nym.md, "Packets"), or undefined if it does not open. */
+/** Returns the plaintext of a binary frame (docs/protocol/nym.md, "Packets"), or undefined if it does not decrypt. */
 export function openFrame(frame: Uint8Array, key: Uint8Array): Uint8Array | undefined {
   try {
     return gcmsiv(key, frame.subarray(2, headBytes)).decrypt(frame.subarray(headBytes))
@@ -46,7 +46,7 @@ export function openFrame(frame: Uint8Array, key: Uint8Array): Uint8Array | unde
   }
 }
 
-/** Seals a binary frame with another key. A frame that does not open stays as it is. */
+/** Re-encrypts a binary frame with another key. A frame that does not decrypt is returned unchanged. */
 export function resealed(frame: Uint8Array, from: Uint8Array, to: Uint8Array): Uint8Array {
   const plaintext = openFrame(frame, from)
   if (plaintext === undefined) return frame

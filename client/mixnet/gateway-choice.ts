@@ -2,42 +2,51 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { CarrierError } from './carrier.js'
 import type { ListedGateway, NetworkDirectory } from './network-directory.js'
 
-/** Which gateway a client wants. */
+/** The criteria by which a client chooses its gateway. */
 export interface GatewayWish {
-  /** Base58 key of the one that it is registered with. */
+  /** The base58 key of the gateway at which the identity is registered. */
   readonly registered?: string | undefined
-  /** Nobody writes to its address: when that gateway is out of reach, it takes another. */
+  /**
+   * Whether the client may move to another gateway if its own is unreachable. That changes its address, so it suits
+   * only clients whose address is not published.
+   */
   readonly mayMove?: boolean
-  /** For a new identity: base58 key of the one that its user has chosen, or `best`. */
+  /** For a new identity: the base58 key of the gateway that the user has chosen, or `best`. */
   readonly preferred?: string | undefined
-  /** For a new identity without such a choice: base58 key of the one to take, unless it fails. */
+  /** For a new identity without `preferred`: the base58 key of the gateway to use unless it fails. */
   readonly suggested?: string | undefined
-  /** Keys of those that just failed: others come first. */
+  /** The keys of gateways that have just failed. Other gateways are tried first. */
   readonly tried?: readonly string[]
   readonly tls: boolean
 }
 
-/** Stands for a reliable gateway, with wss where there is one: pages that came by https need that. */
+/** The value that selects a reliable gateway, with wss if one offers it. Pages loaded over https need wss. */
 export const bestGateway = 'best'
 
-/** A wish that waiting does not fulfil. */
+/** The requested gateway cannot be used, and waiting would not help. */
 export class GatewayChoiceError extends Error {
   override readonly name = 'GatewayChoiceError'
 }
 
-/** The gateway takes no connection, or says nothing on it. */
+/** The gateway does not accept the connection, or does not respond on it. */
 export class SilentGatewayError extends CarrierError {
   constructor() {
     super('disconnected', 'the gateway does not answer')
   }
 }
 
-/** Nym's own measure of a good gateway is 50 %; messages get through much better than that at most of them. */
+/**
+ * The minimum performance of a reliable gateway. Nym's own threshold is 50 %, but most gateways deliver far more than
+ * that.
+ */
 const reliablePerformance = 0.95
-/** Attempts at its own gateway before a client that may move does so. */
+/** The number of attempts at its own gateway after which a client that may move chooses another. */
 export const ownAttempts = 2
 
-/** A second attempt at a silent gateway would take as long as the first, so whoever may move does so at once. */
+/**
+ * Returns the number of the next connection attempt. A client that may move skips its remaining attempts at an
+ * unresponsive gateway, since each would take as long as the first.
+ */
 export function nextAttempt(
   attempt: number,
   error: unknown,
@@ -48,15 +57,18 @@ export function nextAttempt(
 }
 
 const lookDelays = { firstMs: 250, longestMs: 60_000 }
-/** A network that lists no gateway at all is just coming up: for so many looks it is asked without growing pauses. */
+/**
+ * The number of polls without backoff while nym-api lists no gateway at all, which means that the network is just
+ * starting.
+ */
 const earlyLooks = 60
 
 /**
- * Waits until nym-api answers and lists the gateway that is wanted, for as long as the caller lives. A gateway
- * that nym-api could not reach is missing from the list for up to an hour or so.
- * @param attempt how often connecting failed before
- * @param onWaiting told what is waited for, each time that this changes
- * @throws GatewayChoiceError, and the signal's reason
+ * Polls nym-api until it responds and lists a suitable gateway, without a time limit. A gateway that nym-api could not
+ * reach is missing from the list for up to about an hour.
+ * @param attempt The number of failed connection attempts so far.
+ * @param onWaiting Called with the reason for waiting, whenever that reason changes.
+ * @throws GatewayChoiceError, or the signal's reason
  */
 export async function awaitGateway(
   directory: NetworkDirectory,
@@ -83,7 +95,10 @@ export async function awaitGateway(
   }
 }
 
-/** @returns what is waited for when there is none now @throws GatewayChoiceError */
+/**
+ * Returns the gateway to use or, if none is available now, the reason for waiting.
+ * @throws GatewayChoiceError
+ */
 function chosen(
   directory: NetworkDirectory,
   wish: GatewayWish,
@@ -97,7 +112,7 @@ function chosen(
   const own = usable(registered)
   if (registered !== undefined && !mayMove) return own ?? absence(directory, registered)
   if (own !== undefined && attempt < ownAttempts) return own
-  // A list without any is a network that is just coming up.
+  // An empty list means that the network is just starting.
   if (directory.gateways().length === 0) return 'nym-api lists no gateway at the moment'
   const isBest = preferred === bestGateway
   if (registered === undefined && preferred !== undefined && !isBest) {
@@ -111,12 +126,12 @@ function chosen(
   const another = named.map(usable).find((one) => one !== undefined)
   const found = another ?? (isBest ? any({ tls: true }) : undefined) ?? any({ tls }) ?? own
   if (found !== undefined) return found
-  // There was one before.
+  // The identity has used a gateway before, so wait for that one to return.
   if (registered !== undefined) return absence(directory, registered)
   throw new GatewayChoiceError('no gateway in this network offers wss: connect without TLS')
 }
 
-/** @throws GatewayChoiceError */
+/** Throws the GatewayChoiceError that explains why the preferred gateway cannot be used. */
 function refuse(directory: NetworkDirectory, preferred: string): never {
   const isThere = directory.gateway(preferred) !== undefined
   throw new GatewayChoiceError(
@@ -136,7 +151,7 @@ function absence(directory: NetworkDirectory, gateway: string): string {
   )
 }
 
-/** One of the reliable gateways by chance, so that not everybody meets at the best one. */
+/** Picks one of the reliable gateways at random, so that clients do not all gather at the best one. */
 function anyReliable(
   directory: NetworkDirectory,
   {

@@ -1,20 +1,23 @@
 /**
- * Notices a gateway that is gone while the rest of the network is there. The socket of a running client waits for its
- * gateway for ever; a client that may take another one need not.
+ * Detects a gateway that is down while the rest of the network works. The socket of a running client would wait for its
+ * gateway for ever, but a client that may move need not.
  */
 import type { NetworkDirectory } from './network-directory.js'
 
-/** A gateway that is restarted is back sooner, and its client loses nothing then. */
+/**
+ * The time after which a gateway counts as gone. A gateway that merely restarts is back sooner, and its client then
+ * loses nothing.
+ */
 export const outageMsMax = 30_000
 
 export interface OutageParts {
   readonly directory: Pick<NetworkDirectory, 'refresh'>
   readonly msMax?: number | undefined
-  /** The gateway has been away for so long although nym-api answers. */
+  /** Called when the gateway has been unreachable for `msMax` although nym-api responds. */
   readonly onOver: () => void
 }
 
-/** @returns to be told whenever the link to the gateway is up or down */
+/** Returns a function to call whenever the link to the gateway goes up or down. */
 export function watchOutage({
   directory,
   msMax = outageMsMax,
@@ -27,9 +30,9 @@ export function watchOutage({
       () => true,
       () => false,
     )
-    // The link came back meanwhile.
+    // The link came back while we were waiting for nym-api.
     if (timer !== looking) return
-    // Without nym-api it is our own connection that fails, and another gateway would not help.
+    // If nym-api is unreachable too, our own connection is at fault, and another gateway would not help.
     if (isNetworkThere) onOver()
     else timer = setTimeout(look, msMax)
   }

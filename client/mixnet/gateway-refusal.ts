@@ -1,9 +1,9 @@
-/** What gateways give as their reason, in words that say what to do. */
+/** Translates the error messages of gateways into explanations that tell the user what to do. */
 
 export interface Refusal {
-  /** The gateway does not know us: registering again under the same keys keeps the address. */
+  /** True if the gateway does not know our identity. Registering again with the same keys keeps the address. */
   readonly isForgotten: boolean
-  /** A sentence for people, without a full stop. */
+  /** A readable explanation, without a full stop. */
   readonly reason: string
 }
 
@@ -23,16 +23,22 @@ const explained: readonly (readonly [pattern: RegExp, reason: string])[] = [
   ],
 ]
 
-/** @param message as the gateway sent it, after its login or before */
+/**
+ * Explains an error from the gateway.
+ * @param message The message as the gateway sent it, before or after the login.
+ */
 export function explainRefusal(message: string): Refusal {
-  // The second: it knows a later registration, whose key was not saved here.
+  // The second pattern means that the gateway has a later registration, whose shared key we did not save.
   const isForgotten = /client is not registered|verify provided address ciphertext/i.test(message)
   const known = explained.find(([pattern]) => pattern.test(message))?.[1]
   const quoted = `the gateway says "${plain(message)}"`
   return { isForgotten, reason: known === undefined ? quoted : `${known} (${quoted})` }
 }
 
-/** @param message why the Nym client did not start, which may have the gateway's own words in it */
+/**
+ * Explains why the Nym client did not start.
+ * @param message The client's error message, which may quote the gateway.
+ */
 export function explainStart(message: string): Refusal {
   const quoted = /gateway returned an error response: (.*)/is.exec(message)?.[1]
   if (quoted !== undefined) return explainRefusal(quoted)
@@ -43,7 +49,7 @@ export function explainStart(message: string): Refusal {
   return { isForgotten: false, reason }
 }
 
-/** Its words go to logs and terminals, so they stay short and on one line. */
+/** Reduces a message to one short line of printable ASCII, because it goes to logs and terminals. */
 function plain(message: string): string {
   const printable = message.replace(/[^\x20-\x7e]+/g, ' ').trim()
   return printable.length > 200 ? `${printable.slice(0, 200)}…` : printable

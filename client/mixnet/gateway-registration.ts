@@ -10,19 +10,22 @@ const keyBytes = 32
 const saltBytes = 16
 const nonceBytes = 12
 const sealedSignatureBytes = 64 + 16
-/** As the Nym client says it at its own registration. */
+/** The protocol version that the Nym client sends in its own registration. */
 const handshakeVersion = 3
 
-/** What we say first, and what follows from the gateway's answer. */
+/** The client side of the registration handshake with a gateway. `greeting` is its first message. */
 export interface Registration {
   readonly greeting: string
-  /** @returns what to say next, and the key that is shared from then on @throws Error when it is another gateway */
+  /**
+   * Verifies the gateway's response. Returns our next message and the new shared key.
+   * @throws Error if the response is malformed or comes from another gateway
+   */
   follow(answer: GatewayText): { readonly text: string; readonly gatewayKey: Uint8Array }
 }
 
 /**
- * Registers a client again at a gateway that has lost its database, under the keys that it has: so its address stays
- * (docs/protocol/nym.md, "Registration").
+ * Starts a handshake that registers a client again at a gateway that has lost its database. It uses the client's
+ * existing keys, so the address stays the same (docs/protocol/nym.md, "Registration").
  */
 export function createRegistration({ identitySeed, gateway }: GatewayKeys): Registration {
   const identity = ed25519.getPublicKey(identitySeed)

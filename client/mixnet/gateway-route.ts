@@ -1,11 +1,15 @@
 import type { ListedGateway, NetworkDirectory } from './network-directory.js'
 
-/** @param failures connections that came to nothing since the last good one @returns the URL to try next */
+/**
+ * Returns the gateway URL to try next.
+ * @param failures The number of failed connections since the last successful one.
+ */
 export type GatewayRoute = (failures: number) => string
 
 /**
- * Where a gateway is reached now. It may have moved since the client stored its URL, so nym-api is asked again
- * when a connection failed; that goes on in the background, because the gateway may just as well be back.
+ * Returns a function that gives a gateway's current URL. The gateway may have moved since the client stored its URL, so
+ * a failed connection triggers a refresh from nym-api. The refresh runs in the background, because the gateway may just
+ * as well be back at its old URL.
  */
 export function gatewayRoute(
   directory: NetworkDirectory,
@@ -15,9 +19,9 @@ export function gatewayRoute(
   return (failures) => {
     if (failures > 0) directory.refreshSoon()
     const { url, tlsUrl } = directory.gateway(gateway.identity) ?? gateway
-    // It may offer wss again where it did so: a page that came by https may open nothing else.
+    // Fall back to the earlier wss URL, which may work again: a page loaded over https cannot open anything else.
     if (wish.tls) return tlsUrl ?? gateway.tlsUrl ?? url
-    // A certificate may be wrong or expired: then it goes without.
+    // Alternate between wss and ws, because the gateway's TLS certificate may be invalid or expired.
     return tlsUrl !== undefined && (attempt + failures) % 2 === 0 ? tlsUrl : url
   }
 }

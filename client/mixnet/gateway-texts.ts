@@ -1,4 +1,4 @@
-/** The texts of a gateway, as far as they decide what the Nym client may hear. */
+/** A JSON text frame from a gateway. We parse these frames only to decide which of them the Nym client may see. */
 
 export type GatewayText = Readonly<Record<string, unknown>>
 
@@ -11,17 +11,20 @@ export function parseGatewayText(text: string): GatewayText | undefined {
   }
 }
 
-/** The gateway drops packets until the client claims bandwidth again. */
+/** Whether the gateway reports that the bandwidth is used up. It then drops packets until the client claims more. */
 function isOutOfBandwidth(text: GatewayText | undefined): boolean {
   const error = text?.type === 'typedError' ? (text.error as GatewayText | undefined) : undefined
   const bandwidth = error?.out_of_bandwidth as GatewayText | undefined
   return isInteger(bandwidth?.required) && isInteger(bandwidth?.available)
 }
 
-/** The bandwidth that SDK clients are told, so that they never claim more. The connection does that for all of them. */
+/**
+ * The bandwidth that we report to SDK clients, so that they never claim more. The shared connection claims it for all
+ * of them.
+ */
 export const unlimitedBandwidth = 1e15
 
-/** Returns the bytes that the gateway will still forward, if the text says so. */
+/** Returns the number of bytes that the gateway will still forward, if the frame states it. */
 export function bandwidthLeft(text: GatewayText | undefined): number | undefined {
   if (isOutOfBandwidth(text)) return 0
   return text?.type === 'send' && isInteger(text.remaining_bandwidth)

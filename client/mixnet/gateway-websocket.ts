@@ -9,7 +9,9 @@ import {
   unlimitedBandwidth,
 } from './gateway-texts.js'
 
-/** What we use of a standard websocket; `ws` in Node and the browser's own both fit. */
+/**
+ * The part of the standard WebSocket interface that we use. Both `ws` in Node.js and the browser's WebSocket fit it.
+ */
 export interface PlainSocket {
   binaryType: string
   readonly readyState: number
@@ -19,50 +21,63 @@ export interface PlainSocket {
   onmessage: ((event: never) => void) | null
   onclose: ((event: never) => void) | null
   onerror: ((event: never) => void) | null
-  /** Begins to ask whether the other side is alive; a gateway ends a connection that pings before its login. */
+  /** Starts the heartbeat. Call it only after the login, because a gateway closes a connection that pings earlier. */
   watch?(): void
 }
 
-/** What the socket needs from outside, and whom it tells. */
+/** The dependencies and callbacks of a GatewayWebSocket. */
 export interface GatewayHooks {
-  /** Where the gateway is now, after so many failures. */
+  /** Returns the gateway's current URL, given the number of failed connections since the last successful one. */
   gatewayUrl(failures: number): string
   openSocket(url: string): PlainSocket
-  /** Keys of the running client; read anew for each reconnection. */
+  /** Loads the keys of the running client. They are read again for each reconnection. */
   loadKeys(): Promise<GatewayKeys>
-  /** The client was registered again, and this is what it shares with the gateway now. */
+  /** Stores the new key that the client shares with the gateway after it was registered again. */
   saveGatewayKey(gatewayKey: Uint8Array): Promise<void>
-  /** The link went down, and why it stays down, or is up again; only after the first authentication. */
+  /**
+   * Called when the link goes down, fails to come back (with the reason), or is up again. Only called after the first
+   * login.
+   */
   onLink(link: { readonly isUp: boolean; readonly reason?: string }): void
-  /** Before the first authentication: the gateway takes no connection, or says nothing. The client would wait for ever. */
+  /**
+   * Called before the first login if the gateway does not accept the connection or does not respond. The Nym client
+   * would wait for ever.
+   */
   onSilence(): void
-  /** The gateway refused the client's own login or registration. */
+  /** Called when the gateway refuses the Nym client's own login or registration. */
   onRefusal(reason: string): void
-  /** The running client is of no use any more. */
+  /** Called when the running Nym client has become unusable and must be replaced. */
   onUseless(reason: string): void
-  /** The client has written a packet. The pacer sends it. */
+  /** Called when the Nym client has written a packet. The pacer sends it. */
   onPacket(packet: Uint8Array): void
-  /** A binary frame has come. It may be for any client of the stream. `plaintext` is undefined until the key is known. */
+  /**
+   * Called for each incoming binary frame, which may be for any client of the stream. `plaintext` is undefined until
+   * the key is known.
+   */
   onPush(frame: Uint8Array, plaintext: Uint8Array | undefined): void
   onReceived(bytes: number): void
 }
 
 type Listener = (event: unknown) => void
 
-/** Delay before the first reconnection and its ceiling, ms; doubled in between. */
+/** The delay before the first reconnection, and the limit up to which it doubles. */
 const retryDelays = { firstMs: 100, longestMs: 15_000 }
-/** A gateway that does not take our connection, or not answer our authentication, within this time is tried anew, ms. */
+/** The time that a gateway has to accept our connection or to answer our login, before the attempt is abandoned. */
 const answerMsMax = 10_000
-/** A gateway answers every packet. One that has answered nothing for so long after a packet is gone, ms. */
+/**
+ * The time without any frame after a sent packet after which the gateway counts as gone. A gateway answers every
+ * packet.
+ */
 const silenceMsMax = 30_000
-/** Below this many bytes we claim more bandwidth. */
+/** The remaining bandwidth, in bytes, below which we claim more. */
 const bandwidthMin = 1_000_000
 const claimText = JSON.stringify({ type: 'claimFreeTestnetBandwidth' })
 
 /**
- * The websocket of the Nym client, which never notices that its gateway is gone (docs/protocol/nym.md, "Lost
- * connections"). After the client's own login this one reconnects by itself, logs in with the client's keys, and claims
- * bandwidth. From then on the client hears only answers to its own questions: other texts could end its listener for good.
+ * A replacement for the websocket of the Nym client, which itself never notices that its gateway is gone
+ * (docs/protocol/nym.md, "Lost connections"). After the client's own first login, this socket reconnects by itself,
+ * logs in with the client's keys, and claims bandwidth. From then on it passes a text frame to the client only if it
+ * answers the client's own request, because other text frames could permanently stop the client's listener.
  */
 export class GatewayWebSocket {
   readonly url: string
@@ -73,25 +88,28 @@ export class GatewayWebSocket {
   readonly #hooks: GatewayHooks
   readonly #listeners = new Map<string, { listener: Listener; once: boolean }[]>()
   #socket: PlainSocket
-  /** The client has logged in: from here on it does not see the link go down. */
+  /** True once the Nym client has logged in. From then on, disconnections are hidden from it. */
   #isLoggedIn = false
-  /** This very connection is logged in. */
+  /** True while the current connection is logged in. */
   #isUp = false
-  /** Version that the client logged in with. */
+  /** The protocol version with which the Nym client logged in. */
   #protocolVersion = 4
-  /** The unix second of the last login: the gateway takes later ones only. */
+  /** The Unix time of the last login, in seconds. The gateway accepts only logins with a later time. */
   #loginSecond = 0
-  /** The key of the connection. It changes with a new registration. */
+  /** The key shared with the gateway. It changes with a new registration. */
   #gatewayKey: Uint8Array | undefined
-  /** The gateway does not know us any more: the next connection registers. */
+  /** True if the gateway no longer knows our identity, so that the next connection must register again. */
   #isForgotten = false
   #registration: Registration | undefined
-  /** What we or the client have asked the gateway and wait for; asked again on the next connection. */
+  /**
+   * The unanswered text request to the gateway, from this socket or from the Nym client. It is resent on the next
+   * connection.
+   */
   #question: { readonly text: string; readonly isByClient: boolean } | undefined
-  /** Connections that came to nothing since the last good one. */
+  /** The number of failed connections since the last successful one. */
   #failures = 0
   #reconnection: ReturnType<typeof setTimeout> | undefined
-  /** Since when a packet waits for an answer. */
+  /** The time at which the oldest unanswered packet was sent. */
   #unansweredSinceMs: number | undefined
   #silence: ReturnType<typeof setInterval> | undefined
 
@@ -109,12 +127,12 @@ export class GatewayWebSocket {
     return this.#isUp
   }
 
-  /** Gives the client a binary frame that is sealed with its key. */
+  /** Passes a binary frame to the Nym client. The frame must be encrypted with that client's key. */
   deliver(frame: Uint8Array): void {
     this.#emit('message', { type: 'message', data: frame.buffer })
   }
 
-  /** A packet has left, and the gateway owes an answer. */
+  /** Records that a packet was sent, which the gateway must answer. */
   noteSent(): void {
     if (this.#isUp) this.#unansweredSinceMs ??= performance.now()
   }
@@ -141,7 +159,7 @@ export class GatewayWebSocket {
 
   send(data: string | Uint8Array | ArrayBuffer): void {
     if (typeof data === 'string') this.#sendText(data)
-    // It may be a view into WASM memory, so it is copied before anything is deferred.
+    // The data may be a view into WASM memory, so it is copied before anything is deferred.
     else this.#hooks.onPacket(new Uint8Array(data).slice())
   }
 
@@ -177,7 +195,7 @@ export class GatewayWebSocket {
     this.#socket = socket
     socket.binaryType = 'arraybuffer'
     this.#expectAnswer(socket)
-    // At start-up the client waits for ever for a connection of which it hears no error.
+    // At start-up, the Nym client would wait for ever for a failed connection unless it gets an error event.
     socket.onerror = () => {
       if (this.#socket === socket && !this.#isLoggedIn) this.#emit('error', { type: 'error' })
     }
@@ -214,7 +232,7 @@ export class GatewayWebSocket {
     else this.#receiveAnswerToLogin(data)
   }
 
-  /** The client's own start hears everything. */
+  /** Handles a text frame before the first login. The Nym client receives all of these. */
   #receiveAtStart(data: string): void {
     clearTimeout(this.#reconnection)
     const text = parseGatewayText(data)
@@ -231,7 +249,7 @@ export class GatewayWebSocket {
     try {
       this.#gatewayKey = (await this.#hooks.loadKeys()).gatewayKey
     } catch {
-      // Not stored yet: pushes go unchecked until the first reconnection reads the keys again.
+      // The keys are not stored yet. Incoming frames go unchecked until the first reconnection reads the keys again.
     }
   }
 
@@ -252,7 +270,10 @@ export class GatewayWebSocket {
     }
   }
 
-  /** A frame that does not decrypt would end the listener too: then the link is broken, not the client. */
+  /**
+   * Handles a binary frame. One that does not decrypt would stop the Nym client's listener, so we drop the connection
+   * instead.
+   */
   #receivePush(data: ArrayBuffer): void {
     const frame = new Uint8Array(data)
     const plaintext = this.#gatewayKey && openFrame(frame, this.#gatewayKey)
@@ -280,7 +301,10 @@ export class GatewayWebSocket {
     }
   }
 
-  /** Not by closing it: a gateway that does not answer does not answer that either, for 30 s more. */
+  /**
+   * Starts the timeout for the gateway's response. On expiry we do not wait for the socket to close, since an
+   * unresponsive gateway would delay that by another 30 s.
+   */
   #expectAnswer(socket: PlainSocket): void {
     clearTimeout(this.#reconnection)
     this.#reconnection = setTimeout(() => {
@@ -289,7 +313,10 @@ export class GatewayWebSocket {
     }, answerMsMax)
   }
 
-  /** Two logins within one second are one too many; when the clock was set back, waiting does not help. */
+  /**
+   * Waits until the second of the last login is over, because the gateway refuses two logins with the same timestamp.
+   * Does not wait if the clock was set back, since that would not help.
+   */
   async #nextLoginSecond(): Promise<void> {
     const waitMs = (this.#loginSecond + 1) * 1_000 - Date.now()
     if (waitMs > 0 && waitMs <= 1_000) await new Promise((resolve) => setTimeout(resolve, waitMs))
@@ -307,19 +334,19 @@ export class GatewayWebSocket {
       const { isForgotten, reason } = explainRefusal(String(text.message))
       this.#isForgotten ||= isForgotten
       this.#hooks.onLink({ isUp: false, reason })
-      // It would say so a second time.
+      // Drop the connection now, because the gateway would send the same error a second time.
       this.#lost(this.#socket)
     }
   }
 
   #followRegistration(text: GatewayText): void {
     const registration = this.#registration
-    // The second one only says that the first was well.
+    // The gateway's second handshake message only confirms success.
     if (registration === undefined) return
     this.#registration = undefined
     try {
       const { text: proof, gatewayKey } = registration.follow(text)
-      // What waited comes sealed with it, before the gateway says that we are registered.
+      // Queued messages arrive encrypted with the new key before the gateway confirms the registration.
       this.#gatewayKey = gatewayKey
       this.#socket.send(proof)
     } catch (error) {
@@ -332,7 +359,7 @@ export class GatewayWebSocket {
   async #registered(): Promise<void> {
     this.#isForgotten = false
     const [socket, key] = [this.#socket, this.#gatewayKey]
-    // Unsaved it is not known after a restart, and then the client registers once more.
+    // If saving fails, the key is unknown after a restart, and the client simply registers again.
     if (key !== undefined) await this.#hooks.saveGatewayKey(key).catch(() => {})
     if (this.#socket === socket && socket.readyState === 1) this.#linkUp(0)
   }
@@ -347,7 +374,10 @@ export class GatewayWebSocket {
     this.#hooks.onLink({ isUp: true })
   }
 
-  /** A dead connection takes half a minute to close, and minutes in a browser: it is left to itself. */
+  /**
+   * Abandons the connection if a packet has gone unanswered for too long. We do not wait for it to close, which takes
+   * half a minute for a dead connection, and minutes in a browser.
+   */
   #checkSilence(): void {
     const since = this.#unansweredSinceMs
     if (this.#isUp && since !== undefined && performance.now() - since > silenceMsMax) {
@@ -381,7 +411,10 @@ export class GatewayWebSocket {
     this.#reconnection = setTimeout(() => this.#open(), delayMs * jitter)
   }
 
-  /** T1: the client frees its closures before the last events of a socket come; that is harmless. */
+  /**
+   * Dispatches an event to the Nym client. The client frees its closures before a socket's last events arrive, so the
+   * resulting error is harmless and ignored.
+   */
   #emit(type: string, event: unknown): void {
     const listeners = this.#listeners.get(type) ?? []
     this.#listeners.set(

@@ -1,13 +1,13 @@
 import WebSocket from 'ws'
 
 /**
- * Notices a connection that died without a word: a peer silent for one turn is asked for a pong, and cut
- * off when none comes by the next turn.
+ * Detects a connection that died silently. A peer that has sent nothing for one interval is pinged, and the socket is
+ * terminated if nothing arrives within the next interval.
  */
 export function watchHeartbeat(socket: WebSocket, turnMs: number): void {
   let receivedSinceTurn = true
   let askedLastTurn = false
-  // Some gateways never answer pings: only a peer that once did can be missed.
+  // Some gateways never answer pings, so a missing pong counts only if this peer has answered one before.
   let answersPings = false
   const turn = () => {
     if (askedLastTurn && answersPings && !receivedSinceTurn) return socket.terminate()
@@ -16,7 +16,7 @@ export function watchHeartbeat(socket: WebSocket, turnMs: number): void {
     if (askedLastTurn && socket.readyState === WebSocket.OPEN) socket.ping()
   }
   const heartbeat = setInterval(turn, turnMs)
-  // At once, so that a peer is missed also when it dies within the first turn.
+  // Ping immediately, so that a peer which dies within the first interval is detected too.
   if (socket.readyState === WebSocket.OPEN) socket.ping()
   else socket.once('open', () => socket.ping())
   socket.on('message', () => {

@@ -1,30 +1,30 @@
 import { base58 } from '@scure/base'
 import { corruptIdentity } from './checks.js'
 
-/** One IndexedDB object store without key path: pairs of key and value. */
+/** The content of an IndexedDB object store without a key path, as pairs of key and value. */
 export interface StoreContent {
   readonly name: string
   readonly rows: readonly (readonly [key: string, value: unknown])[]
 }
 
-/** Everything that the Nym client keeps (docs/protocol/nym.md, "Identity"): one database. */
+/** The content of the one database in which the Nym client keeps its whole state (docs/protocol/nym.md, "Identity"). */
 export interface DatabaseContent {
   readonly name: string
   readonly version: number
   readonly stores: readonly StoreContent[]
 }
 
-/** What re-authentication and a restart need to know from the content. */
+/** The keys from the database that are needed to log in again or to restart. */
 export interface IdentityFacts {
-  /** Ed25519 seed of the client, 32 bytes; secret. */
+  /** The client's secret Ed25519 seed, 32 bytes. */
   readonly identitySeed: Uint8Array
-  /** Base58 of the gateway's Ed25519 key. */
+  /** The gateway's Ed25519 key in base58. */
   readonly gateway: string
-  /** Key shared with that gateway, AES-256-GCM-SIV, 32 bytes; secret. */
+  /** The secret AES-256-GCM-SIV key shared with the gateway, 32 bytes. */
   readonly gatewayKey: Uint8Array
 }
 
-/** The opaque blob that an IdentityStore keeps: the content as JSON. */
+/** Encodes the database content as JSON. This is the opaque blob that an IdentityStore keeps. */
 export function encodeIdentity(content: DatabaseContent): Uint8Array {
   const json = JSON.stringify(content, (_key, value: unknown) =>
     value instanceof Uint8Array ? { bytes: [...value] } : value,
@@ -33,8 +33,9 @@ export function encodeIdentity(content: DatabaseContent): Uint8Array {
 }
 
 /**
- * Finds damage only where it matters here; stores check that they give back what they got.
- * @throws CarrierError `identity` when the blob is not what `encodeIdentity` made
+ * Decodes an identity blob. It checks only the structure and the keys that we use; detecting other damage is the
+ * store's job.
+ * @throws CarrierError `identity` if the blob is not what `encodeIdentity` produces
  */
 export function decodeIdentity(identity: Uint8Array): DatabaseContent {
   const parsed = parseJson(new TextDecoder().decode(identity))
@@ -45,10 +46,10 @@ export function decodeIdentity(identity: Uint8Array): DatabaseContent {
   return parsed
 }
 
-/** Object stores that hold which gateway knows the client. */
+/** The object stores that record at which gateway the client is registered. */
 export const registrationStores = ['active_gateway', 'gateway_registrations']
 
-/** The same identity with another key that it shares with its gateway. */
+/** Returns a copy of the identity with a new key shared with its gateway. */
 export function withGatewayKey(content: DatabaseContent, key: Uint8Array): DatabaseContent {
   const { gateway } = identityFacts(content)
   const stores = content.stores.map(({ name, rows }) => {
@@ -89,7 +90,10 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** @throws CarrierError `identity` when a key is missing or has the wrong length */
+/**
+ * Extracts the keys for the gateway login from the database content.
+ * @throws CarrierError `identity` if a key is missing or has the wrong length
+ */
 export function identityFacts(content: DatabaseContent): IdentityFacts {
   const pair = lookUp(content, 'keys', 'ed25519_identity_keypair')
   const active = lookUp(content, 'active_gateway', 'active_gateway')

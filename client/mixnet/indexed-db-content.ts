@@ -1,6 +1,6 @@
 import { type DatabaseContent, registrationStores, type StoreContent } from './identity-content.js'
 
-/** Reads a whole database; undefined when there is none of that name. */
+/** Reads a whole database. Returns undefined if no database has that name. */
 export async function readDatabase(
   factory: IDBFactory,
   name: string,
@@ -27,7 +27,7 @@ export async function readDatabase(
   }
 }
 
-/** Creates the database with this content; it must not exist yet. */
+/** Creates a database with this content. The database must not exist yet. */
 export async function writeDatabase(factory: IDBFactory, content: DatabaseContent): Promise<void> {
   const request = factory.open(content.name, content.version)
   request.onupgradeneeded = () => {
@@ -40,7 +40,7 @@ export async function writeDatabase(factory: IDBFactory, content: DatabaseConten
   database.close()
 }
 
-/** Writes all rows of this content into a database that has its stores. */
+/** Writes all rows of this content into an existing database that has the same object stores. */
 export async function putRows(factory: IDBFactory, content: DatabaseContent): Promise<void> {
   const database = await settled(factory.open(content.name))
   try {
@@ -55,7 +55,7 @@ export async function putRows(factory: IDBFactory, content: DatabaseContent): Pr
   }
 }
 
-/** The client that finds this database keeps its keys, and registers at a gateway. */
+/** Deletes the gateway registration from a client's database. The next client keeps the keys, and registers again. */
 export async function forgetRegistration(factory: IDBFactory, name: string): Promise<void> {
   const database = await settled(factory.open(name))
   try {
@@ -68,7 +68,7 @@ export async function forgetRegistration(factory: IDBFactory, name: string): Pro
   }
 }
 
-/** Once nobody has it open. It need not be there. */
+/** Deletes a database if it exists. Waits until all connections to it are closed. */
 export async function removeDatabase(factory: IDBFactory, name: string): Promise<void> {
   await settled(factory.deleteDatabase(name))
 }

@@ -2,9 +2,9 @@ import type { SenderTag } from './carrier.js'
 import { senderTagsMax } from './settings.js'
 
 /**
- * The sender tags that one carrier handed out, bounded: the least recently heard goes first. The Nym
- * client swallows replies to tags it does not know (docs/protocol/nym.md, "Addresses and sender tags"), so we
- * must know them.
+ * A bounded set of the sender tags that a transport has received, which evicts the least recently seen tag. We must
+ * track them ourselves, because the Nym client silently drops replies to unknown tags (docs/protocol/nym.md, "Addresses
+ * and sender tags").
  */
 export class KnownTags {
   readonly #tags = new Set<string>()

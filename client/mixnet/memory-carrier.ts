@@ -15,58 +15,73 @@ import { type RandomBytes, seededRandom } from './seeded-random.js'
 import { messageBytesMaxDefault, replySurbsMax, waitMsMaxDefault } from './settings.js'
 
 export interface MemoryNetworkOptions {
-  /** Seed of addresses, tags and mischief; the same seed and calls give the same run. */
+  /** The seed for addresses, sender tags and injected faults. The same seed and the same calls give the same run. */
   readonly seed?: number
-  /** Probability that a message vanishes, comes twice, or is overtaken by later ones; 0 to 1. */
+  /**
+   * The probability, from 0 to 1, that a message is lost. `duplication` and `reordering` are the probabilities that it
+   * arrives twice or is overtaken by later messages.
+   */
   readonly loss?: number
   readonly duplication?: number
   readonly reordering?: number
-  /** How long sends wait while interrupted, ms. */
+  /** How long a send waits while the network is interrupted, in milliseconds. */
   readonly waitMsMax?: number
   readonly messageBytesMax?: number
   /**
-   * Whether an answerer that runs short of SURBs asks for more, as Nym clients do. Without it a reply
-   * waits until the asker's next message brings some.
+   * Whether a replying transport that runs out of reply blocks gets more automatically, as Nym clients do. If false, a
+   * reply waits until the sender's next message brings some.
    */
   readonly replenishSurbs?: boolean
-  /** When the SURBs that come now stop working, milliseconds since 1970; nobody enforces it here. */
+  /**
+   * The expiry time of reply blocks that the transports report, in milliseconds since 1970. This network does not
+   * enforce it.
+   */
   readonly replyBlocksEndMs?: number
-  /** By what messages arrive a turn later: a timer when absent, which takes a millisecond. */
+  /** Schedules the next round of deliveries. The default is a timer, which takes a millisecond. */
   readonly startTurn?: (deliver: () => void) => void
 }
 
-/** How fast one carrier is; looked at for each message, so that it may change. */
+/** The speed of one transport. It is read for each message, so it may change over time. */
 export interface MemoryPace {
-  /** Sends and replies that it takes in a second, one after the other. */
+  /** The number of sends and replies that the transport accepts per second, one at a time. */
   readonly messagesPerSecond: number
 }
 
 export interface MemoryNetwork {
   /**
-   * A carrier on this network; the identity store keeps its address over restarts.
-   * @param pace without it, messages are taken at once
+   * Opens a transport on this network. The identity store keeps its address across restarts.
+   * @param pace Limits the transport's speed. Without it, messages are accepted immediately.
    */
   open(events: CarrierEvents, identityStore?: IdentityStore, pace?: MemoryPace): Promise<Answerer>
-  /** Takes the network out of reach of everybody; messages on their way still arrive. */
+  /**
+   * Makes the network unreachable for all transports. Messages that are already in flight are delivered after
+   * `restore`.
+   */
   interrupt(): void
   /** Ends the interruption. */
   restore(): void
-  /** Messages delivered, lost on purpose, and repeated on purpose so far. */
+  /** The numbers of messages that have been delivered, deliberately lost and deliberately duplicated so far. */
   readonly counts: { readonly delivered: number; readonly lost: number; readonly repeated: number }
 }
 
-/** Bytes that one SURB answers (docs/protocol/requests.md, "Reply blocks"). */
+/** The number of reply bytes that one reply block carries (docs/protocol/requests.md, "Reply blocks"). */
 const surbBytes = 1_604
-/** Messages kept for an address that nobody has open, as a gateway does. */
+/**
+ * The maximum number of messages that are queued for an address without an open transport, as a gateway would queue
+ * them.
+ */
 const inboxMessagesMax = 10_000
 
-/** Everything of one address that outlives a carrier: the gateway's side of it. */
+/** The gateway's state for one address, which outlives the transport. */
 interface Mailbox {
   carrier: MemoryCarrier | undefined
   readonly inbox: Delivery[]
 }
 
-/** `life` is the run of the asker whose keys open a reply; a restarted asker cannot read it. */
+/**
+ * A message in flight. For a reply, `life` identifies the run of the recipient whose keys can decrypt it; after a
+ * restart, the recipient cannot read it.
+ */
 interface Delivery {
   readonly to: string
   readonly bytes: Uint8Array
@@ -74,7 +89,7 @@ interface Delivery {
   readonly life?: number
 }
 
-/** A mixnet in memory that behaves like the real one, for unit tests of what stands above the seam. */
+/** Creates an in-memory mixnet that behaves like the real one, for unit tests of the layers above the transport. */
 export function createMemoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
   return new Network(options)
 }
@@ -106,7 +121,7 @@ class Network implements MemoryNetwork {
     else await identityStore?.save(new TextEncoder().encode(address))
     const mailbox = this.#mailbox(address)
     if (mailbox.carrier !== undefined) {
-      // As gateways do, which keep the connection that a client has.
+      // Like a real gateway, keep the existing connection and refuse the new one.
       throw new CarrierError(
         'disconnected',
         'the network serves another connection under this address',
@@ -143,7 +158,7 @@ class Network implements MemoryNetwork {
     return this.#mailboxes.get(address)?.carrier
   }
 
-  /** Puts one message on its way, with the mischief that the options ask for. */
+  /** Sends one message, with the loss, duplication and reordering that the options ask for. */
   dispatch(delivery: Delivery): void {
     const { loss = 0, duplication = 0, reordering = 0 } = this.options
     if (this.random.chance(loss)) {
@@ -166,7 +181,7 @@ class Network implements MemoryNetwork {
     startTurn(() => this.#deliverAll())
   }
 
-  /** One turn: what is on its way arrives; what was held back arrives a turn later, mixed up. */
+  /** Runs one round of deliveries. Messages that were delayed for reordering arrive in the next round, shuffled. */
   #deliverAll(): void {
     this.#scheduled = false
     const due = this.#onTheWay
@@ -216,7 +231,10 @@ type Job =
   | { readonly kind: 'send'; address: string; bytes: Uint8Array; replySurbs: number }
   | { readonly kind: 'reply'; senderTag: SenderTag; bytes: Uint8Array }
 
-/** What an answerer holds for one sender: the way back, its SURBs, and replies that wait for more. */
+/**
+ * A replying transport's state for one sender: the return address, the number of reply blocks, and the replies that
+ * wait for more blocks.
+ */
 interface ReplyRoute {
   readonly to: string
   readonly life: number
@@ -268,7 +286,7 @@ class MemoryCarrier implements Answerer {
     this.follow()
   }
 
-  /** Takes over whether the network can be reached. */
+  /** Updates the connection state from the network's reachability. */
   follow(): void {
     if (this.#state === 'closed') return
     if (!this.#network.reachable) {
@@ -292,7 +310,10 @@ class MemoryCarrier implements Answerer {
     await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
   }
 
-  /** The new client has neither the tags nor the SURBs of the old one, and cannot read what answers that. */
+  /**
+   * Simulates a restart of the Nym client. The new client has neither the sender tags nor the reply blocks of the old
+   * one, and cannot read replies to it.
+   */
   renew(): void {
     if (this.#state === 'closed') return
     this.#setState('reconnecting', 'the client is being started anew')
@@ -320,7 +341,10 @@ class MemoryCarrier implements Answerer {
     this.#events.onFrame(senderTag === undefined ? { bytes } : { bytes, senderTag })
   }
 
-  /** SURBs reach the answerer with the message that carries them, so also when that is lost. */
+  /**
+   * Credits reply blocks to a sender. This happens when their message is sent, so they also count if that message is
+   * lost.
+   */
   creditSurbs(senderTag: SenderTag, to: string, life: number, surbs: number): void {
     const route = this.#routes.get(senderTag) ?? { to, life, surbs: 0, waiting: [] }
     this.#routes.set(senderTag, route)

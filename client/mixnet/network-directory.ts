@@ -1,31 +1,34 @@
 /**
- * Downloads the network's topology from the first nym-api that answers. It does so on a timer, once for all Nym
- * clients of a stream: a download for each new client would tell nym-api when we write to somebody.
+ * Downloads the network's topology from the first nym-api that responds. It does so on a timer, once for all Nym
+ * clients of a stream: a download for each new client would reveal to nym-api when we send to a contact.
  */
 import { fetchReason } from './fetch-reason.js'
 
 export interface NetworkDirectoryParts {
-  /** Base URLs of nym-api, tried in this order. */
+  /** The base URLs of nym-api, tried in this order. */
   readonly apiUrls: readonly string[]
   readonly fetch: typeof globalThis.fetch
-  /** How long one address may take, ms. */
+  /** The timeout for the download from one URL, in milliseconds. */
   readonly answerMsMax?: number
-  /** Told after each answer. */
+  /** Called after each successful download. */
   readonly onRefreshed?: (directory: NetworkDirectory) => void
 }
 
-/** One gateway as nym-api lists it. */
+/** A gateway as nym-api lists it. */
 export interface ListedGateway {
   readonly identity: string
-  /** Of its websocket without TLS. */
+  /** The URL of the gateway's websocket without TLS. */
   readonly url: string
-  /** With TLS; a gateway need not offer it. */
+  /** The URL of the gateway's websocket with TLS, if it offers one. */
   readonly tlsUrl: string | undefined
-  /** Share of the last day's test packets that it passed on, 0 to 1. */
+  /** The share of the last day's test packets that the gateway forwarded, from 0 to 1. */
   readonly performance: number
 }
 
-/** When the mixes change their keys: each `lengthMs`, counted from `startMs`, in ms since 1970. */
+/**
+ * The schedule by which the mixes rotate their keys: every `lengthMs`, counted from `startMs` (milliseconds since
+ * 1970).
+ */
 export interface KeyRotations {
   readonly startMs: number
   readonly lengthMs: number
@@ -61,7 +64,7 @@ interface Documents {
   readonly gateways: NodeList
 }
 
-/** Paths below a base URL. */
+/** The paths of the documents, relative to a base URL. */
 const paths: Readonly<Record<keyof Documents, string>> = {
   rotation: 'v1/epoch/key-rotation-info',
   rewarded: 'v1/nym-nodes/rewarded-set',
@@ -71,22 +74,28 @@ const paths: Readonly<Record<keyof Documents, string>> = {
 const documentNames = Object.keys(paths) as (keyof Documents)[]
 
 const answerMsMaxDefault = 15_000
-/** A node has to know new gateways soon. Mixes accept their former key for an epoch, so a user's copy may be older. */
+/**
+ * The number of downloads per epoch. A node must learn of new gateways quickly. A user's copy may be older, since mixes
+ * accept their previous key for one more epoch.
+ */
 const downloadsPerEpoch = { node: 12, user: 4 }
-/** The age is checked this often, so that a download follows soon when the machine wakes up. */
+/**
+ * The longest interval between checks of the documents' age, so that a download follows soon after the machine wakes
+ * up.
+ */
 const checkMsMax = 30_000
 const downloadMsMin = 500
-/** For who misses something in them, they are old sooner. */
+/** The age above which `refreshSoon` downloads the documents again. */
 const askedAgainMs = 1_000
 
-/** No address of nym-api gave what is needed; the message says what each of them did. */
+/** No nym-api URL returned usable documents. The message lists the failure of each URL. */
 export class DirectoryError extends Error {
   override readonly name = 'DirectoryError'
 }
 
 export class NetworkDirectory {
   readonly #parts: NetworkDirectoryParts
-  /** Keys of the gateways in the newest answer. */
+  /** The keys of the gateways in the newest download. */
   #listed: ReadonlySet<string> = new Set()
   #known: Documents | undefined
   #knownAtMs = Number.NEGATIVE_INFINITY
@@ -98,12 +107,15 @@ export class NetworkDirectory {
     this.#parts = parts
   }
 
-  /** @throws DirectoryError when no address answers, also when older documents are known */
+  /**
+   * Downloads the documents now.
+   * @throws DirectoryError if no URL responds, even if older documents are available
+   */
   async refresh(): Promise<void> {
     await this.#load()
   }
 
-  /** The bytes of all downloads, as compressed where the server has stated that size. */
+  /** The total size of all downloads. The compressed size counts where the server has stated it. */
   get receivedBytes(): number {
     return this.#receivedBytes
   }
@@ -115,17 +127,18 @@ export class NetworkDirectory {
     this.#periodMs = periodMs
     const checkMs = Math.min(checkMsMax, periodMs)
     setInterval(() => {
-      // Mixes keep their keys for a day, and gateways their addresses: after a failure, the old documents still lead somewhere.
+      // A failure is ignored. Mixes keep their keys for a day, and gateways keep their addresses, so the old documents
+      // still work.
       if (this.#ageMs >= periodMs - checkMs) this.#load().catch(() => {})
     }, checkMs)
   }
 
-  /** Asks again in the background, unless that was done just now. */
+  /** Starts a download in the background, unless one has just finished. */
   refreshSoon(): void {
     if (this.#ageMs > askedAgainMs) this.#load().catch(() => {})
   }
 
-  /** As it was last listed; undefined also before the first answer. */
+  /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */
   gateway(identity: string): ListedGateway | undefined {
     return this.gateways().find((one) => one.identity === identity)
   }
@@ -135,8 +148,8 @@ export class NetworkDirectory {
   }
 
   /**
-   * Whether clients that start now find a gateway. One that just left the list stays in `gateways`, for who knows it.
-   * A list without any says nothing.
+   * Whether the newest download lists a gateway, so that newly started clients can find it. A gateway that has just
+   * left the list still appears in `gateways`. An empty list proves nothing, so the result is then true.
    */
   isListed(identity: string): boolean {
     return this.#listed.size === 0 || this.#listed.has(identity)
@@ -146,7 +159,10 @@ export class NetworkDirectory {
     return this.#known && keyRotations(this.#known.rotation)
   }
 
-  /** Stands in for `fetch` of the Nym client, which asks one address and gives up on it for minutes. */
+  /**
+   * Replaces the Nym client's `fetch`, and serves the documents from this cache. The client itself would use only one
+   * URL, and give up on it for minutes after a failure.
+   */
   readonly fetch = async (input: RequestInfo | URL, init?: RequestInit): Promise<Response> => {
     const url = input instanceof Request ? input.url : String(input)
     const name = documentNames.find((one) => new URL(url).pathname.endsWith(`/${paths[one]}`))
@@ -155,18 +171,21 @@ export class NetworkDirectory {
     const response = new Response(JSON.stringify(documents[name]), {
       headers: { 'content-type': 'application/json' },
     })
-    // The client reads it, and a response made by hand has none.
+    // The Nym client reads `url`, which is empty in a constructed Response.
     return Object.defineProperty(response, 'url', { value: url })
   }
 
-  /** Downloads only if the timer has missed its turns, as after sleep. @throws DirectoryError when nothing was ever known */
+  /**
+   * Returns the cached documents. Downloads them only if the timer has missed its turns, as after sleep.
+   * @throws DirectoryError if no download has ever succeeded
+   */
   async #current(): Promise<Documents> {
     const known = this.#known
     if (known === undefined) return this.#load()
     return this.#ageMs < 2 * this.#periodMs ? known : this.#load().catch(() => known)
   }
 
-  /** By the wall clock, which also runs while the machine sleeps. */
+  /** The age of the documents by the wall clock, which keeps running while the machine sleeps. */
   get #ageMs(): number {
     return Math.abs(Date.now() - this.#knownAtMs)
   }
@@ -202,7 +221,7 @@ export class NetworkDirectory {
     const base = apiUrl.replace(/\/*$/, '/')
     const entries = await Promise.all(
       documentNames.map(async (name) => {
-        // A browser or a proxy on the way would tell of yesterday's gateways.
+        // Bypass the caches of browsers and proxies, which could return an outdated list of gateways.
         const asked = { signal, cache: 'no-store' } as const
         const response = await this.#parts.fetch(`${base}${paths[name]}`, asked)
         if (!response.ok) {
@@ -219,7 +238,11 @@ export class NetworkDirectory {
   }
 }
 
-/** The client refuses a topology whose parts are of different epochs. @throws Error */
+/**
+ * Checks that the documents come from a nym-api and name the same epoch. The Nym client refuses a topology that mixes
+ * epochs.
+ * @throws Error
+ */
 function checkDocuments({ rotation, rewarded, mixes, gateways }: Documents): void {
   const epoch = rewarded?.epoch_id
   if (!Number.isInteger(epoch) || typeof rotation?.current_epoch_start !== 'string') {
@@ -232,8 +255,9 @@ function checkDocuments({ rotation, rewarded, mixes, gateways }: Documents): voi
 }
 
 /**
- * A gateway that nym-api could not reach for a moment is missing from its list, and without it the client can
- * neither write to anybody there nor answer from there. Its keys hold until the rotation ends, so it stays.
+ * Keeps gateways from the previous download that are missing in the new one, until the key rotation ends and their keys
+ * expire. nym-api omits a gateway that it briefly could not reach, and without the entry the client could neither send
+ * to addresses there nor reply from there.
  */
 function withAbsentGateways(documents: Documents, before: Documents | undefined): Documents {
   const { metadata, nodes } = documents.gateways
@@ -270,7 +294,7 @@ function keyRotations(rotation: Documents['rotation']): KeyRotations {
   }
 }
 
-/** A web site that is no nym-api may answer everything, with a page. */
+/** Parses a response as JSON. A web site that is not a nym-api may answer every path with an HTML page. */
 function jsonOf(text: string, base: string): unknown {
   try {
     return JSON.parse(text)
@@ -279,7 +303,7 @@ function jsonOf(text: string, base: string): unknown {
   }
 }
 
-/** What is missing is mostly the end of the address. */
+/** Returns a hint for the most common mistake in a base URL: the missing `/api` at its end. */
 function adviceFor(base: string): string {
   return new URL(base).pathname.endsWith('/api/') ? '' : '; such an address mostly ends with /api'
 }

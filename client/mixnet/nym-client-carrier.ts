@@ -26,15 +26,17 @@ import {
 } from './settings.js'
 
 export interface NymClientCarrierOptions {
-  /** The nym-client's websocket, for example ws://127.0.0.1:1977. */
+  /** The URL of the nym-client's websocket, for example ws://127.0.0.1:1977. */
   readonly url: string
   readonly connectTimeoutMs?: number
-  /** How long a send waits while the nym-client is out of reach, ms. */
+  /** How long a send waits while the nym-client is unreachable, in milliseconds. */
   readonly waitMsMax?: number
-  /** Largest message, bytes. */
+  /** The maximum size of a message, in bytes. */
   readonly messageBytesMax?: number
   readonly closeGraceMs?: number
-  /** How long the nym-client may take to answer the oldest `selfAddress` before we connect anew, ms. */
+  /**
+   * How long the nym-client may take to answer the oldest `selfAddress` request before we reconnect, in milliseconds.
+   */
   readonly answerMsMax?: number
 }
 
@@ -43,24 +45,30 @@ interface Job {
   readonly bytes: Uint8Array
 }
 
-/** Messages written and not yet known to be accepted. */
+/** The maximum number of messages that are written but not yet confirmed. */
 const windowMax = 32
-/** A lost connection gives the messages of the window a second and a third chance. */
+/** The maximum number of times that a message is written, if the connection is lost before its confirmation. */
 const attemptsMax = 3
 const retryDelays = { firstMs: 100, longestMs: 5_000 }
 const handshakeTimeoutMs = 10_000
-/** A nym-client that paces its packets for cover traffic takes a while over the largest messages. */
+/**
+ * The default is long, because a nym-client that paces its packets for cover traffic takes a while for the largest
+ * messages.
+ */
 const answerMsMaxDefault = 60_000
-/** It reads no pings while it takes a message, so it gets more time than a gateway. */
+/**
+ * The heartbeat interval. It is longer than for a gateway, because a nym-client reads no pings while it processes a
+ * message.
+ */
 const heartbeatMs = 30_000
-/** A frame of the nym-client larger than this is not meant for us. */
+/** The maximum size of an incoming frame. A larger one cannot be a Rookery message. */
 const incomingBytesMax = 64 * 1024 * 1024
 
 /**
- * Talks to a native nym-client (or `rookery-cluster nym-client`) by binary frames, so every byte
- * survives. Identity, healing towards the gateway and cover traffic are that program's business; this
- * carrier reconnects to it. It serves one application at a time.
- * @throws CarrierError `disconnected` (the connect time-out is over), `configuration`
+ * Opens a transport through a native nym-client (or `rookery-cluster nym-client`). It uses binary frames, so any bytes
+ * pass unchanged. The nym-client handles the identity, the gateway connection and cover traffic, and serves one
+ * application at a time. This transport only reconnects to it.
+ * @throws CarrierError `disconnected` (the connection timed out), `configuration`
  */
 export async function openNymClientCarrier(
   options: NymClientCarrierOptions,
@@ -77,7 +85,7 @@ class NymClientCarrier implements Answerer {
   #address = ''
   #state: CarrierState = 'connecting'
   #socket: WebSocket | undefined
-  /** Messages on this connection whose acceptance has not been confirmed yet, oldest first. */
+  /** The messages on this connection whose acceptance is not confirmed yet, oldest first. */
   #unconfirmed: { id: number; error: CarrierError | undefined }[] = []
   #retries = 0
   #retryTimer: ReturnType<typeof setTimeout> | undefined
@@ -136,7 +144,10 @@ class NymClientCarrier implements Answerer {
     await this.#outbox.submit({ request: { kind: 'reply', senderTag, message }, bytes: message })
   }
 
-  /** What was confirmed is with the nym-client, which sends it whether we stay or not. */
+  /**
+   * Closes the connection. Confirmed messages need no grace period, since the nym-client sends them even after we
+   * disconnect.
+   */
   async close(): Promise<void> {
     this.#setState('closed')
     this.#outbox.end(closedError())
@@ -186,7 +197,10 @@ class NymClientCarrier implements Answerer {
     })
   }
 
-  /** A nym-client that hangs keeps its connection, and perhaps answers pings; then only this ends it. */
+  /**
+   * Starts the timeout for the nym-client's next response. A hung nym-client keeps its connection open and may even
+   * answer pings, so only this timeout detects it.
+   */
   #awaitAnswer(socket: WebSocket): void {
     const answerMsMax = this.#options.answerMsMax ?? answerMsMaxDefault
     clearTimeout(this.#answerTimer)
@@ -197,8 +211,8 @@ class NymClientCarrier implements Answerer {
   }
 
   /**
-   * The nym-client handles frames strictly in order and answers `selfAddress` at once, so asking for it
-   * after each message tells when that message was accepted, and whose fault an `error` is.
+   * Writes a message, followed by a `selfAddress` request. The nym-client handles frames strictly in order and answers
+   * that request at once. The response therefore confirms the message, and shows which message an `error` belongs to.
    */
   #write(id: number, request: NymClientRequest): void {
     const socket = this.#socket
@@ -236,7 +250,10 @@ class NymClientCarrier implements Answerer {
     else this.#outbox.refused(oldest.id, oldest.error)
   }
 
-  /** Another address means another identity: whoever relies on ours would wait in vain. */
+  /**
+   * Handles the first `selfAddress` response of a connection. A changed address is fatal: it means another identity, so
+   * messages to our known address would never arrive.
+   */
   #greeted(address: string): void {
     if (this.#address !== '' && this.#address !== address) {
       this.#fail('the nym-client came back with another address')

@@ -1,8 +1,9 @@
 /**
- * Frames between an application and the native nym-client's websocket, text and binary, both directions
- * (nymtech/nym, clients/native/websocket-requests: requests.rs, responses.rs, text.rs;
- * docs/protocol/nym.md, "The websocket of nym-client"). In binary frames numbers are big-endian, an address is
- * three raw keys, a tag 16 raw bytes.
+ * Encodes and decodes the text and binary frames between an application and the native nym-client's websocket, in both
+ * directions. In binary frames, numbers are big-endian, an address is three raw keys, and a sender tag is 16 raw bytes.
+ *
+ * Sources: nymtech/nym, clients/native/websocket-requests (requests.rs, responses.rs, text.rs), and
+ * docs/protocol/nym.md, "The websocket of nym-client".
  */
 import {
   formatAddress,
@@ -12,7 +13,10 @@ import {
   senderTagToBytes,
 } from './address.js'
 
-/** `connectionId` picks a lane of the nym-client and asks for a `laneQueueLength`; 0 is none. */
+/**
+ * A request to the nym-client. A `connectionId` other than 0 selects one of its transmission lanes, and asks for a
+ * `laneQueueLength` response.
+ */
 export type NymClientRequest =
   | { kind: 'send'; recipient: string; message: Uint8Array; connectionId?: bigint }
   | {
@@ -33,7 +37,7 @@ export type NymClientResponse =
   | { kind: 'selfAddress'; address: string }
   | { kind: 'laneQueueLength'; lane: bigint; queueLength: bigint }
 
-/** Codes of the native client's ErrorKind, with the words that it puts before the colon. */
+/** The codes of the native client's ErrorKind, each with the text that precedes the colon in its error messages. */
 export const nymClientErrors = {
   1: 'received request contained no data',
   2: 'received request did not contain enough data',
@@ -47,7 +51,7 @@ export const nymClientErrors = {
 } as const
 export type NymClientErrorCode = keyof typeof nymClientErrors
 
-/** A frame that is not what it should be; `message` is the detail after the colon. */
+/** A frame is malformed. `message` is the detail that follows the colon in the native client's error message. */
 export class NymClientFrameError extends Error {
   override readonly name = 'NymClientFrameError'
   constructor(
@@ -88,7 +92,10 @@ export function encodeRequest(request: NymClientRequest): Uint8Array {
   }
 }
 
-/** @throws NymClientFrameError with the code that the native client would answer */
+/**
+ * Decodes a binary request.
+ * @throws NymClientFrameError with the code that the native client would return
+ */
 export function decodeRequest(frame: Uint8Array): NymClientRequest {
   const reader = new FrameReader(frame, tooShortRequest, malformedRequest)
   if (frame.length === 0) throw new NymClientFrameError(emptyRequest, 'no data provided')
@@ -128,7 +135,7 @@ export function decodeRequest(frame: Uint8Array): NymClientRequest {
   }
 }
 
-/** Text requests: JSON with camel-case fields; unknown fields are ignored, as serde does. */
+/** Parses a text request, which is JSON with camel-case fields. Unknown fields are ignored, as serde does. */
 export function parseTextRequest(text: string): NymClientRequest {
   const fields = parseJsonObject(text)
   const message = () => new TextEncoder().encode(stringField(fields, 'message'))
@@ -176,7 +183,7 @@ export function encodeResponse(response: NymClientResponse): Uint8Array {
   }
 }
 
-/** Bytes that are no UTF-8 become replacement characters, as in the native client. */
+/** Formats a response as a text frame. Invalid UTF-8 becomes replacement characters, as in the native client. */
 export function formatTextResponse(response: NymClientResponse): string {
   switch (response.kind) {
     case 'error':
@@ -201,7 +208,10 @@ export function formatTextResponse(response: NymClientResponse): string {
   }
 }
 
-/** @throws NymClientFrameError */
+/**
+ * Decodes a binary response.
+ * @throws NymClientFrameError
+ */
 export function decodeResponse(frame: Uint8Array): NymClientResponse {
   const reader = new FrameReader(frame, tooShortResponse, malformedResponse)
   const tag = reader.byte()
@@ -287,7 +297,7 @@ class FrameReader {
     return connectionId === 0n ? {} : { connectionId }
   }
 
-  /** A length and exactly that many bytes up to the end, copied. */
+  /** Reads a length and returns a copy of that many bytes, which must end exactly at the end of the frame. */
   sized(): Uint8Array {
     const length = this.u64()
     const rest = this.#frame.length - this.#offset

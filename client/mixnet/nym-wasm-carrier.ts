@@ -1,4 +1,7 @@
-/** The carrier of a program in Node.js: Nym's SDK in worker threads, with its identity in a store of the caller. */
+/**
+ * Implements the mixnet transport for Node.js: Nym's SDK runs in worker threads, and the caller's store keeps its
+ * identity.
+ */
 import type { Answerer, CarrierEvents, IdentityStore } from './carrier.js'
 import { startNodeThreads } from './client-thread.js'
 import { openConnected } from './early-frames.js'
@@ -6,19 +9,19 @@ import { decodeIdentity } from './identity-content.js'
 import { SdkCarrier, type SdkCarrierOptions } from './sdk-carrier.js'
 
 export interface NymWasmCarrierOptions extends SdkCarrierOptions {
-  /** Keeps the address over restarts; without a store each opening makes a new one. */
+  /** Keeps the address across restarts. Without a store, each opening creates a new address. */
   readonly identityStore?: IdentityStore
-  /** For a new identity: base58 key of its gateway, or `best`. */
+  /** For a new identity: the base58 key of its gateway, or `best`. */
   readonly preferredGateway?: string
-  /** For a new identity without such a choice: base58 key of its gateway, unless that one fails. */
+  /** For a new identity without `preferredGateway`: the base58 key of the gateway to use unless it fails. */
   readonly suggestedGateway?: string
-  /** See open-carrier.ts. */
+  /** Whether the client may move to another gateway, and so change its address, if its own is unreachable. */
   readonly mayMove?: boolean
 }
 
 /**
- * Opens the Nym WASM client in a thread of its own. Resolves once connected.
- * @throws CarrierError `identity`, `configuration`, `disconnected` (the connect time-out is over)
+ * Starts the Nym WASM client in a worker thread, and resolves once it is connected.
+ * @throws CarrierError `identity`, `configuration`, `disconnected` (the connection timed out)
  */
 export async function openNymWasmCarrier(
   options: NymWasmCarrierOptions,
@@ -33,7 +36,7 @@ export async function openNymWasmCarrier(
   const identity = await identityStore?.load()
   if (identity !== undefined) decodeIdentity(identity)
   const platform = {
-    // Each thread has an IndexedDB of its own.
+    // A fixed id is enough, because each thread has its own IndexedDB.
     clientId: 'rookery',
     wish: { preferred, suggested, mayMove },
     startThreads: startNodeThreads,

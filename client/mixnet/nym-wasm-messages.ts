@@ -4,36 +4,46 @@ import type { KeyRotations } from './network-directory.js'
 import type { LaneJob } from './stream/lane.js'
 import type { Pace } from './traffic-modes.js'
 
-/** What the carrier and its worker thread say to each other. */
+/** Defines the messages between an SDK transport and its worker thread. */
 
-/** The lane whose client logs in, and gets the messages that others send to our address. */
+/**
+ * The id of the lane whose client logs in at the gateway, and receives the messages that others send to our address.
+ */
 export const mainLane = 0
 
-/** Given to the worker at its start. */
+/** The configuration that the worker receives at its start. */
 export interface WorkerStart {
-  /** Names the SDK's database. */
+  /** The id from which the name of the SDK's database is derived. */
   readonly clientId: string
-  /** Tried in this order. */
+  /** The base URLs of nym-api, tried in this order. */
   readonly apiUrls: readonly string[]
   readonly wish: Omit<GatewayWish, 'registered'>
-  /** If the identity is registered at one of these gateways, it takes another at once. */
+  /**
+   * Gateways that failed earlier. If the identity is registered at one of them, the client moves to another at once.
+   */
   readonly failedBefore: readonly string[]
   readonly clientOverride: ClientOverride
-  /** Encoded identity to restore. If the database has none either, the client makes and registers a new one. */
+  /**
+   * The encoded identity to restore. If this is undefined and the database is empty too, the client creates and
+   * registers a new identity.
+   */
   readonly identity: Uint8Array | undefined
-  /** The gateway does not know this identity: the client registers again, under the same keys. */
+  /** True if the gateway no longer knows this identity. The client then registers again with the same keys. */
   readonly isForgotten: boolean
-  /** How long a client that may move waits for a gateway that is away, ms. */
+  /** How long a client that may move waits for an unreachable gateway, in milliseconds. */
   readonly outageMsMax?: number
-  /** How often the client was started before: each time another of the gateway's URLs is tried. */
+  /** The number of earlier attempts to start the client. Successive attempts alternate between the gateway's URLs. */
   readonly attempt: number
   readonly pace: Pace | undefined
   readonly hasPacerThread: boolean
-  /** Unlike a node, a user's client saves data: it limits its repeats, and downloads the directory less often. */
+  /**
+   * True for a user's client, which unlike a node saves data: it limits retransmissions, and downloads the directory
+   * less often.
+   */
   readonly isUser: boolean
 }
 
-/** The SDK's thread, together with the pacer's if there is one. */
+/** A handle for the SDK's thread, and for the pacer's thread if there is one. */
 export interface Threads {
   post(message: ToWorker): void
   terminate(): Promise<void>
@@ -45,7 +55,7 @@ export type StartThreads = (
 ) => Threads
 
 export type ToWorker =
-  /** The first job of a lane opens it. */
+  /** A message to send. The first job for a lane opens that lane. */
   | { readonly kind: 'job'; lane: number; id: number; job: LaneJob }
   | { readonly kind: 'withdraw'; lane: number; id: number }
   | { readonly kind: 'close-lane'; lane: number; graceMs: number }
@@ -60,28 +70,31 @@ export type LaneNews =
 
 export type FromWorker =
   | LaneNews
-  /** What it waits for before the client can start. */
+  /** The worker is waiting for nym-api or for a gateway before it can start the client. */
   | { readonly kind: 'waiting'; reason: string }
-  /** The network and the gateway are there, and the client begins. */
+  /** A gateway has been chosen, and the client is starting. */
   | { readonly kind: 'starting'; gateway: string }
-  /** New: registered just now, so the identity has to be saved. */
+  /** The client is connected. If `isNew` is set, it has just registered, so the identity must be saved. */
   | { readonly kind: 'ready'; address: string; identity: Uint8Array; isNew: boolean }
   | { readonly kind: 'unready'; reason: string; isFinal: boolean }
-  /** While it starts, the gateway says nothing. */
+  /** The gateway did not respond while the client was starting. */
   | { readonly kind: 'silence' }
   | { readonly kind: 'link'; isUp: boolean; reason?: string }
   | { readonly kind: 'refusal'; reason: string }
   | { readonly kind: 'useless'; reason: string }
-  /** The gateway has been out of reach for long, and the rest of the network is there. */
+  /** The gateway has been unreachable for a long time, although the rest of the network works. */
   | { readonly kind: 'gateway-gone' }
-  /** Whether clients that start now find the gateway; told after each answer of nym-api. */
+  /**
+   * Whether nym-api lists our gateway, so that newly started clients can find it. Sent after each download from
+   * nym-api.
+   */
   | { readonly kind: 'listing'; isListed: boolean }
-  /** Registered again while it runs, so the identity has to be saved. */
+  /** The running client has registered again, so the changed identity must be saved. */
   | { readonly kind: 'identity'; identity: Uint8Array }
-  /** The bytes since the last such message. */
+  /** The bytes sent and received since the previous `traffic` message. */
   | { readonly kind: 'traffic'; sentBytes: number; receivedBytes: number }
   | { readonly kind: 'rotations'; rotations: KeyRotations }
   | { readonly kind: 'panicked'; place: string }
-  /** A WASM instance has trapped where that does not end the thread. */
+  /** A WASM instance has trapped in a way that does not end the thread by itself. */
   | { readonly kind: 'crashed'; problem: string }
   | { readonly kind: 'closed' }

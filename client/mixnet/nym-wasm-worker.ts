@@ -1,4 +1,4 @@
-/** The entry of the SDK's thread in Node.js. `client-thread.ts` starts it. */
+/** The entry point of the SDK's thread in Node.js. `client-thread.ts` starts it. */
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'

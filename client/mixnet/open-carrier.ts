@@ -23,40 +23,42 @@ import {
 
 export { nymApiUrls }
 
-/** What a user may choose for every kind. */
+/** The options that every kind of mixnet transport accepts. */
 export interface CommonCarrierConfiguration {
-  /** Time for the first connection, ms. */
+  /** The timeout for the first connection, in milliseconds. */
   readonly connectTimeoutMs?: number
-  /** How long a send waits while the network is out of reach, ms. */
+  /** How long a send waits while the network is unreachable, in milliseconds. */
   readonly waitMsMax?: number
-  /** Largest message, bytes. */
+  /** The maximum size of a message, in bytes. */
   readonly messageBytesMax?: number
 }
 
 interface WasmCarrierConfiguration extends CommonCarrierConfiguration, TrafficChoice {
-  /** Base58 key of the gateway for a new identity; `best`: a reliable one, with wss where there is one. */
+  /** The base58 key of the gateway for a new identity. `best` selects a reliable gateway, with wss if one offers it. */
   readonly preferredGateway?: string
-  /** Connect to the gateway by wss only. */
+  /** Whether to connect to the gateway over wss only. */
   readonly forceTls?: boolean
   /**
-   * Nobody writes to this address, who uses it only asks: when its gateway is out of reach, another takes its
-   * place, and the address changes.
+   * Whether the client may move to another gateway if its own is unreachable. That changes its address, so set this
+   * only if the client makes requests and its address is not published.
    */
   readonly mayMove?: boolean
   /**
-   * Dummy packets and an even flow, which hide from an observer when we talk. `true` is the
-   * `trafficMode` `maximum`, and `false` is `save-data`. A node, whose address everybody knows, gains nothing by them.
+   * Whether to send cover traffic, a steady stream with dummy packets that hides from an observer when messages are
+   * sent. `true` equals the `trafficMode` `maximum`, and `false` equals `save-data`. A node gains nothing from it,
+   * because its address is public.
    */
   readonly coverTraffic?: boolean
   readonly replySurbsKeptMin?: number
 }
 
 /**
- * The way into the mixnet, by `kind`.
+ * The configuration of the mixnet transport (the carrier). `kind` selects one of these:
+ * - `nym`: the public Nym network, by default in the traffic mode `balanced`.
+ * - `local`: a private network, by default without cover traffic or mix delays.
+ * - `nym-client`: a separately running native nym-client, or a compatible program.
  *
- * nym: the public Nym network, in the traffic mode `balanced` unless told; local: a network of one's own, without cover
- * traffic or delays unless told; nym-client: a native nym-client (or its drop-in) that runs beside us. Of
- * several addresses of nym-api the first that answers is asked.
+ * If `apiUrl` lists several URLs of nym-api, the first one that responds is used.
  */
 export type CarrierConfiguration =
   | ({
@@ -71,13 +73,13 @@ export type CarrierConfiguration =
     } & WasmCarrierConfiguration)
   | ({ readonly kind: 'nym-client'; readonly url?: string } & CommonCarrierConfiguration)
 
-/** Of the public network, and the native client's own port. */
+/** The default URLs: the public network's nym-api, and a native nym-client on this machine. */
 export const nymApiUrlDefault = 'https://validator.nymtech.net/api'
 export const nymClientUrlDefault = 'ws://127.0.0.1:1977'
 
 /**
- * Above this the WASM client computes for minutes and its memory grows for good (docs/protocol/nym.md,
- * "Settings").
+ * The highest allowed `messageBytesMax`. For larger messages the WASM client computes for minutes and never frees the
+ * memory (docs/protocol/nym.md, "Settings").
  */
 const messageBytesCeiling = 4 * 1024 * 1024
 
@@ -99,10 +101,10 @@ const optionsOf: Record<CarrierConfiguration['kind'], readonly string[]> = {
 }
 
 /**
- * Opens the carrier that a configuration asks for (Node only). With a nym-client the identity is that
- * program's, and neither the store nor the control is used.
- * @param trafficControl steers the stream, in place of the configuration's `trafficMode`
- * @throws CarrierError `configuration`, and as the carrier's own opening
+ * Opens the mixnet transport that a configuration describes (Node.js only). A nym-client has its own identity and
+ * traffic settings, so `identityStore` and `trafficControl` are ignored for it.
+ * @param trafficControl Controls the traffic mode at run time, in place of the configuration's `trafficMode`.
+ * @throws CarrierError `configuration`, and the errors of opening the selected transport
  */
 export async function openCarrier(
   configuration: CarrierConfiguration,
@@ -112,7 +114,7 @@ export async function openCarrier(
 ): Promise<Answerer> {
   checkCarrierConfiguration(configuration)
   if (configuration.kind === 'nym-client') {
-    // Loaded on demand, so that commands start without the WebSocket library.
+    // This is loaded on demand, so that commands start without the WebSocket library.
     const { openNymClientCarrier } = await import('./nym-client-carrier.js')
     return openNymClientCarrier(
       { ...configuration, url: configuration.url ?? nymClientUrlDefault },
@@ -123,7 +125,9 @@ export async function openCarrier(
   return openNymWasmCarrier({ ...options, ...(trafficControl && { trafficControl }) }, events)
 }
 
-/** Returns the traffic mode that a configuration asks for. A nym-client has settings of its own, and gets `undefined`. */
+/**
+ * Returns the traffic mode that a configuration asks for, or undefined for a nym-client, which has its own settings.
+ */
 export function configuredTrafficMode(
   configuration: CarrierConfiguration,
 ): TrafficMode | undefined {
@@ -132,9 +136,9 @@ export function configuredTrafficMode(
 }
 
 /**
- * Returns a function that opens a further lane of the user's carrier: the same connection and stream, with other sender tags. If
- * that carrier is of another kind, the function opens a client of its own at the same gateway, without dummy packets.
- * Undefined for a nym-client, which has one set of tags.
+ * Returns a function that opens an additional lane of the user's transport: the same connection and packet stream, with
+ * different sender tags. If that transport has no lanes, the function opens a separate client at the same gateway,
+ * without dummy packets. Returns undefined for a nym-client, which has only one set of tags.
  */
 export function openSeparateCarrier(
   configuration: CarrierConfiguration,
@@ -151,7 +155,10 @@ export function openSeparateCarrier(
   }
 }
 
-/** @throws CarrierError `configuration`, naming the option and what it may be */
+/**
+ * Validates a mixnet configuration.
+ * @throws CarrierError `configuration`, which names the invalid option and its allowed values
+ */
 export function checkCarrierConfiguration(
   configuration: unknown,
 ): asserts configuration is CarrierConfiguration {
@@ -226,7 +233,7 @@ function checkBoolean(options: Record<string, unknown>, name: string): void {
   throw wrong(`${name} must be true or false, not ${quoted(value)}`)
 }
 
-/** One, or a list with at least one. */
+/** Checks that an option is a URL or a non-empty list of URLs. */
 function checkUrls(
   options: Record<string, unknown>,
   name: string,
@@ -252,7 +259,7 @@ function checkUrl(
   throw wrong(`${name} must be a URL ${forms}, not ${quoted(value)}`)
 }
 
-/** Whether something can name a gateway: `best`, or the key of one. */
+/** Whether a value can select a gateway: `best`, or a gateway's key in base58. */
 export function isGatewayName(value: unknown): boolean {
   if (value === bestGateway) return true
   const isText = typeof value === 'string' && /^[1-9A-HJ-NP-Za-km-z]{32,44}$/.test(value)

@@ -11,19 +11,22 @@ interface Entry<Job> {
 }
 
 export interface OutboxOptions {
-  /** How many jobs may be handed over and not yet accepted. */
+  /** The maximum number of jobs that are handed over but not yet accepted. */
   readonly windowMax: number
-  /** How long a job may wait while the gate is shut, ms. */
+  /** How long a job may wait while the gate is shut, in milliseconds. */
   readonly waitMsMax: number
-  /** How often one job may be handed over when the other side vanished meanwhile. */
+  /** The maximum number of times that a job is handed over, if the consumer is lost before accepting it. */
   readonly attemptsMax: number
-  /** The other side can take a job back. Then jobs that were handed over also wait at most `waitMsMax` while the gate is shut. */
+  /**
+   * Withdraws a job that the consumer already has. If this is set, such jobs also time out after `waitMsMax` while the
+   * gate is shut.
+   */
   readonly onWithdrawn?: (id: number) => void
 }
 
 /**
- * The bounded queue between a carrier's user and whatever carries: jobs are handed over in order while
- * the gate is open, a few at a time; while it is shut they wait, each at most `waitMsMax`.
+ * The bounded send queue of a transport. While its gate is open (the transport is connected), jobs are handed to the
+ * consumer in order, a few at a time. While the gate is shut, each job waits for at most `waitMsMax`.
  */
 export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   readonly #options: OutboxOptions
@@ -42,7 +45,10 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#handOver = handOver
   }
 
-  /** Resolves when the job was accepted. @throws CarrierError as `Asker.send` says */
+  /**
+   * Queues a job, and resolves when the consumer has accepted it.
+   * @throws CarrierError as `ClientTransport.send`
+   */
   submit(job: Job, signal?: AbortSignal): Promise<void> {
     if (signal?.aborted) return Promise.reject(withdrawn())
     if (this.#ended !== undefined) return Promise.reject(this.#ended)
@@ -81,8 +87,8 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   }
 
   /**
-   * Jobs wait from now on; those already handed over stay with the other side.
-   * @param reason told to those that wait in vain
+   * Stops handing over jobs. Those already handed over stay with the consumer.
+   * @param reason Added to the error message of jobs that time out.
    */
   shutGate(reason?: string): void {
     this.#shutSince ??= performance.now()
@@ -100,7 +106,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#pump()
   }
 
-  /** The other side is gone: what it had not accepted is handed over again, within `attemptsMax`. */
+  /** Requeues the jobs that a lost consumer had not accepted. Jobs that have reached `attemptsMax` are rejected. */
   takeBack(): void {
     const back = [...this.#inFlight.values()]
     this.#inFlight.clear()
@@ -116,7 +122,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#pump()
   }
 
-  /** Rejects what was not handed over and fits. */
+  /** Rejects the jobs that match the predicate and have not been handed over. */
   refuseWaiting(fits: (job: Job) => boolean, error: CarrierError): void {
     const stays: Entry<Job>[] = []
     for (const entry of this.#waiting) {
@@ -129,7 +135,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     this.#waiting = stays
   }
 
-  /** Rejects everything, now and later, with this error. */
+  /** Rejects all pending and future jobs with this error. */
   end(error: CarrierError): void {
     if (this.#ended !== undefined) return
     this.#ended = error
@@ -160,7 +166,10 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
     return entry
   }
 
-  /** One timer suffices: the queue is in order of submission, so its head's time is up first. */
+  /**
+   * Starts the timeout of the oldest job. One timer is enough, because jobs are in order of submission and so expire in
+   * that order.
+   */
   #watchHead(): void {
     const [head = this.#waiting[0]] = this.#withdrawable()
     if (this.#ended !== undefined || this.#timer !== undefined) return

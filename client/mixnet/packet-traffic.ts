@@ -1,10 +1,13 @@
-/** Nothing new left for this long: whatever was accepted is on its way, ms. */
+/** The time without a new outgoing packet after which all accepted messages are assumed to have left. */
 const quietMs = 60
-/** The client repeats what gets no ack after about 1.5 s: idle for longer, nothing is left to do, ms. */
+/**
+ * The idle time after which a client has nothing left to do. It would have retransmitted an unacknowledged packet after
+ * about 1.5 s.
+ */
 const idleMs = 4_000
 const lookMs = 10
 
-/** Watches packets leave and acks return, to tell when a client may be stopped. */
+/** Counts a client's outgoing packets and incoming acks, to determine when the client can be stopped. */
 export class PacketTraffic {
   #sent = 0
   #waiting = 0
@@ -21,12 +24,15 @@ export class PacketTraffic {
     this.#lastSentAt = performance.now()
   }
 
-  /** The first lane also gets the late acks of lanes that have been closed. */
+  /**
+   * Counts an ack, up to the number of packets that have left. The limit is needed because the main lane also receives
+   * the late acks of closed lanes.
+   */
   noteAck(): void {
     this.#acks = Math.min(this.#acks + 1, this.#sent - this.#waiting)
   }
 
-  /** Resolves when all packets are acked and no new ones leave, at the latest after the grace. */
+  /** Resolves when all packets are acknowledged and no new ones leave, or after `graceMs` at the latest. */
   async settled(graceMs: number): Promise<void> {
     const since = performance.now()
     if (this.#waiting === 0 && since - this.#lastSentAt > idleMs) return

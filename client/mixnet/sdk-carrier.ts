@@ -42,36 +42,38 @@ import {
 } from './traffic-modes.js'
 
 export interface SdkCarrierOptions extends NymClientTuning, TrafficChoice {
-  /** Base URL of the nym-api, for example http://127.0.0.1:8000/api; several are tried in their order. */
+  /** The base URL of nym-api, for example http://127.0.0.1:8000/api. Several URLs are tried in order. */
   readonly apiUrl: string | readonly string[]
-  /** Steers the stream, in place of `trafficMode`. Without it, every send counts as activity of the user. */
+  /**
+   * Controls the traffic mode at run time, in place of `trafficMode`. Without it, every send counts as user activity.
+   */
   readonly trafficControl?: TrafficControl
-  /** Stretches all slots by this factor, for measurements in which one machine is the whole network. */
+  /** A factor that stretches all send slots, for measurements in which one machine runs the whole network. */
   readonly slowMotion?: number
-  /** How long a client that may move waits for a gateway that is away, ms. */
+  /** How long a client that may move waits for an unreachable gateway, in milliseconds. */
   readonly outageMsMax?: number
-  /** Connect to the gateway by wss only. */
+  /** Whether to connect to the gateway over wss only. */
   readonly forceTls?: boolean
   readonly connectTimeoutMs?: number
-  /** How long a send waits while the network is out of reach, ms. */
+  /** How long a send waits while the network is unreachable, in milliseconds. */
   readonly waitMsMax?: number
-  /** Largest message, bytes. */
+  /** The maximum size of a message, in bytes. */
   readonly messageBytesMax?: number
   readonly closeGraceMs?: number
 }
 
 /** The parts that differ between Node.js and browsers. */
 export interface CarrierPlatform {
-  /** Names the SDK's database. */
+  /** The id from which the name of the SDK's database is derived. */
   readonly clientId: string
   readonly wish: Pick<GatewayWish, 'preferred' | 'suggested'> & { readonly mayMove: boolean }
   readonly startThreads: StartThreads
-  /** Needed where the database ends with the thread. */
+  /** External storage for the identity. It is needed in Node.js, where the database is lost when the thread ends. */
   readonly identity?: {
     readonly stored: Uint8Array | undefined
     save(identity: Uint8Array): Promise<void>
   }
-  /** Gateways that failed for earlier carriers. This one updates the set. */
+  /** The gateways that failed for earlier transports. This transport updates the set. */
   readonly failedGateways?: Set<string>
   readonly onClosed?: () => void
 }
@@ -79,23 +81,26 @@ export interface CarrierPlatform {
 type Ready = Extract<FromWorker, { kind: 'ready' }>
 
 /**
- * The first attempt of the client, since the client itself waits for ever in some cases; each after it gets twice the
- * time, up to the most: on a busy machine it may have been about to succeed.
+ * The timeout of the first attempt to start the Nym client, which in some cases would wait for ever. It doubles with
+ * each attempt up to the maximum, since on a busy machine an attempt may have been about to succeed.
  */
 const startTimeoutMsMin = 15_000
 const startTimeoutMsMax = 60_000
 const retryDelays = { firstMs: 250, longestMs: 15_000 }
-/** No reply block can be used for longer (Nym's `maximum_reply_key_age`). */
+/** The maximum lifetime of a reply block (Nym's `maximum_reply_key_age`). */
 const replyBlockMsMax = 24 * 3_600_000
-/** Restarts of a broken client within the window before we give up. */
+/** The maximum number of restarts of a crashed client within `restartWindowMs`. After that, the transport fails. */
 const restartsMax = 5
 const restartWindowMs = 60_000
-/** The pacer learns of the user's activity at most this often. */
+/** The minimum interval between reports of user activity to the pacer. */
 const activityMs = 1_000
 
 const openCarriers = new Set<SdkCarrier>()
 
-/** Opens a further lane of the carrier that has this address. Returns undefined if this program has no such carrier. */
+/**
+ * Opens an additional lane of the transport that has this address. Returns undefined if this program has no such
+ * transport.
+ */
 export function openLaneAt(address: string, events: CarrierEvents): Answerer | undefined {
   return [...openCarriers].find((carrier) => carrier.address === address)?.openLane(events)
 }
@@ -112,25 +117,31 @@ export class SdkCarrier implements Answerer {
   readonly #failedBefore: readonly string[]
   #nextLane = mainLane
   #identity: Uint8Array | undefined
-  /** The gateway does not know the identity any more: its next client registers again. */
+  /** True if the gateway no longer knows the identity, so that the next client must register again. */
   #isForgotten = false
   #address = ''
-  /** Why the client that is starting cannot go on, in words that say more than its own. */
+  /**
+   * The last reported reason why the starting client cannot connect. It is more informative than the client's own
+   * error.
+   */
   #refusal: string | undefined
   #connectedAtMs = 0
   #activityAtMs = Number.NEGATIVE_INFINITY
   #rotations: KeyRotations | undefined
   #traffic: CarrierTraffic = { sentBytes: 0, receivedBytes: 0 }
   #threads: Threads | undefined
-  /** The client of `#threads` is connected and takes messages. */
+  /** True while the client in `#threads` is connected and accepts messages. */
   #isServing = false
-  /** Resolves when all threads that were given up have ended. */
+  /** Resolves when all abandoned threads have ended. */
   #ended: Promise<void> | undefined
   #onClosed: (() => void) | undefined
   #restarts: number[] = []
-  /** Gateways that were tried in vain since the last connection. */
+  /** The gateways that were tried without success since the last connection. */
   readonly #tried = new Set<string>()
-  /** Where the client panicked, told just before its thread ends. */
+  /**
+   * The source location of the client's panic, for the error message. The worker reports it just before its thread
+   * ends.
+   */
   #panic = ''
   #closing: Promise<void> | undefined
 
@@ -189,7 +200,10 @@ export class SdkCarrier implements Answerer {
     return this.#main.reply(senderTag, bytes)
   }
 
-  /** Returns a carrier with the same address and connection, and with other sender tags. It gets only answers to its own messages. */
+  /**
+   * Returns a transport with the same address and connection, but different sender tags. It receives only the replies
+   * to its own messages.
+   */
   openLane(events: CarrierEvents): Answerer {
     const { id, lane } = this.#addLane(events)
     const main: Asker = this
@@ -218,7 +232,7 @@ export class SdkCarrier implements Answerer {
 
   async #close(): Promise<void> {
     this.#end('closed', undefined, closedError())
-    // A client that is still starting has nothing of ours to send.
+    // A client that is still starting has none of our messages to send, so it needs no grace period.
     if (this.#isServing && this.#graceMs > 0) {
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, this.#graceMs + 1_000)
@@ -266,10 +280,10 @@ export class SdkCarrier implements Answerer {
     return pace && { ...pace, slotMs: pace.slotMs * (this.#options.slowMotion ?? 1) }
   }
 
-  /** Tries again and again: the network may come up after us. */
+  /** Retries starting the client until the deadline, because the network may come up later than this program. */
   async #startUntil(deadline: number, firstAttempt: number): Promise<void> {
     let timeoutMs = startTimeoutMsMin
-    // A gateway takes one login in a second.
+    // A gateway accepts only one login per second from a client.
     const nextLoginMs = (Math.floor(this.#connectedAtMs / 1_000) + 1) * 1_000
     await this.#pause(Math.min(1_000, nextLoginMs - Date.now()))
     for (let attempt = firstAttempt; ; ) {
@@ -289,7 +303,10 @@ export class SdkCarrier implements Answerer {
     }
   }
 
-  /** @throws CarrierError `closed` */
+  /**
+   * Waits for `ms`.
+   * @throws CarrierError `closed` if the transport is closed meanwhile
+   */
   async #pause(ms: number): Promise<void> {
     const { signal } = this.#aborted
     if (ms > 0 && !signal.aborted) {
@@ -306,7 +323,9 @@ export class SdkCarrier implements Answerer {
     if (signal.aborted) throw closedError()
   }
 
-  /** Saves an identity that is new, or newly registered, before anybody hears of its address. */
+  /**
+   * Adopts the identity of a started client. A new or newly registered identity is saved before its address is exposed.
+   */
   async #keep({ identity, address, isNew }: Ready): Promise<void> {
     if (isNew) await this.#platform.identity?.save(identity)
     this.#identity = identity
@@ -316,8 +335,8 @@ export class SdkCarrier implements Answerer {
   }
 
   /**
-   * Starts the threads and waits until their client is connected. The worker itself waits for the network and the
-   * gateway as long as there is time; only what the client does has a limit of its own.
+   * Starts the threads and waits until their client is connected. The worker may wait for the network and the gateway
+   * until `deadline`; `timeoutMs` limits only the start of the client itself.
    */
   #start(attempt: number, deadline: number, timeoutMs: number): Promise<Ready> {
     const { signal } = this.#aborted
@@ -357,7 +376,7 @@ export class SdkCarrier implements Answerer {
         else {
           settle()
           this.#isServing = true
-          // The mode may have changed during the start.
+          // The traffic mode may have changed during the start.
           if (JSON.stringify(this.#pace()) !== JSON.stringify(start.pace)) this.#follow('pace')
           resolve(message)
         }
@@ -386,7 +405,8 @@ export class SdkCarrier implements Answerer {
       outageMsMax: this.#options.outageMsMax ?? outageMsMax,
       attempt,
       pace: this.#pace(),
-      // A control can turn dummies on later. On a local network, where hop delays are off, nobody watches the timing.
+      // A TrafficControl can turn dummy packets on later, so it needs the thread too. The exception is a local network
+      // without hop delays, where no observer watches the timing.
       hasPacerThread:
         hasCover || (trafficControl !== undefined && this.#options.averageHopDelayMs !== 0),
       isUser,
@@ -423,7 +443,7 @@ export class SdkCarrier implements Answerer {
       )
   }
 
-  /** Ends a client that runs and is of no use, and starts another with the same identity. */
+  /** Terminates a running client that has become unusable, and starts another with the same identity. */
   #replace(reason: string | undefined, firstAttempt = 0): void {
     if (this.#main.isOver || !this.#isServing) return
     void this.#terminate()
@@ -460,7 +480,7 @@ export class SdkCarrier implements Answerer {
         break
       case 'identity':
         this.#identity = message.identity
-        // Unsaved it is registered once more after a restart.
+        // If saving fails, the client simply registers again after a restart.
         this.#platform.identity?.save(message.identity).catch(() => {})
         break
       case 'useless':
@@ -491,7 +511,7 @@ export class SdkCarrier implements Answerer {
     }
   }
 
-  /** The state stays, and there is something new to say about it. */
+  /** Reports a new reason why the transport is not connected, without changing its state. */
   #explain(reason: string): void {
     if (this.state !== 'connected') this.#setState(this.state, reason)
   }

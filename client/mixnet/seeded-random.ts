@@ -1,12 +1,15 @@
-/** A reproducible source for tests and simulations; no secrets may come from it. */
+/** A reproducible random source for tests and simulations. Never use it for secrets. */
 export interface RandomBytes {
   bytes(length: number): Uint8Array
-  /** True with this probability; never draws for 0, so that unused mischief changes nothing. */
+  /**
+   * Returns true with the given probability. A probability of 0 consumes no random number, so a disabled fault does not
+   * change the run.
+   */
   chance(probability: number): boolean
   shuffled<T>(items: readonly T[]): T[]
 }
 
-/** Mulberry32: small, fast, and the same everywhere. */
+/** Creates a Mulberry32 generator, which is small, fast and gives the same results on every platform. */
 export function seededRandom(seed: number): RandomBytes {
   let state = seed >>> 0
   const next = (): number => {

@@ -1,6 +1,6 @@
 /**
- * A page's further lanes, for `openSeparateCarrier` of `connect`, and carriers whose identity goes with them. What a page that
- * was closed left behind is removed by the next one.
+ * Opens a page's additional lanes, for the `openSeparateCarrier` option of `connect`, and transports with a temporary
+ * identity. Identities that a closed page left behind are deleted by the next page.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { gatewayOf } from './address.js'
@@ -13,9 +13,9 @@ import { openLaneAt } from './sdk-carrier.js'
 const idPrefix = 'rookery-separate-'
 
 /**
- * Opens a lane of the page's carrier. If that carrier is of another kind, it opens a client of its own at the same gateway,
- * without dummy packets.
- * @param options those of the page's first client
+ * Returns a function that opens a lane of the page's transport. If that transport has no lanes, the function opens a
+ * separate client at the same gateway, without dummy packets.
+ * @param options The options of the page's main transport.
  */
 export function openSeparateBrowserCarrier(
   options: Omit<BrowserCarrierOptions, 'clientId'>,
@@ -30,7 +30,7 @@ export function openSeparateBrowserCarrier(
   }
 }
 
-/** Under a new identity, which is forgotten at the end. */
+/** Opens a transport with a new temporary identity, which is deleted when the transport is closed. */
 export async function openPassingBrowserCarrier(
   options: Omit<BrowserCarrierOptions, 'clientId'>,
   events: CarrierEvents,
@@ -60,7 +60,7 @@ export async function openPassingBrowserCarrier(
 }
 
 async function removeLeftovers(): Promise<void> {
-  // Without locks nobody can tell which of them another page uses.
+  // Without Web Locks, we cannot tell which identities another page is still using.
   if (navigator.locks === undefined) return
   const names = (await indexedDB.databases()).map(({ name = '' }) => name)
   const { held = [] } = await navigator.locks.query()

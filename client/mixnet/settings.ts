@@ -1,66 +1,67 @@
-/**
- * Limits and defaults of every carrier, each with its reason.
- */
+/** Defines the limits and defaults of all transports, each with its reason. */
 
 /**
- * Largest message in either call, bytes. Ten times what any request needs; a message of this size takes
- * the WASM client about half a second, and still fits a nym-client websocket frame of 1 MiB when
- * written as text.
+ * The default maximum size of a sent message or reply, in bytes: ten times what any request needs. The WASM client
+ * takes about half a second for a message of this size, and as text it still fits a nym-client websocket frame of 1
+ * MiB.
  */
 export const messageBytesMaxDefault = 512 * 1024
 
-/** Nym's own ceiling of SURBs that one side keeps for another (docs/protocol/nym.md, "Reply blocks"). */
+/** Nym's limit on the reply blocks that a receiver keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
 export const replySurbsMax = 200
 
-/** A user's client sends at most this many SURBs for one request. Nym's clients ask for no more. */
+/**
+ * The maximum number of reply blocks that a user's client sends when a receiver asks for more. Nym's clients never ask
+ * for more than this.
+ */
 export const blocksPerRequestMax = 100
 
-/** How long a send waits for a network that is out of reach before it fails loudly, ms. */
+/** How long a send waits for an unreachable network before it fails. */
 export const waitMsMaxDefault = 30_000
 
-/** How long opening tries, first connection and retries together, ms. */
+/** The timeout for opening a transport, including all retries. */
 export const connectTimeoutMsDefault = 30_000
 
-/** How long closing waits for messages already accepted to leave, ms. */
+/** How long closing waits for accepted messages to leave. */
 export const closeGraceMsDefault = 1_500
 
 /**
- * Sends that may wait at once, and their bytes together: about ten seconds of what the WASM client
- * manages. Beyond that a caller hears `overloaded` at once instead of filling the memory.
+ * The maximum number of queued sends, and their total size: about ten seconds of work for the WASM client. Further
+ * sends fail at once with `overloaded` instead of filling the memory.
  */
 export const queueMessagesMax = 4_096
 export const queueBytesMax = 64 * 1024 * 1024
 
 /**
- * Frames held until the opening has resolved, and their bytes together: what a gateway keeps for one
- * client may be more, and then whoever sent it repeats it, as after any loss.
+ * The maximum number of frames that are buffered until the opening has resolved, and their total size. A gateway may
+ * have queued more for a client. Those are dropped, and their senders retransmit them as after any loss.
  */
 export const earlyFramesMax = 4_096
 export const earlyBytesMax = 64 * 1024 * 1024
 
 /**
- * SURBs that an answerer keeps per sender before it asks for more. Clients send as few as two, so with a larger
- * reserve each first answer would wait a further round trip. They bring spare blocks for long answers instead
- * (client/core/requests/reply-blocks.ts). docs/performance.md has the measurement.
+ * The number of reply blocks per sender below which a replying transport asks for more. Clients send as few as two, so
+ * with a larger reserve each first response would wait for a further round trip. Clients attach extra blocks for long
+ * responses instead (client/core/requests/reply-blocks.ts). docs/performance.md has the measurement.
  */
 export const replySurbsKeptMinDefault = 1
 
 /**
- * Sender tags remembered at once; the least recently heard is forgotten first. Above the 100,000 live
- * routes that a node must hold (docs/protocol/requests.md, "Sessions").
+ * The maximum number of remembered sender tags; the least recently seen is evicted first. It exceeds the 100,000 live
+ * routes that a node must support (docs/protocol/requests.md, "Sessions").
  */
 export const senderTagsMax = 200_000
 
 /**
- * How long a local network's client waits for an ack beyond the expected time, ms. Such a network shares its cores with
- * its clients, and what is late there is seldom lost: repeating it makes everything later still.
+ * How long a client on a local network waits for an ack beyond the expected time. Such a network shares its cores with
+ * its clients, so a late packet is seldom lost, and retransmitting it would delay everything further.
  */
 export const ackPatienceLocalMs = 5_000
 
-/** Timers of the platform take no more, ms. */
+/** The longest delay that `setTimeout` supports. */
 export const timerMsMax = 2 ** 31 - 1
 
-/** The public network's nym-api, in the order of Nym's own programs. */
+/** The URLs of the public network's nym-api, in the order in which Nym's own programs try them. */
 export const nymApiUrls = [
   'https://validator.nymtech.net/api',
   'https://nym-frontdoor.global.ssl.fastly.net/api',

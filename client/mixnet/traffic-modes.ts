@@ -1,19 +1,23 @@
-/** How much cover traffic a client sends. docs/who-can-see-what.md says what each mode hides and costs. */
+/**
+ * The traffic modes, which set how much cover traffic a client sends. docs/who-can-see-what.md says what each mode
+ * hides and costs.
+ */
 import type { CarrierTraffic } from './carrier.js'
 
 export const trafficModes = ['balanced', 'save-data', 'maximum'] as const
 
 /**
- * - `balanced`: packets leave in a steady stream that is fast while the program is in use, and slow otherwise.
+ * How much cover traffic a client sends.
+ * - `balanced`: a steady stream of packets, which is fast while the program is in use and slow otherwise.
  * - `save-data`: no dummy packets.
- * - `maximum`: Nym's full rate, always.
+ * - `maximum`: always Nym's full rate.
  */
 export type TrafficMode = (typeof trafficModes)[number]
 
 /** The rate of a Poisson stream in which every slot carries a real packet or a dummy. Slot times are means. */
 export interface Pace {
   readonly slotMs: number
-  /** The slot time once the user has done nothing for `afterMs`. */
+  /** The slower slot time that applies once the user has been inactive for `afterMs`. */
   readonly idle?: { readonly afterMs: number; readonly slotMs: number }
   /** A fixed number of fast slots, so that a gateway learns the size of a file only roughly. */
   readonly burst?: { readonly slots: number; readonly slotMs: number }
@@ -25,7 +29,7 @@ const balanced: Pace = {
   burst: { slots: 100, slotMs: 25 },
 }
 
-/** Nym's client sends a packet every 20 ms, and a loop of cover traffic every 200 ms beside them. */
+/** The rate of Nym's own client, which sends a packet every 20 ms and an additional loop cover packet every 200 ms. */
 const maximum: Pace = { slotMs: 1 / (1 / 20 + 1 / 200) }
 
 export function isTrafficMode(value: unknown): value is TrafficMode {
@@ -33,7 +37,10 @@ export function isTrafficMode(value: unknown): value is TrafficMode {
 }
 
 export interface TrafficChoice {
-  /** `balanced` on the public network and `save-data` on a local one, unless `coverTraffic` is given. */
+  /**
+   * The traffic mode. Unless `coverTraffic` is given, it defaults to `balanced` on the public network and to
+   * `save-data` on a local one.
+   */
   readonly trafficMode?: TrafficMode
   /** `true` means `maximum`, and `false` means `save-data`. `trafficMode` takes precedence. */
   readonly coverTraffic?: boolean
@@ -45,10 +52,18 @@ export function trafficModeOf(choice: TrafficChoice, fallback: TrafficMode): Tra
   return choice.coverTraffic ? 'maximum' : 'save-data'
 }
 
-/** `pace`: the mode or the visibility has changed. `activity`: the user has done something. `bytes`: the counters have grown. */
+/**
+ * The kind of a change in a TrafficControl.
+ * - `pace`: the mode or the program's visibility has changed.
+ * - `activity`: the user has done something.
+ * - `bytes`: the traffic counters have grown.
+ */
 export type TrafficChange = 'pace' | 'activity' | 'bytes'
 
-/** Lets a program steer the stream of its carriers and read what they have used. It outlives them. */
+/**
+ * Lets a program control the cover traffic of its transports, and read how much data they have used. It outlives the
+ * transports.
+ */
 export class TrafficControl {
   #mode: TrafficMode
   #isHidden = false
@@ -68,7 +83,7 @@ export class TrafficControl {
     return this.#bytes
   }
 
-  /** Undefined: packets leave at once, without dummies. */
+  /** The current rate of the stream. Undefined if packets leave at once, without dummies. */
   get pace(): Pace | undefined {
     if (this.#mode === 'maximum') return maximum
     return this.#mode === 'balanced' && !this.#isHidden ? balanced : undefined
@@ -80,19 +95,19 @@ export class TrafficControl {
     this.#emit('pace')
   }
 
-  /** Tells whether the user cannot see the program. `balanced` sends no dummies then. */
+  /** Reports whether the program is hidden from the user. The mode `balanced` sends no dummies while it is. */
   setHidden(isHidden: boolean): void {
     if (isHidden === this.#isHidden) return
     this.#isHidden = isHidden
     this.#emit('pace')
   }
 
-  /** Tells that the user has done something. `balanced` stays fast for a minute after it. */
+  /** Reports that the user has done something. The mode `balanced` stays fast for a minute afterwards. */
   noteActivity(): void {
     this.#emit('activity')
   }
 
-  /** A carrier calls this. */
+  /** Adds to the traffic counters. Only transports call this. */
   addBytes({ sentBytes, receivedBytes }: CarrierTraffic): void {
     this.#bytes = {
       sentBytes: this.#bytes.sentBytes + sentBytes,
@@ -101,7 +116,7 @@ export class TrafficControl {
     this.#emit('bytes')
   }
 
-  /** Returns a function that ends the subscription. */
+  /** Calls the listener for each change. Returns a function that unsubscribes. */
   subscribe(listener: (change: TrafficChange) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

@@ -1,4 +1,7 @@
-/** What owners do with names: register, update, rotate, retire. docs/protocol/names.md, "Actions". */
+/**
+ * Implements the operations of a name's owner: register, update, rotate and retire. See docs/protocol/names.md,
+ * "Actions".
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { nameFault } from '../../../proto/names/names.js'
@@ -27,23 +30,32 @@ import { isSameWish, submit, takenError } from './submit-registration.js'
 export interface OwnResult {
   readonly name: string
   readonly certificate: Verified<Certificate>
-  /** False: it was so before; nothing had to be said. */
+  /** False if the name was already in the requested state, so that no registration was needed. */
   readonly changed: boolean
-  /** A claim has brought the name back, which was given up by a key that is here. */
+  /** True if the claim reclaimed a name that was retired by one of this client's keys. */
   readonly regained?: boolean
 }
 
-/** Which devices and home nodes a registration lists. When absent, they stay as they are, or are chosen for a new name. */
+/**
+ * The devices and home nodes that a registration lists. An omitted list stays unchanged, or is chosen automatically for
+ * a new name.
+ */
 export interface ServiceWishes {
-  /** P-256 keys that may log in, at most eight. */
+  /** The P-256 public keys of the devices that may log in, at most eight. */
   readonly devices?: readonly Uint8Array[]
-  /** Node keys where mailboxes are kept, at most three, best first. A claim without them draws some that answer. */
+  /**
+   * The node keys of the home nodes, which host the name's mailboxes: at most three, in order of preference. For a new
+   * name, the default is a random choice among the members that respond.
+   */
   readonly homeNodes?: readonly Uint8Array[]
 }
 
-/** What a claim may need besides. */
+/** The options for registering a new name. */
 export interface ClaimWishes extends ServiceWishes {
-  /** An invitation code, or a link that has one; else the one that this client was opened with. */
+  /**
+   * An invitation code, or an invite link that contains one. It defaults to the code in the invite with which the
+   * client was opened.
+   */
   readonly invitation?: string
 }
 
@@ -52,13 +64,13 @@ const undecided = {
   codes: ['pending', 'unsettled'],
   delays: { firstMs: 500, longestMs: 5_000 },
 } as const
-/** How far ahead of their clocks nodes take a registration, and some. */
+/** How far a registration's time may be ahead of a node's clock (ten minutes), plus a margin. */
 const issuedAheadMsMax = 15 * 60_000
 
 /**
- * Claims a name. One key per name, made here; a name that one of our keys holds already is a success. One that was given
- * up by such a key comes back to it at once, with the device that it had here.
- * @throws ClientError `taken`, `not-invited`, `invalid-name`, `pending`, `refused`, and what asking nodes throws
+ * Claims a name with an owner key that is generated for it. Also succeeds if one of our keys already owns the name. A
+ * name that one of our keys retired is reclaimed at once, with its previous local device key.
+ * @throws ClientError `taken`, `not-invited`, `invalid-name`, `pending`, `refused`, and the errors of node requests
  */
 export async function register(
   context: Context,
@@ -78,7 +90,7 @@ export async function register(
     const previous = truth.status === 'retired' ? truth.certificate : undefined
     const isBack = previous !== undefined && (await isOurs(keys, previous.registration.ownerKey))
     if (previous !== undefined && !isBack) expectNotQuarantined(context, previous, node)
-    // The grammar is asked of a first claim only (docs/protocol/names.md, "Normal form and grammar").
+    // The grammar applies to first claims only (docs/protocol/names.md, "Normal form and grammar").
     const fault = previous ? undefined : nameFault(name, federation.newest.policy.names)
     if (fault !== undefined) throw new ClientError('invalid-name', fault)
     if (!isBack && federation.newest.policy.isByInvitation) await expectInvitation(context)
@@ -94,14 +106,15 @@ export async function register(
     try {
       return { ...(await submitIntent(context, intent, node, share)), regained: true }
     } catch (error) {
-      // A node of an earlier version keeps it from its former owner too: in words, not in seconds.
+      // Older nodes apply the quarantine to the former owner too. Report the remaining time in readable units, not in
+      // seconds.
       if (isRefusedFor(error, 'quarantined')) expectNotQuarantined(context, previous, node)
       throw error
     }
   })
 }
 
-/** The node that is asked, when no member answers. */
+/** Picks the home nodes of a new name at random. Falls back to the node in use if no member responds. */
 async function homesFor(
   context: Context,
   { presence }: IntroducedNode,
@@ -112,9 +125,10 @@ async function homesFor(
 }
 
 /**
- * Members count the quarantine from when they stored the retirement, which cannot be much before the time
- * in it: while even that is too recent, working and asking are in vain.
- * @throws ClientError `refused` (quarantined), as a node would
+ * Fails early if the name is certainly still in quarantine, which saves the proof of work and the request. Members
+ * count the quarantine from when they stored the retirement, and that cannot be much earlier than the time signed in
+ * it.
+ * @throws ClientError `refused` (`quarantined`), as a node would
  */
 function expectNotQuarantined(
   { federation, clock }: Context,
@@ -130,7 +144,10 @@ function expectNotQuarantined(
   throw new ClientError('refused', sentence, { refusal })
 }
 
-/** The newest key made for this name: left by a run that did not get far, or from before the name was given up. */
+/**
+ * Returns the newest local key for this name and purpose if `mayReuse` is set, or else creates one. Such a key is left
+ * from an interrupted run, or from before the name was retired.
+ */
 async function keyFor(
   { keys }: Context,
   name: string,
@@ -144,7 +161,7 @@ async function keyFor(
   return signer ?? (await keys.create({ name, purpose }))
 }
 
-/** Changes devices and home nodes; what is not given stays. */
+/** Changes a name's devices and home nodes. An omitted list stays unchanged. */
 export function update(
   context: Context,
   name: string,
@@ -172,7 +189,10 @@ function sameKeys(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
   return a.length === b.length && a.every((key, i) => equalBytes(key, b[i] ?? new Uint8Array()))
 }
 
-/** Replaces the owner key by a fresh one. Changes devices and home nodes in the same registration; what is not given stays. */
+/**
+ * Replaces the owner key with a new one. The same registration changes the devices and home nodes; an omitted list
+ * stays unchanged.
+ */
 export function rotate(
   context: Context,
   name: string,
@@ -194,8 +214,8 @@ export function rotate(
 }
 
 /**
- * Gives a name up. Whoever has its owner key may claim it back at once, others when the quarantine of the federation's
- * policy is over.
+ * Retires a name. The holder of its owner key can reclaim it at once; others must wait for the quarantine that the
+ * federation's policy sets.
  */
 export function retire(context: Context, name: string, deadline: Deadline): Promise<OwnResult> {
   return withTruth(context, name, deadline, async (truth, node, share, resumed) => {
@@ -219,8 +239,8 @@ type Act = (
 ) => Promise<OwnResult>
 
 /**
- * Acts on how a name stands. While every node says that the name is being decided, or that it has not
- * caught up with its epoch, they are asked again: both end.
+ * Looks up the state of a name and calls `act` with it. Retries while every node reports that the name is being decided
+ * or that the node has not caught up with its epoch, since both conditions are temporary.
  */
 function withTruth(
   context: Context,
@@ -232,8 +252,8 @@ function withTruth(
 }
 
 /**
- * Learns how a name stands, brings what an earlier run left on its way to its end, and then acts. All
- * at one node; another one is tried when it fails.
+ * Looks up the state of a name, completes a registration that an earlier run left undecided, and then calls `act`. All
+ * three steps use the same node; if one fails, they are tried at another node.
  */
 function actAtOneNode(
   context: Context,
@@ -267,7 +287,10 @@ function actAtOneNode(
   })
 }
 
-/** A certificate that was verified here says more than a node that has not heard of it yet. */
+/**
+ * Returns the name state that a verified certificate proves. It overrides the response of a node that has not seen the
+ * certificate yet.
+ */
 function shownBy(certificate: Verified<Certificate>, { address: node }: IntroducedNode): Truth {
   const { name } = certificate.registration
   const base = { name, node, quorum: undefined, formerHolder: undefined, settled: true }
@@ -280,7 +303,10 @@ function expectDecided(found: LookupResult): Truth {
   throw new ClientError('pending', sentence, { node: found.node })
 }
 
-/** @throws ClientError `unknown-name`, `not-owner` */
+/**
+ * Returns the current certificate and the owner's signer of a name that must be registered to one of our keys.
+ * @throws ClientError `unknown-name`, `not-owner`
+ */
 async function expectHeld(
   { keys }: Context,
   truth: Truth,
@@ -306,14 +332,16 @@ async function submitIntent(
 ): Promise<OwnResult> {
   const startedMs = context.clock.elapsedMs()
   const draft = await makeDraft(context, intent, node, deadline)
-  // A node is not to blame for the time that our own work takes.
+  // The time for our own proof of work and signing does not count against the node's deadline.
   return carryOn(context, draft, intent.previous, node, notCounting(deadline, startedMs))
 }
 
 /**
- * Submits a draft, and signs again under the same key when it is too old. A verified certificate at or
- * above its sequence ends a draft, and nothing else does: a refusal is one node's word, and whoever
- * forgot the bytes because of it would sign a rival next time.
+ * Submits a draft (a signed, undecided registration). If the draft is too old, signs it again with the same key and
+ * resubmits it.
+ *
+ * Only a verified certificate with the same or a higher sequence number lets us delete the draft. A refusal comes from
+ * a single node: if we deleted the draft because of it, the next attempt would sign a competing registration.
  */
 async function carryOn(
   context: Context,
@@ -351,19 +379,25 @@ function resultOf(draft: Registration, certificate: Verified<Certificate>): OwnR
   return { name, certificate, changed }
 }
 
-/** These two codes are given for a verified certificate of another registration only. */
+/**
+ * Whether the error proves that the draft has lost. These two codes are raised only for a verified certificate of
+ * another registration.
+ */
 function isOutcome({ code }: ClientError): boolean {
   return code === 'taken' || code === 'superseded'
 }
 
-/** Whether a refusal for age agrees with the manifests that are verified here, or with the node's own clock. */
+/**
+ * Whether a refusal as too old is confirmed by our verified manifests (`old-epoch`) or by the node's own clock
+ * (`stale`).
+ */
 function isTooOld(
   { federation, clock }: Context,
   { epoch, issuedAtMs }: Registration,
   node: IntroducedNode,
   refused: ClientError,
 ): boolean {
-  // The current epoch and the one before it are taken (docs/protocol/names.md, "What members check").
+  // Members accept the current epoch and the previous one (docs/protocol/names.md, "What members check").
   if (isRefusedFor(refused, 'old-epoch')) return epoch < federation.newest.epoch - 1
   return Math.abs(timeAtNodeMs(clock, node) - issuedAtMs) > clockSkewMs
 }

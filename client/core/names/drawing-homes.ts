@@ -8,15 +8,17 @@ import { shuffled } from '../shuffled.js'
 import { Stopwatch } from '../stopwatch.js'
 import { type Deadline, timedBy } from '../waiting.js'
 
-/** Getting to know the members, and asking some, may take such a part of the time. */
+/** Member discovery and the probing of members may each take the remaining time divided by this number. */
 const part = 4
 
 /**
- * Draws home nodes among the members that answer, as many as a name may have, so that messages come while one of them
- * is away. Drawn, since everybody begins with the same few addresses, and whoever is everybody's home sees when
- * everybody writes.
- * @param listed those that the name has already
- * @returns new ones only; none when no other member answers
+ * Picks home nodes at random among the members that respond. By default it fills the name's list to the maximum, so
+ * that messages arrive while one home node is down.
+ *
+ * The choice is random because all users start from the same few addresses, and a node that hosted all of them would
+ * see when each of them sends.
+ * @param listed The home nodes that the name already has.
+ * @returns Only the new home nodes, or none if no other member responds.
  * @throws ClientError `aborted`, `closed`
  */
 export async function drawHomes(

@@ -1,4 +1,7 @@
-/** Names by invitation: a code is shown to the member where it is good, which vouches for one registration. */
+/**
+ * Implements registration by invitation: the client presents a code to the member that issued it, and that member
+ * vouches for one registration.
+ */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
@@ -18,12 +21,15 @@ import type { Memory } from '../ports.js'
 import { isOutOfReach } from '../requests/failures.js'
 import type { Deadline } from '../waiting.js'
 
-/** The node remembers one, and an interruption may have kept this client from knowing which. */
+/**
+ * The number of registrations that we remember having presented a code for. The member remembers one, and after an
+ * interruption this client may not know which.
+ */
 const shownMax = 2
 
 /**
- * Keeps a code until a name is registered with it.
- * @param said the code, or a link that ends with it
+ * Stores an invitation code until a name is registered with it.
+ * @param input The code, or a link that ends with it.
  * @throws ClientError `invalid-input`
  */
 export async function keepInvitation(memory: Memory, said: string): Promise<void> {
@@ -47,7 +53,7 @@ function codeIn(said: string): string {
   throw new ClientError('invalid-input', fault)
 }
 
-/** Whoever has had the name before needs none. */
+/** Whether a registration needs an invitation. Only claims do, and not those by the name's previous owner. */
 export function needsInvitation(
   { federation }: Pick<Context, 'federation'>,
   { action, ownerKey }: Registration,
@@ -57,7 +63,10 @@ export function needsInvitation(
   return previous === undefined || !equalBytes(previous.registration.ownerKey, ownerKey)
 }
 
-/** Before work is done for a name that nobody would give. @throws ClientError `not-invited` */
+/**
+ * Checks that an invitation code is stored, so that no proof of work is wasted on a claim that members would refuse.
+ * @throws ClientError `not-invited`
+ */
 export async function expectInvitation({ memory }: Pick<Context, 'memory'>): Promise<void> {
   if ((await memory.loadInvitation?.()) === undefined) throw uninvited()
 }
@@ -70,8 +79,9 @@ function uninvited(): ClientError {
 }
 
 /**
- * A member's voucher for a draft that is kept already: it is shown the code and the draft's id.
- * @throws ClientError `not-invited`, also while that member is away
+ * Obtains a voucher for a draft that is already stored, by sending the code and the draft's id to the member that
+ * issued the code.
+ * @throws ClientError `not-invited`, also while that member is unreachable
  */
 export async function voucherFor(
   context: Context,
@@ -83,7 +93,7 @@ export async function voucherFor(
   const kept = await memory.loadInvitation?.()
   const read = kept && parseInvitationCode(kept.code)
   if (kept === undefined || read === undefined) throw uninvited()
-  // Mirrors vouch for nobody, and those of earlier versions do not know vouchers.
+  // Mirrors issue no vouchers, and older mirrors do not understand them.
   if (memberOf(federation.newest.members, node.presence.nodeKey) === undefined) {
     const sentence = 'This node is a mirror. Only members can accept invitations.'
     throw new ClientError('refused', sentence, { node: node.address })
@@ -144,7 +154,7 @@ function memberOf(members: readonly Member[], key: Uint8Array): Member | undefin
   return members.find(({ nodeKey }) => equalBytes(nodeKey.subarray(0, key.length), key))
 }
 
-/** It is used up when a registration that it was shown for is certified. */
+/** Deletes the stored invitation if it was presented for this certified registration, which has used it up. */
 export async function dropInvitation(
   { memory }: Context,
   { registration }: Certificate,

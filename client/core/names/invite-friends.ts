@@ -1,6 +1,6 @@
 /**
- * Links for friends: where names are by invitation with a code, which the node learns only when somebody shows it.
- * docs/protocol/names.md, "Codes".
+ * Creates invite links for friends. If the federation requires invitations, each link has a code, which the node learns
+ * only when a friend presents it. See docs/protocol/names.md, "Codes".
  */
 import { formatInvitationCode, invitationHash } from '../../../proto/invites/invitation-code.js'
 import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.js'
@@ -13,15 +13,17 @@ import type { Deadline } from '../waiting.js'
 import { lookup } from './lookup.js'
 
 export interface FriendInvites {
-  /** Each lets one friend in; where names are open, any number. */
+  /** The invite links. Each admits one friend, or any number if registration is open. */
   readonly links: readonly string[]
-  /** How many more this name may give away this month; undefined: names are open. */
+  /** The number of further invitations that this name may give out this month. Undefined if registration is open. */
   readonly left: number | undefined
 }
 
 /**
- * @param count 0 asks how many are left
- * @throws ClientError `not-invited` when there are none left, `unknown-name`, `not-owner`, `no-mailbox`, and what asking throws
+ * Creates invite links on behalf of one of our names.
+ * @param count The number of links. With 0, only the remaining quota is queried.
+ * @throws ClientError `not-invited` if the quota is used up, `unknown-name`, `not-owner`, `no-mailbox`, and the errors
+ *   of node requests
  */
 export async function inviteFriends(
   context: Context,

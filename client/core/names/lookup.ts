@@ -1,4 +1,4 @@
-/** Who holds a name. docs/protocol/names.md, "Certificates". */
+/** Looks up the owner of a name at a single node. See docs/protocol/names.md, "Certificates". */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -16,51 +16,57 @@ import type { Holder, QuorumView } from './quorum-view.js'
 import { expectNoOlder } from './trust.js'
 
 /**
- * Whom a lookup asks. `one` node cannot forge a registration, but could hide one. A `quorum` of members, as many as decide about
- * names, cannot.
+ * How many nodes a lookup asks. With `one`, the node cannot forge a registration, but could withhold one. With
+ * `quorum`, the lookup asks as many members as it takes to decide a name, so no registration can be withheld.
  */
 export type Assurance = (typeof assurances)[number]
 export const assurances = ['one', 'quorum'] as const
 
 interface Answered {
   readonly name: string
-  /** Mixnet address of a node that said so. */
+  /** The mixnet address of a node that gave this result. */
   readonly node: string
-  /** What each asked member said, with assurance `quorum`. */
+  /** The response of each member, if the lookup had the assurance `quorum`. */
   readonly quorum: QuorumView | undefined
 }
 
-/** A name that somebody holds, or held last. */
+/** The result of a lookup for a name that is registered or was retired. */
 export interface FoundName extends Answered {
-  /** `retired`: its last holder gave it up. */
+  /** `held` if the name is registered, or `retired` if its last owner gave it up. */
   readonly status: 'held' | 'retired'
   readonly certificate: Verified<Certificate>
   readonly holder: Holder
   /**
-   * The key that this client saw for the name before, when it was another one and the new one is not
-   * ours. Whatever call sees a change first tells it, as the event `key-changed`.
+   * The owner that this client saw before, if the owner key has changed and the new key is not this client's. The first
+   * call that sees a change also emits the event `key-changed`.
    */
   readonly formerHolder: Holder | undefined
-  /** False: no node was found that has caught up with its epoch, so that this may be an old one. */
+  /** False if the client found no node that has caught up with its epoch, so the registration may be outdated. */
   readonly settled: boolean
 }
 
-/** A name that nobody has registered, as the node that was asked has signed. */
+/** The result of a lookup for a name that is not registered. The node that was asked has signed this as `absence`. */
 export interface AbsentName extends Answered {
   readonly status: 'absent'
   readonly absence: Verified<Absence>
 }
 
-/** A registration of the name is being decided. */
+/** The result of a lookup for a name whose registration is still being decided. */
 export interface PendingName extends Answered {
   readonly status: 'pending'
   readonly id: Uint8Array
 }
 
-/** What a lookup has found out, by `status`: `held` and `retired` come with the registration, `absent` and `pending` without. */
+/**
+ * The result of a lookup. The statuses `held` (registered) and `retired` come with a certificate; `absent` and
+ * `pending` do not.
+ */
 export type LookupResult = FoundName | AbsentName | PendingName
 
-/** What is typed as `@Bob` is bob. @throws ClientError `invalid-name` */
+/**
+ * Normalises a name as a user typed it, for example `@Bob` to `bob`.
+ * @throws ClientError `invalid-name`
+ */
 export function normalName(text: string): string {
   try {
     return typedName(text)
@@ -71,8 +77,8 @@ export function normalName(text: string): string {
 }
 
 /**
- * Asks one node after the other until one answers. A certificate of a node that has not settled in its
- * epoch is taken only when no other node knows better.
+ * Looks up a name at one node after another, until one responds. A certificate from a node that has not settled in its
+ * epoch is returned only if no other node gives a better response.
  */
 export async function lookup(
   context: Context,
@@ -85,7 +91,7 @@ export async function lookup(
     return await federation.withNode(deadline, async (node, share) => {
       const found = await lookupAt(context, node, name, federation.soon(share))
       if (!isUnsettled(found)) return withChange(found, unsettled)
-      // Never older than an earlier one, which would have been `outdated`.
+      // This certificate is at least as new as an earlier one, or `lookupAt` would have thrown `outdated`.
       unsettled = withChange(found, unsettled)
       throw unsettledError(found)
     })
@@ -100,7 +106,10 @@ function isUnsettled(found: LookupResult): found is FoundName {
   return 'settled' in found && !found.settled
 }
 
-/** A change of key is told by the first certificate that shows it only. */
+/**
+ * Carries `formerHolder` over from an earlier response, because only the first certificate that shows a key change
+ * reports it.
+ */
 function withChange<Found extends LookupResult>(
   found: Found,
   earlier: FoundName | undefined,
@@ -114,21 +123,22 @@ function unsettledError({ name, node }: FoundName): ClientError {
   return new ClientError('unsettled', sentence, { node })
 }
 
-/** What one node says of a name, verified, and not compared with anything yet. */
+/** One node's verified response about a name, before it is compared with stored certificates. */
 export type Statement =
   | {
       readonly kind: 'certificate'
       readonly certificate: Verified<Certificate>
-      /** Whether the node has settled in the newest epoch that is known here. */
+      /** Whether the node has settled in the newest epoch that this client knows. */
       readonly settled: boolean
     }
   | { readonly kind: 'absence'; readonly absence: Verified<Absence> }
   | { readonly kind: 'pending'; readonly id: Uint8Array; readonly epoch: number }
 
 /**
- * Asks one node, and verifies what it says. A later epoch than is known here means: fetch its manifest.
- * @throws ClientError `outdated` for an absence of an earlier epoch, `refused` for one of a mirror,
- *   `misbehaviour`, and what asking throws
+ * Sends a lookup to one node and verifies the response. If the response names an unknown later epoch, fetches that
+ * epoch's manifest.
+ * @throws ClientError `outdated` for an absence from an earlier epoch, `refused` for an absence signed by a mirror,
+ *   `misbehaviour`, and the errors of node requests
  */
 export async function askAbout(
   { federation }: Context,
@@ -155,7 +165,11 @@ export async function askAbout(
   return { kind: 'certificate', certificate, settled }
 }
 
-/** Asks one node, and takes nothing older than what was verified here before. @throws ClientError `outdated` */
+/**
+ * Looks up a name at one node, and rejects a response that is older than a certificate that this client has already
+ * verified.
+ * @throws ClientError `outdated`
+ */
 export async function lookupAt(
   context: Context,
   introduced: IntroducedNode,
@@ -174,7 +188,10 @@ export async function lookupAt(
   return { ...answered, ...foundIn(certificate), formerHolder, settled }
 }
 
-/** As `lookupAt`, from a node that has settled in the newest epoch. @throws ClientError `unsettled` */
+/**
+ * Like `lookupAt`, but rejects a certificate from a node that has not settled in the newest epoch.
+ * @throws ClientError `unsettled`
+ */
 export async function settledLookupAt(
   context: Context,
   node: IntroducedNode,
@@ -192,7 +209,7 @@ async function expectNeverSeen({ memory }: Context, name: string, node: string):
   throw new ClientError('outdated', sentence, { node })
 }
 
-/** What a certificate says by itself. */
+/** Returns the fields of a lookup result that follow from the certificate alone. */
 export function foundIn(certificate: Verified<Certificate>) {
   const status = certificate.registration.action === 'retire' ? 'retired' : 'held'
   return { status, certificate, holder: holderOf(certificate) } as const
@@ -202,7 +219,7 @@ interface Seen {
   readonly formerHolder: Holder | undefined
 }
 
-/** Verifies a certificate that a node gave for a name, that it is not older than one seen before, and keeps it. */
+/** Verifies a node's certificate for a name, checks that it is not older than the stored one, and stores it. */
 export async function verifyAndRemember(
   context: Context,
   name: string,
@@ -215,9 +232,9 @@ export async function verifyAndRemember(
 }
 
 /**
- * Keeps a certificate, which must not be older than one seen before. Tells when the name has come to a
- * key that is neither the one seen before nor ours.
- * @returns the holder of before, if so
+ * Stores a certificate, which must not be older than the stored one. Emits `key-changed` if the owner key has changed
+ * to one that is not ours.
+ * @returns The previous owner, if the event was emitted.
  * @throws ClientError `outdated`, `contradiction`
  */
 export async function rememberNewest(
@@ -233,7 +250,7 @@ export async function rememberNewest(
     !equalBytes(known.registration.ownerKey, ownerKey) &&
     !(await isOurs(keys, ownerKey))
   const formerHolder = isChanged ? holderOf(known) : undefined
-  // Told first: what is remembered is not told again.
+  // Emit before saving: once the certificate is stored, the change cannot be detected again.
   if (formerHolder) tell({ kind: 'key-changed', name, formerHolder, holder: holderOf(certificate) })
   await memory.saveCertificate(certificate)
   return formerHolder

@@ -1,6 +1,7 @@
 /**
- * Which of our names is online on which lane. A node has one session for each sender tag: a second name that logs in
- * there takes the place of the first, whose mailbox would then be given the second one's messages, and have them forgotten.
+ * Assigns each of our online names its own lane. A node keeps one session per sender tag, so a second name that logged
+ * in on the same lane would replace the first name's session. The first name's mailbox would then receive the second
+ * name's messages, and have them deleted.
  */
 import type { Context, Online } from '../context.js'
 import { ClientError } from '../errors.js'
@@ -9,11 +10,14 @@ import type { Deadline } from '../waiting.js'
 export interface OnlineNamesParts {
   /** Returns the context of the main lane, which the first name uses. */
   readonly first: () => Context
-  /** Opens a further one; undefined: there can be none. */
+  /** Opens a lane for a further name. Undefined if the transport has only one lane. */
   readonly openFurther: ((name: string, deadline: Deadline) => Promise<Online>) | undefined
 }
 
-/** @returns how a name goes online @throws ClientError `invalid-input`, and what opening a lane throws */
+/**
+ * Returns the context's `onlineAs` function. That function throws the ClientError `invalid-input` if no lane is
+ * available, and the errors of opening a lane.
+ */
 export function createOnlineNames({ first, openFurther }: OnlineNamesParts): Context['onlineAs'] {
   let taken: { readonly name: string; users: number } | undefined
   return async (name, deadline) => {

@@ -2,12 +2,12 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { loginKeys } from '../../../proto/names/registration.js'
 import type { KeyEntry, Keys, Memory } from '../ports.js'
 
-/** Whether a key's private part is here, without asking for any passphrase. */
+/** Whether this client has the private key for a public key. Never prompts for a passphrase. */
 export async function isOurs(keys: Keys, publicKey: Uint8Array): Promise<boolean> {
   return (await keys.list()).some((entry) => equalBytes(entry.publicKey, publicKey))
 }
 
-/** Whether a name is ours, or may become so: a key was made for it here, and nobody else is known to hold it. */
+/** Whether a name is ours or may become ours: this client has created a key for it, and knows of no other owner. */
 export async function isOwnName(
   { keys, memory }: { readonly keys: Pick<Keys, 'list'>; readonly memory: Memory },
   name: string,
@@ -21,8 +21,9 @@ export async function isOwnName(
 }
 
 /**
- * The keys by which a home is a device of a name: those made for that, or the owner key where there are none. A home
- * that was made from a backup has both, and must not be the same device as the home that the owner key comes from.
+ * Returns the local keys with which this data directory acts as a device of a name: its device keys, or the owner key
+ * if there are none. A data directory restored from a backup has both kinds, and must not act as the same device as the
+ * one that the owner key came from.
  */
 export function deviceKeysOf(entries: readonly KeyEntry[], name: string): readonly KeyEntry[] {
   const own = entries.filter((entry) => entry.name === name)

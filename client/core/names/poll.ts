@@ -1,22 +1,25 @@
-/** Asking some of many. */
+/** Asks candidates until enough of them have given a usable response, with hedged requests for those that are slow. */
 import type { Clock } from '../ports.js'
 
 export interface PollOptions<Candidate> {
-  /** In the order in which they are asked. */
+  /** The candidates, in the order in which they are asked. */
   readonly candidates: readonly Candidate[]
-  /** How many good answers are enough. */
+  /** The number of usable responses that is enough. */
   readonly needed: number
-  /** Tells whether the answer was a good one; the signal fires when it is no longer waited for. */
+  /**
+   * Asks one candidate, and returns whether its response was usable. The signal fires when the response is no longer
+   * needed.
+   */
   readonly ask: (candidate: Candidate, signal: AbortSignal) => Promise<boolean>
-  /** After how long a spare is asked beside one that is silent. */
+  /** The time after which a further candidate is asked in addition to one that has not responded. */
   readonly spareMs: number
   readonly clock: Clock
 }
 
 /**
- * Asks as many at once as are needed, and one more for each that gave no good answer or keeps us waiting.
- * Resolves when enough have answered well, or when all have answered.
- * @throws whatever an `ask` throws first
+ * Asks `needed` candidates at once, and one more for each that is slow or gives an unusable response. Resolves when
+ * there are enough usable responses, or when all candidates have responded.
+ * @throws The first error that `ask` throws.
  */
 export function poll<Candidate>(options: PollOptions<Candidate>): Promise<void> {
   const { candidates, needed, ask, spareMs, clock } = options
@@ -25,7 +28,7 @@ export function poll<Candidate>(options: PollOptions<Candidate>): Promise<void> 
   const timers = new Set<() => void>()
   let good = 0
   let asked = 0
-  /** Asked, and not silent for so long that a spare took the place. */
+  /** The number of requests in flight that have not yet been hedged with a further candidate. */
   let hopeful = 0
   return new Promise((resolve, reject) => {
     function finish(settle: () => void): void {

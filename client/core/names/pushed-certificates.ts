@@ -1,4 +1,4 @@
-/** Certificates that nodes send when a registration is decided, without being asked again. */
+/** Handles the certificates that nodes push when a pending registration is decided. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
@@ -7,7 +7,10 @@ import { ClientError } from '../errors.js'
 import { rememberNewest } from './lookup.js'
 import { openCertificateFor } from './trust.js'
 
-/** Tells of each one that holds. @returns what resolves when all that came are taken */
+/**
+ * Emits `decided` for each pushed certificate that is valid.
+ * @returns A function whose promise resolves when all certificates received so far are handled.
+ */
 export function followPushedCertificates(
   context: Context,
   signatures: Signatures,
@@ -15,15 +18,16 @@ export function followPushedCertificates(
   let taking: Promise<unknown> = Promise.resolve()
   context.onPushed('decided', ({ certificate }) => {
     taking = Promise.all([taking, take(certificate, context, signatures)])
-    // Whoever waits for them is told.
+    // A failure is reported to the caller of the returned function.
     taking.catch(() => {})
   })
   return () => taking
 }
 
 /**
- * Anybody who knows our address can push bytes: only what holds is told on. It is kept when it decides
- * what is on its way here, since a node pushes once, and whoever waits may be asking another one just now.
+ * Verifies a pushed certificate, since anyone who knows our address can push, and emits it if it is valid. Also stores
+ * it if it decides the slot of our own draft: a node pushes only once, and the waiting call may be busy with another
+ * node right now.
  */
 async function take(
   certificate: Certificate,

@@ -1,51 +1,51 @@
-/** What each member said when a quorum was asked, as it is told to the user. */
-/** Who holds a name, as far as an error has to say it. */
+/** Describes each member's response to a quorum lookup, in the form that is shown to the user. */
+/** The owner of a name, as lookups and errors report it. */
 export interface Holder {
   readonly ownerKey: Uint8Array
   readonly fingerprint: string
   readonly sequence: number
-  /** By the owner's own clock. */
+  /** The time of the registration by the owner's own clock, in milliseconds since 1970. */
   readonly sinceMs: number
 }
 
 export type MemberAnswer =
-  /** These three count: by a member that has settled in the newest epoch. */
+  /** These three responses count towards the quorum. They come from a member that has settled in the newest epoch. */
   | 'held'
   | 'retired'
   | 'absent'
-  /** It takes part in deciding a registration, of which it has no certificate yet. */
+  /** The member is voting on a registration of the name, and has no certificate for it yet. */
   | 'pending'
-  /** It has not caught up: with its epoch, or with what was verified here before. */
+  /** The member has not caught up with its epoch, or with a certificate that this client has already verified. */
   | 'lagging'
   | 'refused'
-  /** Its statement does not hold. */
+  /** The member's response failed verification. */
   | 'caught'
   | 'silent'
-  /** No address of it is known. */
+  /** The member's address is unknown. */
   | 'unknown'
   | 'not-asked'
 
 export interface MemberView {
-  /** Index in the manifest. */
+  /** The member's index in the manifest. */
   readonly member: number
   readonly nodeKey: Uint8Array
-  /** Mixnet address, if one is known. */
+  /** The member's mixnet address, if it is known. */
   readonly node: string | undefined
   readonly said: MemberAnswer
-  /** Of the certificate that it gave. */
+  /** The sequence number of the certificate that the member returned, if any. */
   readonly sequence: number | undefined
-  /** Why it does not count, in a sentence. */
+  /** A sentence that explains why the response does not count, if it does not. */
   readonly reason: string | undefined
 }
 
 export interface QuorumView {
-  /** Of the newest manifest; every answer that counts names it. */
+  /** The epoch of the newest manifest. Every response that counts names this epoch. */
   readonly epoch: number
-  /** By rising index: all of them, asked or not. */
+  /** All members, whether they were asked or not, in manifest order. */
   readonly members: readonly MemberView[]
-  /** How many answers it takes. */
+  /** The number of responses that form a quorum. */
   readonly needed: number
-  /** How many count. None of these members knows of anything beyond what was found. */
+  /** The number of responses that count. None of these members knows a newer registration than the result. */
   readonly agreeing: number
 }
 
@@ -59,7 +59,9 @@ export function viewOf(epoch: number, members: readonly MemberView[], needed: nu
   return { epoch, members, needed, agreeing: members.filter(counts).length }
 }
 
-/** Why there is no answer, and what is known all the same. */
+/**
+ * Returns the message of a `no-quorum` error: which members failed, and the newest registration that is known anyway.
+ */
 export function noQuorumSentence(
   name: string,
   view: QuorumView,
@@ -74,7 +76,7 @@ export function noQuorumSentence(
   return `Only ${agreeing} of ${needed} required members gave an answer about '${name}' (epoch ${epoch}, ${members.length} members): ${failed.join(', ')}. ${best}`
 }
 
-/** `member 2 does not answer` and the like. */
+/** Describes a member's response in a short phrase, such as `member 2 does not answer`. */
 export function failureText({ member, said }: Pick<MemberView, 'member' | 'said'>): string {
   const texts: Readonly<Record<MemberAnswer, string>> = {
     held: 'answered',

@@ -1,14 +1,17 @@
 /**
- * Asks q different members how a name stands, so that nothing decided can be hidden.
+ * Looks up a name at a quorum (q) of members, so that no decided registration can be withheld. See
  * docs/protocol/names.md, "Asking a quorum".
  *
- * Why q answers are enough. Only answers of members count that have settled in the newest epoch e and do
- * not take part in deciding: such a member, if honest, has precommitted nothing, in e or before, beyond
- * the certificate that it gave. Whatever is decided has q precommits, and two quorums share an honest
- * member; so nothing beyond the highest certificate among q such answers was decided when the first of
- * them was asked. That members of an epoch already closed cannot make one up follows in the same way: q
- * of them have signed its CLOSE, and one of these would name the next epoch. An answer `pending` never
- * counts, and never outweighs q that do: a liar could give it for ever.
+ * A response counts only if the member has settled in the newest epoch e and is not voting on the name. Such a member,
+ * if honest, has precommitted nothing newer than the certificate that it returned, in e or before. Every decision has q
+ * precommits, and any two quorums share an honest member. So nothing newer than the highest certificate among q such
+ * responses had been decided when the first of them was requested.
+ *
+ * By the same argument, the members of a closed epoch cannot form such a quorum: q of them have signed its CLOSE, and
+ * one of those would name the next epoch.
+ *
+ * A `pending` response never counts, and never overrides q responses that do, because a dishonest member could return
+ * it for ever.
  */
 
 import type { Manifest, Member } from '../../../proto/members/manifest.js'
@@ -38,11 +41,11 @@ import {
 } from './quorum-view.js'
 import { expectNoOlder } from './trust.js'
 
-/** What is being decided, or caught up with, takes a moment: asked again after these pauses. */
+/** The pauses between rounds of requests. They give members time to finish a decision or to catch up. */
 const pausesMs = [500, 1_500, 3_000]
-/** Who was silent is asked once more. */
+/** The number of rounds if the only obstacle is unresponsive members, which are therefore retried once. */
 const silentRoundsMax = 2
-/** A spare is asked after this part of the time that a node gets. */
+/** The fraction of a node's timeout after which a further member is asked as well. */
 const sparePart = 1 / 5
 
 interface Opinion {
@@ -52,17 +55,18 @@ interface Opinion {
   readonly reason?: string
 }
 
-/** What is known of one name in one epoch. */
+/** The responses collected for one name in one epoch. */
 interface Inquiry {
   readonly name: string
   readonly manifest: Manifest
-  /** By member's index; of those who were asked. */
+  /** The responses of the members asked so far, by member index. */
   readonly opinions: Map<number, Opinion>
 }
 
 /**
- * @throws ClientError `no-quorum` when fewer than q members could tell, `contradiction`, and what makes
- *   every node out of reach
+ * Looks up a name at a quorum of members, and starts again if a member reveals a later epoch.
+ * @throws ClientError `no-quorum` if fewer than q members gave a usable response, `contradiction`, and errors that make
+ *   every node unreachable
  */
 export async function lookupWithQuorum(
   context: Context,
@@ -77,7 +81,10 @@ export async function lookupWithQuorum(
   }
 }
 
-/** @returns undefined when a member showed a later manifest: its members have to be asked */
+/**
+ * Runs the lookup among the members of one epoch.
+ * @returns Undefined if a member revealed a later manifest, whose members must be asked instead.
+ */
 async function inquire(
   context: Context,
   inquiry: Inquiry,
@@ -129,7 +136,10 @@ async function askRound(context: Context, inquiry: Inquiry, deadline: Deadline):
   })
 }
 
-/** @throws ClientError that no other member can mend */
+/**
+ * Asks one member, and classifies its response or failure.
+ * @throws ClientError if asking another member would not help
+ */
 async function opinionOf(
   context: Context,
   member: Member,
@@ -161,14 +171,18 @@ function answerOfFailure({ code, details, cause }: ClientError): MemberAnswer | 
   if (code === 'timeout') return 'silent'
   if (code === 'misbehaviour') return 'caught'
   if (code === 'outdated') return 'lagging'
-  // A member that takes itself for a mirror has not heard of the newest manifest.
+  // A member that believes it is a mirror has not received the newest manifest.
   const lagCodes: readonly (string | undefined)[] = ['not-ready', 'unknown-name']
   if (code === 'refused') return lagCodes.includes(details.refusal?.code) ? 'lagging' : 'refused'
   const isOnlyItsAddress = !(cause instanceof CarrierError) || cause.code === 'invalid-address'
   return code === 'unreachable' && isOnlyItsAddress ? 'unknown' : undefined
 }
 
-/** @param seen what was verified here before: a member that knows less lags */
+/**
+ * Summarises the responses so far.
+ * @param stored The newest certificate that this client has verified. A member that returns an older one counts as
+ *   lagging.
+ */
 function look({ manifest, opinions }: Inquiry, seen: Certificate | undefined): QuorumView {
   const members = manifest.members.map((member, index) =>
     viewOfMember(member, index, opinions.get(index), seen),
@@ -202,7 +216,10 @@ const reasons: Partial<Record<MemberAnswer, string>> = {
   lagging: 'It has not settled in the newest epoch.',
 }
 
-/** @returns undefined while fewer than q members agree @throws ClientError `contradiction` */
+/**
+ * Returns the result of the lookup, or undefined while fewer than q responses count.
+ * @throws ClientError `contradiction`
+ */
 async function verdict(context: Context, inquiry: Inquiry): Promise<LookupResult | undefined> {
   const { name } = inquiry
   const quorum = look(inquiry, await context.memory.loadCertificate(name))
@@ -214,7 +231,7 @@ async function verdict(context: Context, inquiry: Inquiry): Promise<LookupResult
       const formerHolder = await rememberNewest(context, certificate, node)
       return { name, node, quorum, ...foundIn(certificate), formerHolder, settled: true }
     } catch (error) {
-      // Another call has just verified a newer one: these members lag behind it.
+      // A concurrent call has just verified a newer certificate, so these members lag behind.
       if (error instanceof ClientError && error.code === 'outdated') return undefined
       throw error
     }
@@ -231,7 +248,11 @@ interface Shown {
   readonly node: string
 }
 
-/** Also of members that do not count: a certificate is a certificate. @throws ClientError `contradiction` */
+/**
+ * Returns the certificate with the highest sequence number. This includes members whose response does not count, since
+ * a certificate proves itself.
+ * @throws ClientError `contradiction`
+ */
 function highest({ opinions }: Inquiry): Shown | undefined {
   const shown = [...opinions.values()].flatMap(({ statement, node = '' }) =>
     statement?.kind === 'certificate' ? [{ certificate: statement.certificate, node }] : [],
@@ -249,14 +270,17 @@ function highest({ opinions }: Inquiry): Shown | undefined {
   return best
 }
 
-/** Whether asking again can help: soon where something is under way, once more where all is silent. */
+/**
+ * Whether another round could help: always if a member is voting or catching up, and once if members are unresponsive
+ * or have no known address.
+ */
 function mayChange({ opinions }: Inquiry, round: number): boolean {
   const said = new Set([...opinions.values()].map((one) => one.said))
   if (said.has('pending') || said.has('lagging')) return true
   return (said.has('silent') || said.has('unknown')) && round < silentRoundsMax
 }
 
-/** A member that is silent may have moved: whoever answered may know where. */
+/** Refreshes the members' addresses from a member that responded, since an unresponsive member may have moved. */
 async function meetAgain(context: Context, inquiry: Inquiry, deadline: Deadline): Promise<void> {
   const opinions = [...inquiry.opinions.values()]
   const isLost = opinions.some(({ said }) => said === 'silent' || said === 'unknown')
@@ -264,7 +288,10 @@ async function meetAgain(context: Context, inquiry: Inquiry, deadline: Deadline)
   if (isLost && helper !== undefined) await meetThrough(context.federation, helper, deadline)
 }
 
-/** @throws ClientError `no-quorum` */
+/**
+ * Ends a lookup that has no quorum. Returns `pending` if the members that are still voting would complete the quorum.
+ * @throws ClientError `no-quorum` otherwise
+ */
 async function withoutQuorum(context: Context, inquiry: Inquiry): Promise<LookupResult> {
   const { name, opinions } = inquiry
   const seen = await context.memory.loadCertificate(name)

@@ -1,6 +1,6 @@
 /**
- * Lookups at one node that are under way at the same time share requests: an exchange costs the mixnet and
- * both ends far more than another name in it does. docs/protocol/requests.md, "Names".
+ * Batches concurrent lookups at the same node into one request. A request costs the mixnet and both ends far more than
+ * an additional name in it does. See docs/protocol/requests.md, "Names".
  */
 import { lookupNamesMax } from '../../../proto/limits.js'
 import type { LookupOutcome, ResponseBody } from '../../../proto/requests/requests.js'
@@ -10,32 +10,33 @@ import { Stopwatch } from '../stopwatch.js'
 import { before, type Deadline, pauseWith, remainingMs, timedBy } from '../waiting.js'
 
 /**
- * How long a name waits for company while a lookup at its node is under way. Little beside a round trip of
- * the public network, which takes about a second; on a machine that is at its limit, enough to meet others.
+ * How long a lookup waits to be batched with others while a request to its node is in flight. This is small compared
+ * with a round trip on the public network (about a second), but long enough to collect other lookups on an overloaded
+ * machine.
  */
 const companyMs = 25
 
-/** One call that waits for an answer about a name. */
+/** A call that is waiting for the response about one name. */
 interface Asker {
   readonly name: string
   readonly deadline: Deadline
   readonly stopwatch: Stopwatch
   readonly resolve: (answered: Answered) => void
   readonly reject: (reason: unknown) => void
-  /** Has its answer, or waits no longer. */
+  /** True once the call has its response or has stopped waiting. */
   isOver: boolean
-  /** Called when that happens while a request for it is under way. */
+  /** Called when the call ends while a request for it is in flight. */
   onOver: () => void
 }
 
-/** What is asked of one node. */
+/** The lookups for one node. */
 interface NodeQueue {
   readonly address: string
-  /** Of no request yet. */
+  /** The calls that are not part of a request yet. */
   waiting: Asker[]
   requestsUnderWay: number
   cancelTimer: (() => void) | undefined
-  /** One, at a node of an earlier version, which has refused several. */
+  /** The maximum number of names per request. It drops to 1 when an older node refuses a batch. */
   namesMax: number
 }
 
@@ -48,14 +49,15 @@ export class SharedLookups {
   }
 
   /**
-   * Asks one node about one name. Goes out at once unless a lookup at that node is under way; not verified.
-   * @returns the node's answer about this name alone, or a refusal of it
-   * @throws ClientError what `Exchange.ask` throws
+   * Looks up one name at one node, without verifying the response. The request is sent at once, unless another lookup
+   * at that node is in flight.
+   * @returns The node's response or refusal for this name alone.
+   * @throws ClientError as `Exchange.ask`
    */
   async ask(address: string, name: string, deadline: Deadline): Promise<Answered> {
     const queue = this.#queueFor(address)
     const { promise, ...settlers } = withSettlers<Answered>()
-    // Whoever waits no longer misses nothing.
+    // Avoids an unhandled rejection if the caller has stopped waiting.
     promise.catch(() => {})
     const stopwatch = new Stopwatch(deadline.clock)
     pauseWith(deadline, stopwatch)
@@ -87,12 +89,15 @@ export class SharedLookups {
     return queue
   }
 
-  /** Sends what fills requests now, and the rest at once or after a short wait for company. */
+  /**
+   * Sends full batches immediately. The remainder follows at once if no request is in flight, or else after the
+   * batching delay.
+   */
   #goOn(queue: NodeQueue): void {
     while (namesOf(queue.waiting).length >= queue.namesMax) this.#send(queue)
     const [first] = queue.waiting
     if (first === undefined) return
-    // After this turn's other calls have joined.
+    // The microtask lets the other calls of this turn join the batch.
     if (queue.requestsUnderWay === 0) queueMicrotask(() => this.#send(queue))
     else queue.cancelTimer ??= first.deadline.clock.startTimer(companyMs, () => this.#send(queue))
   }
@@ -130,12 +135,12 @@ export class SharedLookups {
   }
 }
 
-/** All different, in order. */
+/** Returns the distinct names of the calls, in order. */
 function namesOf(askers: readonly Asker[]): readonly string[] {
   return [...new Set(askers.map(({ name }) => name))]
 }
 
-/** As long as any of them waits. */
+/** Returns a deadline for the batch that lasts as long as any of its calls is waiting. */
 function deadlineOf(askers: readonly Asker[]): Deadline {
   const [last] = askers
     .map(({ deadline }) => deadline)
@@ -151,14 +156,16 @@ function deadlineOf(askers: readonly Asker[]): Deadline {
   return askers.reduce((deadline, { stopwatch }) => timedBy(deadline, stopwatch), shared)
 }
 
-/** Earlier versions know a Lookup of one name only. */
+/** Whether an older node refused the batch. Such nodes accept only one name per Lookup. */
 function isOfEarlierVersion(body: ResponseBody, names: readonly string[]): boolean {
   return names.length > 1 && body.kind === 'refusal' && body.code === 'malformed'
 }
 
 /**
- * By name; those left out have to be asked for again. A refusal is of the first name: a node may know others,
- * and what it would refuse all of them, it will refuse each.
+ * Splits a batch response by name. Names that are missing from the result must be requested again.
+ *
+ * A refusal applies to the first name only. The node may be able to answer the others, and if its reason applies to all
+ * of them, it will refuse each in turn.
  * @throws ClientError `misbehaviour`
  */
 function answersTo(

@@ -1,4 +1,4 @@
-/** Makes and signs what an owner says about a name. docs/protocol/names.md, "Registrations". */
+/** Builds and signs the registrations of a name's owner. See docs/protocol/names.md, "Registrations". */
 
 import { nonceBytes } from '../../../proto/limits.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
@@ -18,20 +18,20 @@ import { holderOf } from './lookup.js'
 import type { Holder } from './quorum-view.js'
 import { solveWork } from './solve-proof-of-work.js'
 
-/** What a registration is to hold, before epoch, time, nonce and work are known. */
+/** The content of a registration, before its epoch, time, nonce and proof of work are added. */
 export interface Intent {
   readonly action: Action
   readonly name: string
   /** The certified registration that this one follows. */
   readonly previous: Certificate | undefined
   readonly owner: Signer
-  /** Of the superseded key: a rotation carries its signature too. */
+  /** The signer of the owner key that is being replaced. A rotation needs its signature too. */
   readonly previousOwner?: Signer
   readonly devices: readonly Uint8Array[]
   readonly homeNodes: readonly Uint8Array[]
 }
 
-/** Solves the work, signs, and keeps the draft before anything of it can be sent. */
+/** Solves the proof of work, signs the registration, and stores it as the name's draft before it can be sent. */
 export async function makeDraft(
   context: Context,
   intent: Intent,
@@ -61,7 +61,7 @@ export async function makeDraft(
   return draft
 }
 
-/** The intent behind an earlier draft, so that it can be signed again under the same key. */
+/** Reconstructs the intent of an earlier draft, so that it can be signed again with the same key. */
 export async function intentOf(
   { keys }: Context,
   draft: Registration,
@@ -83,7 +83,10 @@ export async function intentOf(
   }
 }
 
-/** @throws ClientError `not-owner` */
+/**
+ * Returns the signer for a public key of the name.
+ * @throws ClientError `not-owner` if this device does not have the private key
+ */
 export async function expectSigner(
   keys: Context['keys'],
   publicKey: Uint8Array,

@@ -1,15 +1,18 @@
 /**
- * Solves a proof of work in slices, so that whoever waits stays responsive. docs/protocol/names.md, "Proof of work".
+ * Solves a proof of work in slices, so that the program stays responsive. See docs/protocol/names.md, "Proof of work".
  */
 import { findWork, type Worked } from '../../../proto/names/proof-of-work.js'
 import type { Tell } from '../events.js'
 import type { Clock } from '../ports.js'
 import { expectGoingOn, pause } from '../waiting.js'
 
-/** About ten milliseconds of a slow core. */
+/** The number of hashes per slice, which take about ten milliseconds on a slow core. */
 const sliceLength = 4_096
 
-/** @returns the counter @throws ClientError `aborted` */
+/**
+ * Returns a counter that solves the proof of work, and emits progress events while it searches.
+ * @throws ClientError `aborted`
+ */
 export async function solveWork(
   worked: Worked,
   bits: number,

@@ -1,7 +1,7 @@
 /**
- * Brings a signed registration to its decision: challenge, answer, and the wait for what members decide.
- * The same bytes go to every node that is asked, so that fail-over never makes an owner its own rival
- * (docs/protocol/names.md, "Registrations").
+ * Submits a signed registration: answers the node's challenge and waits for the members' decision. Every node receives
+ * the same bytes, so that a failover never creates a competing registration by the same owner (docs/protocol/names.md,
+ * "Registrations").
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
@@ -25,10 +25,10 @@ const challengesMax = 3
 
 /**
  * Sends a draft to one node and waits until it is decided.
- * @param voucher only where names are by invitation
- * @returns the certificate of the draft, or for a claim another one of the same owner
- * @throws ClientError `taken`, `superseded`, `pending` (not decided in time), `refused`, and what asking
- *   a node throws
+ * @param voucher Needed only if the federation requires invitations.
+ * @returns The draft's certificate or, for a claim, another certificate of the same owner.
+ * @throws ClientError `taken`, `superseded`, `pending` (not decided in time), `refused`, and the errors of node
+ *   requests
  */
 export async function submit(
   context: Context,
@@ -56,7 +56,7 @@ export async function submit(
   }
 }
 
-/** The first pushed certificate that speaks of the draft's slot. */
+/** Waits for the first pushed certificate for the draft's slot. The certificate is not verified yet. */
 function watchFor(
   { onPushed }: Context,
   draft: Registration,
@@ -70,7 +70,10 @@ function watchFor(
   return { certificate, stop: () => stop() }
 }
 
-/** Answers the node's challenge with the owner's key. A challenge that has run out is asked for again. */
+/**
+ * Sends the Register request, with the node's challenge signed by the owner key. Retries with a new challenge if it has
+ * expired.
+ */
 async function offer(
   { federation, keys }: Context,
   draft: Registration,
@@ -123,7 +126,10 @@ async function settleOutcome(
   return settle(context, draft, certificate)
 }
 
-/** What a verified certificate at or above the draft's sequence means for the draft. */
+/**
+ * Compares the draft with a verified certificate of the same or a higher sequence number. Returns the certificate if it
+ * achieves the draft's purpose, and throws `superseded` or `taken` otherwise.
+ */
 async function settle(
   { keys }: Context,
   draft: Registration,
@@ -143,7 +149,10 @@ async function settle(
   throw takenError(draft.name, certificate)
 }
 
-/** Of what was signed twice, since one node found it too old, either is what its owner wants. */
+/**
+ * Whether two registrations make the same change. If a draft was signed again because a node found it too old, either
+ * version satisfies the owner.
+ */
 export function isSameWish(one: Registration, other: Registration): boolean {
   const key = (keys: readonly Uint8Array[]) => keys.map(bytesToHex).join()
   return (
@@ -172,8 +181,8 @@ function pendingError({ name }: Registration, { address: node }: IntroducedNode)
 }
 
 /**
- * Waits for the pushed certificate and asks again meanwhile: a push may be lost, and a node may have
- * dropped a claim that was not decided when its epoch ended.
+ * Waits for the pushed certificate and polls the node meanwhile. The push may be lost, and the node may have dropped a
+ * claim that was undecided when its epoch ended.
  */
 async function awaitDecision(
   context: Context,
@@ -203,7 +212,10 @@ async function awaitDecision(
   }
 }
 
-/** Anybody who knows our address can push a certificate: one that does not hold blames nobody. */
+/**
+ * Verifies and stores a pushed certificate, or returns undefined if it is invalid. The node is not blamed for that,
+ * since anyone who knows our address can push.
+ */
 async function openPushed(
   context: Context,
   draft: Registration,

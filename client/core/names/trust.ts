@@ -1,6 +1,6 @@
 /**
- * What a node says is believed only after these checks; all of them work offline. docs/protocol/names.md,
- * "Certificates".
+ * Verifies the manifests, presences, certificates and absences that nodes return. The client trusts nothing before
+ * these checks, and all of them work offline. See docs/protocol/names.md, "Certificates".
  */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
@@ -18,7 +18,7 @@ import { type Certificate, openCertificate } from '../../../proto/names/certific
 import type { Signatures, Verified } from '../../../proto/signatures/signatures.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 
-/** Runs a check of proto; a refusal means that the node's statement does not hold. */
+/** Runs a check from `proto`, and converts its RefusedError into a `misbehaviour` error that names the node. */
 function held<T>(node: string, statement: 'manifest' | 'presence' | 'absence', check: () => T): T {
   try {
     return check()
@@ -29,9 +29,9 @@ function held<T>(node: string, statement: 'manifest' | 'presence' | 'absence', c
 }
 
 /**
- * Follows the manifests that a node gives: from the genesis, which must hash to the federation id, or
- * from what is known already. Manifests that are known must be the same ones.
- * @param node its mixnet address, for errors
+ * Verifies a node's manifests and appends them to the known chain. Without a known chain they must begin with the
+ * genesis, which must hash to the federation id. Manifests of known epochs must equal the known ones.
+ * @param node The node's mixnet address, for error messages.
  * @throws ClientError `misbehaviour` (manifest)
  */
 export function followManifests(
@@ -63,7 +63,8 @@ export function followManifests(
 }
 
 /**
- * The key of a node is the one whose signed presence names the very address that was asked.
+ * Verifies the presence that a node returned about itself. It must name the address that we contacted, which binds the
+ * node key to that address.
  * @throws ClientError `misbehaviour` (presence)
  */
 export function expectPresenceOf(
@@ -81,8 +82,8 @@ export function expectPresenceOf(
 }
 
 /**
- * A presence of this federation: of a mirror, or of a member of the epoch that it names. Who lags behind
- * the newest epoch, in which it may have been replaced, tells no lie.
+ * Verifies that a presence belongs to this federation, and comes from a mirror or from a member of the epoch that it
+ * names. That epoch need not be the newest: a lagging member may have been replaced since, and is not lying.
  * @throws RefusedError
  */
 export function expectPresenceIn(
@@ -106,8 +107,8 @@ export function isMember(nodeKey: Uint8Array, chain: ManifestChain, epoch: numbe
 }
 
 /**
- * Opens a certificate that a node gave for a name.
- * @returns undefined when it is of an epoch that is not known here: fetch manifests and try again
+ * Verifies a certificate that a node returned for a name.
+ * @returns Undefined if the certificate's epoch is unknown. The caller then fetches the manifests and tries again.
  * @throws ClientError `misbehaviour` (certificate)
  */
 export function openCertificateFor(
@@ -134,16 +135,18 @@ export function openCertificateFor(
 export interface AbsenceQuestion {
   readonly name: string
   readonly requestId: Uint8Array
-  /** Of the asked node, from its presence. */
+  /** The key of the node that was asked, from its presence. */
   readonly nodeKey: Uint8Array
   readonly node: string
 }
 
 /**
- * Opens a signed absence: by the asked node, for this very request, in the newest epoch. Only members
- * can say that nobody holds a name; a mirror that says so tells no lie, but anybody can run one.
- * @returns undefined when it is of a later epoch than is known here: fetch manifests and try again
- * @throws ClientError `misbehaviour` (absence), `outdated`, `refused` (no member)
+ * Verifies an absence, the signed statement that a name is not registered. It must be signed by the node that was
+ * asked, for this request, in the newest epoch. Only members can confirm that a name is free: a mirror that says so is
+ * not lying, but anyone can run a mirror.
+ * @returns Undefined if the absence is from an unknown later epoch. The caller then fetches the manifests and tries
+ *   again.
+ * @throws ClientError `misbehaviour` (absence), `outdated`, `refused` (not a member)
  */
 export function openAbsenceFor(
   { name, requestId, nodeKey, node }: AbsenceQuestion,
@@ -178,9 +181,9 @@ export function openAbsenceFor(
 }
 
 /**
- * Compares a verified certificate with the newest one verified before.
- * @throws ClientError `outdated` for an older sequence, `contradiction` for a different registration of
- *   the same one
+ * Checks a verified certificate against the newest one that was verified before.
+ * @throws ClientError `outdated` for a lower sequence number, `contradiction` for a different registration with the
+ *   same number
  */
 export function expectNoOlder(
   certificate: Verified<Certificate>,

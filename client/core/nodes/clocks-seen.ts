@@ -1,24 +1,26 @@
-/** What the clocks of nodes said, for what time it is where this computer's clock is off. */
+/** Estimates the current time from the clocks of nodes, in case this computer's clock is wrong. */
 import type { Clock } from '../ports.js'
 import { clockSkewMaxMs, clockSkewMs } from './nodes-time.js'
 
-/** What was seen of a node's clock. */
+/** One observation of a node's clock. */
 export interface ClockSeen {
-  /** By how much the local one was ahead of it; 0 where that is less than the answer took. */
+  /**
+   * How far the local clock was ahead of the node's. It is 0 if the difference was smaller than the round-trip time.
+   */
   readonly aheadMs: number
-  /** When that was, by the clock that never jumps, and by the one that people set. */
+  /** The time of the observation by the monotonic clock. `wallAtMs` is the same moment by the wall clock. */
   readonly atMs: number
   readonly wallAtMs: number
 }
 
 type LocalClock = Pick<Clock, 'nowMs' | 'elapsedMs'>
 
-/** Clocks that differ by no more are the same. */
+/** Clocks that differ by at most this much count as equal. */
 const sameMs = 2_000
-/** Of so many nodes, those that were met last. */
+/** The maximum number of nodes whose samples are kept. The oldest sample is dropped first. */
 const nodesMax = 32
 
-/** Of a node that is silent, too: its clock went right all the same. */
+/** Keeps the latest clock sample of each node. A sample is still valid when its node has stopped responding. */
 export class ClocksSeen {
   readonly #clock: LocalClock
   readonly #seen = new Map<string, ClockSeen>()
@@ -35,35 +37,41 @@ export class ClocksSeen {
     if (this.#seen.size > nodesMax) this.#seen.delete(oldest)
   }
 
-  /** Whether what a node's clock said may be of no use any more: one of the two was wrong, and this one was set since. */
+  /** Whether a node's clock must be sampled again, because the local wall clock has jumped since the last sample. */
   isDoubtful(address: string): boolean {
     const one = this.#seen.get(address)
     if (one === undefined) return false
     const jumpMs = Math.abs(setByMs(this.#clock, one))
-    // A computer that has slept for a night has a right clock all the same.
+    // If the clocks agreed, a jump of up to a day is tolerated: a computer that slept overnight still has the right
+    // time.
     return jumpMs > (one.aheadMs === 0 ? clockSkewMaxMs : clockSkewMs)
   }
 
-  /** The time by the nodes that were met. */
+  /** The current time according to the sampled nodes. */
   get timeMs(): number {
     return timeByNodesMs(this.#clock, [...this.#seen.values()])
   }
 
-  /** The same, while it is open whether the clock was set: the earliest time that it can be. */
+  /**
+   * The earliest time that it can be now, while it is unclear whether the local clock was set or the computer slept.
+   */
   get earliestTimeMs(): number {
     return earliestTimeMs(this.#clock, [...this.#seen.values()])
   }
 }
 
-/** @returns ms since 1970; half of the nodes would have to lie to change it */
+/**
+ * Returns the current time according to the median of the nodes' clocks, in milliseconds since 1970. Half of the nodes
+ * would have to lie to change it.
+ */
 export function timeByNodesMs(clock: LocalClock, seen: readonly ClockSeen[]): number {
-  // Whoever was met after the clock was set, or after the computer slept, shows which of the two it was.
+  // A jump of the wall clock means that it was set or that the computer slept. Samples taken after the jump show which.
   const since = seen.filter((one) => Math.abs(setByMs(clock, one)) <= sameMs)
   const expectedMs = middle(since.map(({ aheadMs }) => aheadMs))
   const likelyAheadMs = (one: ClockSeen) => {
     const byMs = setByMs(clock, one)
     const ifSetMs = one.aheadMs + byMs
-    // No sleep puts a clock back.
+    // A backward jump means that the clock was set, since sleep only moves it forward.
     const isPutBack = byMs < -sameMs
     const isSet = Math.abs(ifSetMs - expectedMs) < Math.abs(one.aheadMs - expectedMs)
     return isPutBack || isSet ? ifSetMs : one.aheadMs
@@ -72,8 +80,9 @@ export function timeByNodesMs(clock: LocalClock, seen: readonly ClockSeen[]): nu
 }
 
 /**
- * The earliest time that it can be. The computer was asleep, or its clock was set: which of the two, the next answer of a node
- * shows. Until then nothing is given up because its time is over.
+ * Returns the earliest time that it can be now. After a jump of the wall clock, only a node's next response shows
+ * whether the computer slept or the clock was set. Expiry checks use this time, so that nothing expires wrongly until
+ * then.
  */
 export function earliestTimeMs(clock: LocalClock, seen: readonly ClockSeen[]): number {
   const [last] = [...seen].sort((a, b) => b.atMs - a.atMs)
@@ -89,7 +98,7 @@ function timeMs(clock: LocalClock, aheadMs: readonly number[]): number {
   return Math.round(clock.nowMs() - (Math.abs(middleMs) <= sameMs ? 0 : middleMs))
 }
 
-/** Of two, the one that is nearer to what this computer says. */
+/** Returns the median. Of two middle values it takes the one closer to zero, that is, closer to the local clock. */
 function middle(numbers: readonly number[]): number {
   const all = [...numbers].sort((a, b) => a - b)
   const last = all.length - 1
@@ -97,7 +106,10 @@ function middle(numbers: readonly number[]): number {
   return Math.abs(low) <= Math.abs(high) ? low : high
 }
 
-/** By how much the clock was put forward since then, if the computer has not slept. */
+/**
+ * Returns how far the wall clock has jumped forward since a sample, relative to the monotonic clock. Sleep also looks
+ * like a jump.
+ */
 function setByMs(clock: LocalClock, { atMs, wallAtMs }: ClockSeen): number {
   return clock.nowMs() - wallAtMs - (clock.elapsedMs() - atMs)
 }

@@ -1,17 +1,23 @@
-/** Getting to know the members, so that there is somebody else to ask. */
+/** Discovers the addresses of the federation's members, so that the client has other nodes to fail over to. */
 import { ClientError } from '../errors.js'
 import type { Deadline } from '../waiting.js'
 import type { Federation } from './federation.js'
 import { askNodes } from './nodes.js'
 import type { IntroducedNode } from './verified-answers.js'
 
-/** One node may hide others; asking everybody would cost more than it helps. */
+/**
+ * The maximum number of nodes that are asked for addresses. A single node could withhold some, and asking all nodes
+ * would cost more than it helps.
+ */
 const introducersMax = 3
 
-/** Meets members in the background: whoever asks something need not wait for it. */
+/** Discovers members in the background, so that calls need not wait for it. */
 export interface Meeting {
   start(): void
-  /** Resolves when nothing is under way. @throws what is no ClientError */
+  /**
+   * Resolves when no discovery is running.
+   * @throws Any error of the discovery that is not a ClientError.
+   */
   ended(): Promise<void>
 }
 
@@ -20,7 +26,7 @@ export function createMeeting(federation: Federation, until: () => Deadline): Me
   return {
     start() {
       underWay = underWay.then(() => meetMembers(federation, until())).catch(expectClientError)
-      // Told by `ended`.
+      // A failure is reported by `ended`.
       underWay.catch(() => {})
     },
     ended: () => underWay,
@@ -32,8 +38,8 @@ function expectClientError(error: unknown): void {
 }
 
 /**
- * Asks a few nodes who is there, until each member of the newest epoch has an address, as of today. What it does
- * not find out is left to later calls.
+ * Asks a few nodes for their lists of nodes, until every member of the newest epoch has an address and the addresses
+ * are up to date. Addresses that are still missing are left to later calls.
  * @throws ClientError `aborted`, `closed`
  */
 export async function meetMembers(federation: Federation, deadline: Deadline): Promise<void> {
@@ -44,8 +50,9 @@ export async function meetMembers(federation: Federation, deadline: Deadline): P
 }
 
 /**
- * Asks a few nodes where another one is, until one names an address that was not known.
- * @returns whether one did @throws ClientError `aborted`, `closed`
+ * Asks a few other nodes for a node's address, until one returns an address that differs from the known one.
+ * @returns Whether a new address was found.
+ * @throws ClientError `aborted`, `closed`
  */
 export async function seekNode(
   federation: Federation,
@@ -63,8 +70,8 @@ export async function seekNode(
 }
 
 /**
- * Asks a node that answers where it no longer is for its new address. It may not say: then the old one has to do, and it
- * is asked again the next time.
+ * Asks a node that has moved, but still responds at its old address, for the new address. If the node does not provide
+ * it, the old address stays in use and the node is asked again next time.
  * @throws ClientError `aborted`, `closed`
  */
 export function followNode(
@@ -76,7 +83,11 @@ export function followNode(
   return meetThrough(federation, address, deadline, isFound)
 }
 
-/** Asks one node who is there, and says nothing when it does not help. @throws ClientError `aborted`, `closed` */
+/**
+ * Fetches and stores the presences that one node knows, until `isEnough` returns true. Failures of the node are
+ * ignored.
+ * @throws ClientError `aborted`, `closed`
+ */
 export async function meetThrough(
   federation: Federation,
   address: string,

@@ -1,6 +1,6 @@
 /**
- * Whom a client can ask. A node is asked anything only after it has introduced itself, and is given up for the next one
- * when it does not answer or is caught.
+ * Chooses the node for each request, and fails over. A node receives requests only after its introduction, that is, a
+ * verified response to Hello. If it does not respond or misbehaves, the next node is tried.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Invite } from '../../../proto/invites/invite.js'
@@ -37,35 +37,41 @@ export interface FederationOptions {
   readonly clock: Clock
   readonly random: RandomBytes
   readonly tell: Tell
-  /** How long one of several nodes may keep us waiting before the next is tried. */
+  /** The time that one node gets to respond before the next one is tried. */
   readonly nodeShareMs: number
-  /** Called when there may be members to meet: in a later epoch, or after a long time. */
+  /** Called when member discovery should run again: after a new epoch, or after a long time. */
   readonly onNews: () => void
-  /** Called when a node answers at an address that it has left. @throws ClientError `aborted`, `closed` */
+  /**
+   * Called when a node responds at an address that it has moved away from.
+   * @throws ClientError `aborted`, `closed`
+   */
   readonly onLeft: (node: IntroducedNode, deadline: Deadline) => Promise<void>
 }
 
-/** A refused request is sent so many times in all. */
+/** The maximum number of attempts, including the first, for a request that is refused with `retry`. */
 const refusedTriesMax = 3
 const refusedPauseMinMs = 100
-/** Of a node that answers at all. */
+/** The longest time that a slow but working node is expected to take for a Hello. */
 const slowestMs = 12_000
-/** Time is shared among so many nodes at most. */
+/** The maximum number of nodes among which a deadline is divided. */
 const sharersMax = 4
-/** After a day without news of them, all other nodes may have moved. */
+/** The age after which known addresses are refreshed, since all other nodes may have moved by then. */
 const addressAgeMsMax = 24 * 3_600_000
 
 export class Federation {
-  /** What nodes say is verified by it. */
+  /** Verifies the responses of nodes. */
   readonly answers: VerifiedAnswers
   readonly challenges: Challenges
   readonly #options: FederationOptions
   readonly #learned: Learned
   readonly #lookups: SharedLookups
-  /** It asks on a lane of its own, and spreads its questions over the members. */
+  /** True if this instance uses an additional lane. It then spreads its requests over the members at random. */
   readonly #isSeparate: boolean
 
-  /** @throws ClientError `memory` when what is remembered is damaged or of another federation */
+  /**
+   * Creates an instance from the stored nodes and manifests.
+   * @throws ClientError `memory` if the stored data is damaged or belongs to another federation
+   */
   static async load(options: FederationOptions): Promise<Federation> {
     const { memory, invite, signatures } = options
     const nodes = await KnownNodes.load(memory, invite.addresses, options)
@@ -105,7 +111,10 @@ export class Federation {
     )
   }
 
-  /** The same federation, asked on another lane. What one of them learns, both know. */
+  /**
+   * Returns an instance that sends its requests on another lane. Both instances share all knowledge about nodes and
+   * manifests.
+   */
   askedBy(exchange: Exchange): Federation {
     return new Federation({ ...this.#options, exchange }, this.#learned, { isSeparate: true })
   }
@@ -118,7 +127,7 @@ export class Federation {
     return this.#options.invite.federationId
   }
 
-  /** Known after the first introduction. */
+  /** The verified chain of manifests. It is available after the first node's introduction. */
   get chain(): ManifestChain {
     return this.answers.chain
   }
@@ -132,31 +141,32 @@ export class Federation {
   }
 
   /**
-   * How long one of several nodes may take. Four nodes share the time at most: there may be so many mirrors that none
-   * would have enough of it.
-   * @param round the time doubles with each: where all nodes are slow, asking the next one too early does not help
+   * Returns the deadline for one of `among` nodes that divide the remaining time. The time is divided by four at most,
+   * or with many mirrors no node would get enough.
+   * @param round The per-node limit doubles with each round, because failing over early does not help if all nodes are
+   *   slow.
    */
   share(deadline: Deadline, among = 1, round = 1): Deadline {
     const part = remainingMs(deadline) / Math.min(among, sharersMax)
     return sooner(deadline, Math.min(this.#options.nodeShareMs * 2 ** (round - 1), part))
   }
 
-  /** A node that has said nothing for so long is probably gone. */
+  /** The time without a response after which a node is probably down. */
   get silenceMs(): number {
     return this.#options.exchange.roundTrips.silenceMs
   }
 
-  /** After so long without a word from a node another one may be asked besides. */
+  /** The time without a response after which another node may be asked in parallel. */
   get doubtMs(): number {
     return this.#options.exchange.roundTrips.doubtMs
   }
 
-  /** For what a node answers at once, if it is there: twice the time after which it is probably gone. */
+  /** Returns a deadline for a request that a working node answers immediately: twice `silenceMs`. */
   soon(deadline: Deadline): Deadline {
     return sooner(deadline, 2 * this.silenceMs)
   }
 
-  /** In the order in which they are asked. */
+  /** The addresses of the known nodes, in the order in which they are tried. */
   get addresses(): readonly string[] {
     return this.#isSeparate ? this.#nodes.scattered : this.#nodes.addresses
   }
@@ -171,49 +181,54 @@ export class Federation {
     return address !== undefined && this.#learned.introduced.has(address) ? address : undefined
   }
 
-  /** Whether a node was asked in vain lately. */
+  /** Whether a request to this node has gone unanswered within the last minute. */
   isSilent(nodeKey: Uint8Array): boolean {
     const address = this.addressOf(nodeKey)
     return address !== undefined && this.#nodes.isSilent(address)
   }
 
-  /** Whether there is another node that was not asked in vain lately. */
+  /** Whether a node other than the given ones is known that has not been unresponsive within the last hour. */
   hasOthers(nodeKeys: readonly Uint8Array[]): boolean {
     const except = nodeKeys.map((key) => this.addressOf(key))
     return this.addresses.some((one) => !except.includes(one) && !this.#nodes.wasSilent(one))
   }
 
-  /** Tells the next run which nodes did not answer. */
+  /** Saves which nodes were unresponsive, for the next run. */
   keepSilences(): Promise<void> {
     return this.#nodes.keepSilences()
   }
 
-  /** Members of the newest epoch that no address is known of. */
+  /** The members of the newest epoch whose address is unknown. */
   get membersWithoutAddress(): readonly Member[] {
     return this.newest.members.filter(({ nodeKey }) => this.#nodes.addressOf(nodeKey) === undefined)
   }
 
-  /** Whether to ask for the members' addresses: one is missing, or all members may have moved by now. */
+  /**
+   * Whether the members' addresses should be fetched: one is missing, or they are so old that all members may have
+   * moved.
+   */
   get isOutdated(): boolean {
     const sinceMs = this.#options.clock.nowMs() - addressAgeMsMax
     return this.membersWithoutAddress.length > 0 || this.#nodes.areOlderThan(sinceMs)
   }
 
-  /** The time by the nodes that were met. */
+  /** The current time according to the clocks of the nodes contacted so far. */
   get timeMs(): number {
     return this.#learned.clocks.timeMs
   }
 
-  /** The same, while it is open whether the clock was set: the earliest time that it can be. */
+  /**
+   * The earliest time that it can be now, while it is unclear whether the local clock was set or the computer slept.
+   */
   get earliestTimeMs(): number {
     return this.#learned.clocks.earliestTimeMs
   }
 
   /**
-   * Runs an operation with the first known node that answers, and with the next one when that fails. While a node is
-   * silent, others are asked who they are. A node that was caught is not asked again.
-   * @param except addresses that are not asked
-   * @throws ClientError of the operation; when no node is left, the most telling of what they did
+   * Runs an operation at the first known node that responds, and fails over to the next node if it fails. While a node
+   * does not answer its Hello, further nodes are contacted in parallel. A node that misbehaved is not tried again.
+   * @param except Addresses that must not be tried.
+   * @throws ClientError of the operation or, if no node is left, the most informative of the nodes' failures
    */
   async withNode<T>(
     deadline: Deadline,
@@ -245,14 +260,16 @@ export class Federation {
           const result = await operation(node, shareOf(place))
           this.#nodes.noteAnswer(address)
           if (this.#isSeparate) return result
-          // Next time where it is now, unless that was just tried in vain.
+          // Prefer the node's newest address next time, unless an attempt in this call failed, possibly at that
+          // address.
           const newest = failures.length === 0 && this.addressOf(node.presence.nodeKey)
           await this.#nodes.prefer(newest || address)
           return result
         } catch (error) {
           const failure = expectOtherNodeHelps(error)
           failures.push(failure)
-          // Only silence may be the network's fault, and end.
+          // Only a timeout may be a temporary fault of the network, so only then is the node tried again in the next
+          // round.
           if (failure.code !== 'timeout') skipped.add(address)
           else if (isNodeTimeout(failure)) this.#noteSilence(address)
           const isLast = candidates.every((one) => skipped.has(one))
@@ -265,16 +282,16 @@ export class Federation {
     }
   }
 
-  /** For a while the node is asked after the others. It has to introduce itself again. */
+  /** Marks a node as unresponsive. For a while it is tried after the others, and it needs a new introduction. */
   #noteSilence(address: string): void {
     this.#nodes.noteSilence(address)
     this.#learned.introduced.delete(address)
   }
 
   /**
-   * As `withNode`, at one address only. It waits just a short time for the node's Hello: there are other nodes, or the
-   * caller tries again later.
-   * @param isPatient whether it waits longer for that, too: a node may be slower than all others
+   * Like `withNode`, but uses only one address. It waits only briefly for the response to Hello, because the caller has
+   * other nodes or retries later.
+   * @param isPatient Whether to wait longer for the Hello, in case this node is slower than all others.
    */
   async withNodeAt<T>(
     address: string,
@@ -282,7 +299,7 @@ export class Federation {
     operation: (node: IntroducedNode, deadline: Deadline) => Promise<T>,
     { isPatient = false } = {},
   ): Promise<T> {
-    // Somebody may have just waited for it in vain. An answer still has the time that answers take.
+    // Wait less for a node that recently timed out, but still long enough for a normal round trip.
     const patienceMs = this.#nodes.wasSilent(address) ? this.doubtMs : this.silenceMs
     try {
       const greetingMs = isPatient ? Math.max(patienceMs, slowestMs) : patienceMs
@@ -299,9 +316,9 @@ export class Federation {
   }
 
   /**
-   * As `withNode`, at the node of one key and no other. One that was caught is not asked.
-   * @param patience as `withNodeAt` has it
-   * @throws ClientError `misbehaviour`, also of before; `unreachable` when no address of it is known
+   * Like `withNode`, but uses only the node with the given key. A node that misbehaved is not contacted.
+   * @param waitOptions The options of `withNodeAt`.
+   * @throws ClientError `misbehaviour`, also for earlier misbehaviour; `unreachable` if the node's address is unknown
    */
   async withMember<T>(
     { nodeKey }: Pick<Member, 'nodeKey'>,
@@ -330,9 +347,9 @@ export class Federation {
   }
 
   /**
-   * Asks one node. A refusal that a repeat can mend is repeated after the time that it names, under a
-   * new request id (a node answers a repeated id with the same answer).
-   * @throws ClientError `refused`, and what `Exchange.ask` throws
+   * Sends a request to one node. After a temporary refusal, waits as long as the refusal says and retries with a new
+   * request id, since a node answers a repeated id from its cache.
+   * @throws ClientError `refused`, and the errors of `Exchange.ask`
    */
   async ask<Body extends RequestBody>(
     address: string,
@@ -343,7 +360,7 @@ export class Federation {
       const { requestId, body } = await this.#askOnce(address, request, deadline)
       if (body.kind !== 'refusal') return { requestId, body: body as AnswerTo<Body> }
       const pauseMs = Math.max(body.retryAfterMs, refusedPauseMinMs)
-      // A mailbox is emptied when its owner comes, and not in the time of one call.
+      // A full mailbox empties only when its owner comes online, which is unlikely to happen during this call.
       const canMend = body.retry && body.code !== 'mailbox-full'
       const isWorthwhile = canMend && attempt < refusedTriesMax
       if (!isWorthwhile || pauseMs >= remainingMs(deadline)) {

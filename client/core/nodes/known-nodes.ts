@@ -1,4 +1,7 @@
-/** Whom a client can ask: addresses that it was invited to or has met, and the nodes that it has caught. */
+/**
+ * Tracks the nodes that a client can contact: the addresses from the invite, discovered nodes, and which nodes were
+ * unresponsive or misbehaved.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { Presence, Role } from '../../../proto/members/presence.js'
@@ -7,11 +10,14 @@ import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
 import { nodesToRemember } from './nodes-remembered.js'
 
-/** What a node says again and again is saved no more often. */
+/** A node's presence is saved again at most this often, unless its address changes. */
 const savedAgainMs = 12 * 3_600_000
-/** A node that did not answer is passed over for so long, where another one can do the same. */
+/** For this long after a timeout, a node is skipped if another node can do the same job. */
 const silenceKeptMs = 60_000
-/** It is asked after the others, and waited for less, until it answers or so much time has passed: also in later runs. */
+/**
+ * For this long after a timeout, a node is tried last and with a shorter timeout, unless it responds meanwhile. This
+ * also applies to later runs.
+ */
 const silenceRememberedMs = 3_600_000
 
 export interface KnownNodesPorts {
@@ -19,14 +25,14 @@ export interface KnownNodesPorts {
   readonly random: RandomBytes
 }
 
-/** Keeps what it has met in the client's memory, best first. */
+/** The known nodes in order of preference. The list is persisted in the client's store. */
 export class KnownNodes {
   readonly #invited: readonly string[]
   readonly #memory: Memory
   readonly #ports: KnownNodesPorts
-  /** By the clock that never jumps. */
+  /** The time of each node's last timeout by the monotonic clock, by address. */
   readonly #silentAtMs = new Map<string, number>()
-  /** Since silences were kept. */
+  /** True if the timeouts have changed since they were last saved. */
   #isNews = false
   #remembered: readonly Presence[]
   #preferred: string | undefined
@@ -51,7 +57,7 @@ export class KnownNodes {
     const { clock } = ports
     const startedMs = clock.nowMs() - clock.elapsedMs()
     for (const [address, atMs] of Object.entries(silences)) {
-      // The clock may have been ahead.
+      // Ignore times in the future: the clock may have been ahead when they were saved.
       if (atMs <= clock.nowMs()) this.#silentAtMs.set(address, atMs - startedMs)
     }
     this.#memory = memory
@@ -61,8 +67,9 @@ export class KnownNodes {
   }
 
   /**
-   * In the order in which they are asked: who helped last, members that were met, who is in the invite; then those of
-   * them that were silent lately; and mirrors last, since anybody can make any number of them.
+   * The addresses in the order in which they are tried: the node that succeeded last, discovered members, and the
+   * invite's nodes. Those that recently timed out move to the end of that group. Mirrors come last, since anyone can
+   * run any number of them.
    */
   get addresses(): readonly string[] {
     const preferred = this.#preferred === undefined ? [] : [this.#preferred]
@@ -71,7 +78,7 @@ export class KnownNodes {
     return addresses.filter((one) => !this.#caught.has(one))
   }
 
-  /** As `addresses`, but in another order each time, so that questions spread over the members. */
+  /** Like `addresses`, but with the members in a new random order each time, so that requests spread over them. */
   get scattered(): readonly string[] {
     const mirrors = this.#met('mirror')
     const members = this.addresses.filter((one) => !mirrors.includes(one))
@@ -90,12 +97,12 @@ export class KnownNodes {
     return [...addresses.filter((one) => !wasSilent(one)), ...addresses.filter(wasSilent)]
   }
 
-  /** Whether it was asked in vain just now. */
+  /** Whether a request to this node has gone unanswered within the last minute. */
   isSilent(address: string): boolean {
     return this.#sinceSilenceMs(address) < silenceKeptMs
   }
 
-  /** Whether it was asked in vain in the last hour, and has not answered since. */
+  /** Whether a request to this node has gone unanswered within the last hour, and the node has not responded since. */
   wasSilent(address: string): boolean {
     return this.#sinceSilenceMs(address) < silenceRememberedMs
   }
@@ -114,7 +121,7 @@ export class KnownNodes {
     if (this.#silentAtMs.delete(address)) this.#isNews = true
   }
 
-  /** For the next run. */
+  /** Saves the recent timeouts for the next run. */
   async keepSilences(): Promise<void> {
     if (!this.#isNews) return
     this.#isNews = false
@@ -125,18 +132,23 @@ export class KnownNodes {
     await this.#memory.saveSilences?.(Object.fromEntries(silences))
   }
 
-  /** By its newest statement. */
+  /** Returns the address in the node's newest presence. */
   addressOf(nodeKey: Uint8Array): string | undefined {
     return this.#remembered.find((one) => equalBytes(one.nodeKey, nodeKey))?.mixnetAddress
   }
 
-  /** Whether nobody was heard of since then but who helped last: the others may have moved meanwhile. */
+  /**
+   * Whether all presences, except that of the preferred node, were issued before `sinceMs`. Those nodes may have moved
+   * since.
+   */
   areOlderThan(sinceMs: number): boolean {
     const others = this.#remembered.slice(1)
     return others.length > 0 && others.every(({ issuedAtMs }) => issuedAtMs < sinceMs)
   }
 
-  /** The next run, too, asks first who helped last: a silent node costs each run its share of the time. */
+  /**
+   * Moves a node to the front, also for the next run. Otherwise each run could lose time on the same unresponsive node.
+   */
   async prefer(address: string): Promise<void> {
     if (this.#preferred === address) return
     this.#preferred = address
@@ -149,14 +161,18 @@ export class KnownNodes {
     await this.#memory.saveNodes(this.#remembered)
   }
 
-  /** @param latestMs a statement from later would count as the newest one for as long, and is left out */
+  /**
+   * Stores the presences of nodes that are new or have moved, and refreshes old entries.
+   * @param latestMs Presences issued after this time are ignored. A presence dated in the future would outrank all
+   *   others of its node until then.
+   */
   async remember(met: readonly Presence[], newest: Manifest, latestMs: number): Promise<void> {
     const isNew = (node: Presence) => {
       const known = this.#remembered.find((one) => equalBytes(one.nodeKey, node.nodeKey))
       const isMoved = known?.mixnetAddress !== node.mixnetAddress
       return isMoved || node.issuedAtMs - known.issuedAtMs > savedAgainMs
     }
-    // A node that is still on its way into the mixnet has no address yet.
+    // A node that is still connecting to the mixnet has no address yet.
     const news = met.filter(
       (node) => node.mixnetAddress !== '' && isNew(node) && node.issuedAtMs <= latestMs,
     )
@@ -165,12 +181,12 @@ export class KnownNodes {
     await this.#memory.saveNodes(this.#remembered)
   }
 
-  /** It is asked nothing more. */
+  /** Excludes a node that misbehaved from all further requests of this client. */
   distrust(address: string, reason: ClientError): void {
     this.#caught.set(address, reason)
   }
 
-  /** Why a node is not asked. */
+  /** Returns the misbehaviour for which a node is excluded, if any. */
   reasonAgainst(address: string): ClientError | undefined {
     return this.#caught.get(address)
   }

@@ -1,14 +1,14 @@
-/** Which nodes are kept in mind. */
+/** Selects the nodes whose presences a client stores. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
 
-/** All members that a manifest can list. */
+/** The maximum number of stored nodes, which is enough for all members that a manifest can list. */
 const nodesRememberedMax = 64
 
 /**
- * Of each node its newest statement. Members come first, since anybody can make any number of mirrors;
- * among those, who was met earlier stays.
+ * Merges presences, keeping the newest one of each node. Members come first, since anyone can run any number of
+ * mirrors. If the list is full, the mirrors that were discovered earlier stay.
  */
 export function nodesToRemember(
   known: readonly Presence[],

@@ -1,25 +1,36 @@
-/** What time it is by the nodes that were met: for what others read, where this computer's clock is off. */
+/**
+ * Converts the local time to a node's time, so that timestamps which nodes check are right even if this computer's
+ * clock is wrong.
+ */
 import { ClientError, shortAddress } from '../errors.js'
 import type { Clock } from '../ports.js'
 import { showTime } from '../show-time.js'
 
-/** A registration must be issued near the nodes' clocks; people's clocks are off by up to a minute. */
+/**
+ * The clock difference above which the client uses a node's time instead of its own. A registration's time must be
+ * close to the nodes' clocks, and users' clocks are commonly off by up to a minute.
+ */
 export const clockSkewMs = 60_000
-/** When a node's clock is further off, nothing is signed: its time would stand in a certificate for good. */
+/**
+ * The clock difference above which the client signs nothing, because a wrong time would stay in a certificate for good.
+ */
 export const clockSkewMaxMs = 86_400_000
 
-/** A node, and what is added to the local clock for what it reads. */
+/** A node's address, and the offset that converts the local time to that node's time. */
 interface NodeClock {
   readonly address: string
   readonly clockOffsetMs: number
 }
 
-/** The time by which a node reads what it is asked to take. */
+/** Returns the current time by a node's clock, against which that node checks timestamps. */
 export function timeAtNodeMs(clock: Clock, { clockOffsetMs }: NodeClock): number {
   return Math.round(clock.nowMs() + clockOffsetMs)
 }
 
-/** The time to write into what a node is asked to take. @throws ClientError `clock` */
+/**
+ * Returns the timestamp to sign in data for this node.
+ * @throws ClientError `clock` if the two clocks are more than a day apart
+ */
 export function signingTimeMs(clock: Clock, node: NodeClock): number {
   const theirsMs = timeAtNodeMs(clock, node)
   if (Math.abs(node.clockOffsetMs) <= clockSkewMaxMs) return theirsMs

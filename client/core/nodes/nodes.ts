@@ -1,5 +1,6 @@
 /**
- * What a node says about all that it knows, page by page. docs/protocol/requests.md, "Getting to know the federation".
+ * Fetches the presences of all nodes that one node knows. See docs/protocol/requests.md, "Getting to know the
+ * federation".
  */
 import { compareBytes } from '../../../proto/basics/bytes.js'
 import type { Presence } from '../../../proto/members/presence.js'
@@ -7,13 +8,16 @@ import { misbehaviour } from '../errors.js'
 import type { Deadline } from '../waiting.js'
 import type { Federation } from './federation.js'
 
-/** A page holds one node at least: members of one epoch, and mirrors. */
+/**
+ * The maximum number of pages. Each page has at least one node, so this covers the members of an epoch and many
+ * mirrors.
+ */
 const pagesMax = 256
 
 /**
- * Page by page, so that what is known by then is of use to whoever runs out of time: anybody can make many
- * mirrors.
- * @throws ClientError `misbehaviour` when the pages have no end, and what `Federation.ask` throws
+ * Yields a node's list of presences page by page. Anyone can add many mirrors to that list, so a caller that runs out
+ * of time can still use the pages so far.
+ * @throws ClientError `misbehaviour` if the pages do not end, and the errors of `Federation.ask`
  */
 export async function* askNodes(
   federation: Federation,

@@ -1,6 +1,6 @@
 /**
- * What is verified of the nodes' answers: the manifest chain from the pinned genesis on, and by it who a node is, and
- * the certificates and absences that it gives.
+ * Maintains the verified chain of manifests, starting from the pinned genesis, and uses it to verify the identities of
+ * nodes and the certificates and absences that they return.
  */
 
 import { RefusedError } from '../../../proto/errors.js'
@@ -36,27 +36,27 @@ import type { ClocksSeen } from './clocks-seen.js'
 import type { KnownNodes } from './known-nodes.js'
 import { clockSkewMaxMs, clockSkewMs } from './nodes-time.js'
 
-/** A node that has said who it is. */
+/** A node that has introduced itself: it has answered a Hello, and its presence is verified. */
 export interface IntroducedNode {
   readonly address: string
   readonly presence: Verified<Presence>
-  /** Added to the local clock for what this node reads: 0 unless the clocks are far apart. */
+  /** The offset that converts the local time to this node's time. It is 0 unless the clocks are far apart. */
   readonly clockOffsetMs: number
-  /** Whether it keeps files, and knows the requests about them. */
+  /** Whether the node has a blob store, and supports the requests for files. */
   readonly hasShelf: boolean
-  /** Whether it knows the requests about rings of sleeping pages. */
+  /** Whether the node supports the requests for push notifications. */
   readonly hasRings: boolean
-  /** Whether it keeps room for contacts (docs/protocol/messages.md). */
+  /** Whether the node supports contact tokens, which reserve mailbox space for contacts (docs/protocol/messages.md). */
   readonly knowsWords: boolean
-  /** Whether it knows the requests about polls and passes. */
+  /** Whether the node supports the requests for polls and passes. */
   readonly knowsPolls: boolean
-  /** Whether it signs tickets with its share of an absent member's key. */
+  /** Whether the node signs tickets with its share of an absent member's key. */
   readonly hasKeyShares: boolean
 }
 
 type HelloBody = Extract<RequestBody, { kind: 'hello' }>
 
-/** What answers a request when it is not refused. */
+/** The type of the successful response to a request. */
 export type AnswerTo<Body extends RequestBody> = Extract<ResponseBody, { kind: Body['kind'] }>
 
 export interface Answer<Body extends RequestBody> {
@@ -67,9 +67,9 @@ export interface Answer<Body extends RequestBody> {
 /** The knowledge about nodes that all lanes of one user share. */
 export interface Learned {
   readonly nodes: KnownNodes
-  /** With the time when each did, by the clock that never jumps. */
+  /** The introduced nodes by address, each with the time of its Hello by the monotonic clock. */
   readonly introduced: Map<string, IntroducedNode & { readonly atMs: number }>
-  /** The Hellos that are under way, by address. Lanes share them. */
+  /** The Hello requests in flight, by address. Lanes share them. */
   readonly greetings: SharedWork<IntroducedNode>
   readonly clocks: ClocksSeen
   chain: ManifestChain | undefined
@@ -81,26 +81,41 @@ export interface VerifiedAnswersParts {
   readonly signatures: Signatures
   readonly clock: Clock
   readonly tell: Tell
-  /** Asks one node. @throws ClientError `refused`, `timeout` and the like */
+  /**
+   * Sends a request to one node.
+   * @throws ClientError `refused`, `timeout`, and the other errors of `Federation.ask`
+   */
   readonly ask: <Body extends RequestBody>(
     address: string,
     request: Body,
     deadline: Deadline,
   ) => Promise<Answer<Body>>
-  /** Called when there may be members to meet: in a later epoch, or after a long time. */
+  /** Called when member discovery should run again: after a new epoch, or after a long time. */
   readonly onNews: () => void
-  /** Called when a node answers at an address that it has left. @throws ClientError `aborted`, `closed` */
+  /**
+   * Called when a node responds at an address that it has moved away from.
+   * @throws ClientError `aborted`, `closed`
+   */
   readonly onLeft: (node: IntroducedNode, deadline: Deadline) => Promise<void>
 }
 
-/** More pages of manifests than this would be a chain of thousands of epochs. */
+/** The maximum number of pages of manifests. More pages would mean a chain of thousands of epochs. */
 const manifestPagesMax = 256
-/** A node signs its presence anew every few seconds, but not that of an address which it has left. */
+/**
+ * The age above which a presence shows that its node has moved. A node signs a new presence every few seconds, but not
+ * for an address that it has left.
+ */
 const presenceAgeMsMax = 30_000
-/** After a day a node may be gone from an address that it has left, so it is asked again in time. */
+/**
+ * The age after which a node's introduction is repeated. A node that has moved may give up its old address after a day,
+ * so the client must notice the move sooner.
+ */
 const introductionMsMax = 12 * 3_600_000
 
-/** @throws ClientError `memory` when what is remembered is damaged or of another federation */
+/**
+ * Loads and verifies the stored chain of manifests. Returns undefined if none is stored.
+ * @throws ClientError `memory` if the stored chain is damaged or belongs to another federation
+ */
 export async function rememberedChain(
   memory: Memory,
   federationId: Uint8Array,
@@ -126,7 +141,7 @@ export class VerifiedAnswers {
     this.#learned = learned
   }
 
-  /** Known after the first introduction. */
+  /** The verified chain of manifests. It is available after the first node's introduction. */
   get chain(): ManifestChain {
     if (this.#learned.chain === undefined) throw new Error('No node has introduced itself yet')
     return this.#learned.chain
@@ -136,7 +151,11 @@ export class VerifiedAnswers {
     return newestOf(this.chain).manifest
   }
 
-  /** Who answers at an address: as it said some hours ago at most, or says now. @throws ClientError as `hello` */
+  /**
+   * Returns the verified identity of the node at an address. Sends a Hello, unless a cached result from the last few
+   * hours is still usable.
+   * @throws ClientError as `hello`
+   */
   async introduce(address: string, deadline: Deadline): Promise<IntroducedNode> {
     const { clock, onNews } = this.#parts
     const known = this.#learned.introduced.get(address)
@@ -148,7 +167,7 @@ export class VerifiedAnswers {
   }
 
   /**
-   * Says Hello: fetches the manifests that are missing here and the node's own presence, and verifies them.
+   * Sends a Hello, and verifies the missing manifests and the node's own presence in the response.
    * @throws ClientError `misbehaviour`, `timeout`, `refused`
    */
   async hello(address: string, deadline: Deadline): Promise<IntroducedNode> {
@@ -180,7 +199,10 @@ export class VerifiedAnswers {
     throw misbehaviour(address, 'manifest', 'its chain has no end.')
   }
 
-  /** @param hello with what the node's clock said, half a round trip ago */
+  /**
+   * Records a node's capabilities and clock offset from its response to Hello. The node read its clock about half a
+   * round trip ago.
+   */
   #keepIntroduction(
     address: string,
     presence: Verified<Presence>,
@@ -215,7 +237,7 @@ export class VerifiedAnswers {
     if (learned.chain !== undefined && chain.length <= learned.chain.length) return
     await this.#parts.memory.saveManifests(chain)
     const known = learned.chain
-    // Another request may have adopted a longer one meanwhile; both were verified from the same genesis.
+    // A concurrent request may have adopted a longer chain meanwhile. Both chains were verified from the same genesis.
     if (known !== undefined && chain.length <= known.length) return
     learned.chain = chain
     if (known !== undefined) this.#parts.onNews()
@@ -227,8 +249,9 @@ export class VerifiedAnswers {
   }
 
   /**
-   * Takes over what a node says about the others. Statements that do not hold are left out, since the node may only be
-   * passing them on. One of a later epoch than is known here says that the node has manifests for us.
+   * Verifies and stores the presences that a node returned about other nodes. Invalid ones are skipped without blame,
+   * since the node may only be forwarding them. If one names an unknown later epoch, the manifests are first fetched
+   * from that node.
    * @throws ClientError as `hello`
    */
   async meet(
@@ -250,8 +273,8 @@ export class VerifiedAnswers {
   }
 
   /**
-   * Fetches the manifests up to an epoch in which a node says it stands.
-   * @throws ClientError `misbehaviour` (manifest) when it has none of that epoch, and as `hello`
+   * Fetches the manifests up to an epoch that a node claims to be in, unless they are known already.
+   * @throws ClientError `misbehaviour` (manifest) if the node has no manifest for that epoch, and the errors of `hello`
    */
   async reach(epoch: number, node: string, deadline: Deadline): Promise<void> {
     if (epoch <= this.newest.epoch) return
@@ -260,7 +283,10 @@ export class VerifiedAnswers {
     throw misbehaviour(node, 'manifest', `it claims epoch ${epoch}, but has no manifest for it.`)
   }
 
-  /** @throws ClientError `misbehaviour` (certificate), and as `hello` */
+  /**
+   * Verifies a node's certificate for a name, fetching newer manifests from that node if necessary.
+   * @throws ClientError `misbehaviour` (certificate), and the errors of `hello`
+   */
   async openCertificate(
     name: string,
     certificate: Certificate,
@@ -275,7 +301,10 @@ export class VerifiedAnswers {
     throw misbehaviour(node, 'certificate', sentence)
   }
 
-  /** @throws ClientError `misbehaviour` (absence), `outdated`, `refused`, and as `hello` */
+  /**
+   * Verifies a node's signed statement that a name is free, fetching newer manifests from that node if necessary.
+   * @throws ClientError `misbehaviour` (absence), `outdated`, `refused`, and the errors of `hello`
+   */
   async openAbsence(
     question: AbsenceQuestion,
     absence: Absence,
@@ -289,7 +318,7 @@ export class VerifiedAnswers {
     throw misbehaviour(question.node, 'absence', sentence)
   }
 
-  /** What is of a later epoch than is known here needs that epoch's manifest first. */
+  /** Fetches the node's newer manifests, and repeats a verification that needed the manifest of an unknown epoch. */
   async #openLater<T>(open: () => T | undefined, node: string, deadline: Deadline) {
     await this.hello(node, deadline)
     return open()

@@ -1,4 +1,4 @@
-/** Asks many members the same at once, and tells of each what came of it. */
+/** Sends the same poll request to several members in parallel, and reports the outcome for each. */
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../errors.js'
@@ -8,22 +8,25 @@ import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
 
 export interface Outcome<Answer> {
-  /** Its place in the manifest. */
+  /** The member's index in the manifest. */
   readonly member: number
-  /** Undefined: there is an error. */
+  /** The member's response. Undefined if `error` is set. */
   readonly answer?: Answer
   readonly error?: ClientError
 }
 
 export interface Question<Answer> {
-  /** Places in the manifest. */
+  /** The manifest indexes of the members to ask. */
   readonly members: readonly number[]
   readonly ask: (node: IntroducedNode, deadline: Deadline, member: number) => Promise<Answer>
-  /** How long one may take; undefined: as long as one of several nodes. */
+  /** Returns the deadline for one member. It defaults to the usual deadline for one node. */
   readonly shareOf?: (deadline: Deadline) => Deadline
 }
 
-/** @throws ClientError `aborted`, `closed` */
+/**
+ * Asks the members in parallel, and returns each member's response or error.
+ * @throws ClientError `aborted`, `closed`
+ */
 export async function askMembers<Answer>(
   federation: Federation,
   manifest: Pick<Manifest, 'members'>,
@@ -54,7 +57,7 @@ export async function askMembers<Answer>(
   const helper = outcomes.find(({ answer }) => answer !== undefined)
   const helperKey = helper && manifest.members[helper.member]?.nodeKey
   const address = helperKey && federation.addressOf(helperKey)
-  // A member that is silent may have moved: whoever answers may know where, for the next time.
+  // An unresponsive member may have moved. Fetch the addresses from a member that responded, for the next attempt.
   if (isSilent && address !== undefined) {
     await meetThrough(federation, address, federation.soon(deadline), () => false)
   }
@@ -83,19 +86,22 @@ function isOver({ code }: ClientError): boolean {
 
 const earlier = 'unsupported-version'
 
-/** Such a node would take a question about polls for damage: it is not asked. */
+/**
+ * Creates the refusal for a member that does not support polls. Such a member is not asked, since it would reject the
+ * request as malformed.
+ */
 function earlierVersion({ address: node }: IntroducedNode): ClientError {
   const sentence = 'This member runs an older version without polls.'
   const refusal = { code: earlier, sentence, retry: false, retryAfterMs: 0 } as const
   return new ClientError('refused', sentence, { node, refusal })
 }
 
-/** It knows no polls. */
+/** Whether the error means that the member does not support polls. */
 export function isEarlierVersion({ details }: ClientError): boolean {
   return details.refusal?.code === earlier
 }
 
-/** It will answer the same another time, as far as it knows. */
+/** Whether the error is a refusal that the member does not expect to change on a retry. */
 export function isFinalRefusal({ code, details: { refusal } }: ClientError): boolean {
   return code === 'refused' && refusal !== undefined && !refusal.retry
 }

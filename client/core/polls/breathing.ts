@@ -1,9 +1,12 @@
-/** Long mathematics in a page that has to be drawn meanwhile. */
+/** Lets long computations yield to the event loop, so that a page can render meanwhile. */
 
-/** A ballot takes some 20 ms without a native library. */
+/** The time after which a computation yields. Verifying one ballot takes about 20 ms without a native library. */
 const atOnceMs = 30
 
-/** @returns to be called between its steps */
+/**
+ * Returns a function to await between the steps of a computation. It yields to the event loop once a time slice is used
+ * up.
+ */
 export function breathing(): () => Promise<void> {
   let sinceMs = performance.now()
   return async () => {

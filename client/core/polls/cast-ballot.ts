@@ -1,4 +1,7 @@
-/** Brings a ballot to all members of a poll, on a lane that is used for nothing else. docs/protocol/polls.md, "Ballots". */
+/**
+ * Sends a ballot to all members of a poll, on a lane that is used for nothing else. See docs/protocol/polls.md,
+ * "Ballots".
+ */
 import type { Manifest } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId, receiptSigningBytes } from '../../../proto/polls/ballot.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
@@ -10,7 +13,7 @@ import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
 import { askMembers, askWithFile } from './ask-members.js'
 
-/** A member's word that it holds the ballot. */
+/** A member's signed confirmation that it has stored the ballot. */
 export interface Receipt {
   readonly member: number
   readonly signature: Uint8Array
@@ -19,14 +22,14 @@ export interface Receipt {
 export interface Casting {
   readonly file: PollFile
   readonly ballot: Ballot
-  /** Those that are there already. */
+  /** The receipts from earlier attempts. */
   readonly receipts: readonly Receipt[]
 }
 
 /**
- * Asks each member that has not signed for it yet.
- * @returns all receipts that are there then
- * @throws ClientError as `expectApart`; `unreachable`, `aborted`, `closed`
+ * Sends the ballot to each member that has not signed a receipt for it yet.
+ * @returns The earlier receipts and the new ones.
+ * @throws ClientError as `assertCanVoteAnonymously`; `unreachable`, `aborted`, `closed`
  */
 export async function castBallot(
   context: Pick<Context, 'openFresh' | 'canBeApart'>,
@@ -53,7 +56,10 @@ export async function castBallot(
   }
 }
 
-/** Told before somebody chooses. @throws ClientError `refused` when a ballot could only leave by the way by which its voter logs in */
+/**
+ * Checks that a ballot can be sent on a separate lane. Call it before the user makes a choice.
+ * @throws ClientError `refused` if the ballot would have to use the lane on which the voter logs in
+ */
 export function expectApart({ canBeApart }: Pick<Context, 'canBeApart'>): void {
   if (canBeApart) return
   const sentence =

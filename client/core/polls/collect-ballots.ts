@@ -1,6 +1,7 @@
 /**
- * Gets all ballots of a poll that is over. A member lists what it holds and shows it: one that cannot, or shows what is no ballot, is
- * left out with its list. docs/protocol/polls.md, "Counting".
+ * Collects all ballots of a poll that has ended. Each member signs a list of its ballots' ids, and then serves the
+ * ballots. A list is left out if one of its ballots cannot be obtained or is invalid. See docs/protocol/polls.md,
+ * "Counting".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { ballotIdsReadMax, ballotsReadMax } from '../../../proto/limits.js'
@@ -23,18 +24,24 @@ import type { CountChecks } from './count-result.js'
 
 type Parts = Pick<Context, 'federation' | 'random'>
 
-/** For some 200 KB through a mixnet. */
+/** The timeout for one page, which is about 200 KB through the mixnet. */
 const pageMsMax = 60_000
-/** Whoever is slow, or has no end, leaves as much time to all who follow. */
+/**
+ * Gives a member half of the remaining time, so that a slow or endless response leaves as much time for the members
+ * after it.
+ */
 const halfOf = (deadline: Deadline) => sooner(deadline, remainingMs(deadline) / 2)
 
 export interface Collected {
   readonly result: PollResult
-  /** Why the lists of some members are missing. */
+  /** The errors that explain why some members' lists are missing. */
   readonly errors: readonly ClientError[]
 }
 
-/** @throws ClientError `aborted`, `closed` */
+/**
+ * Fetches the members' signed lists and the ballots in them, and verifies both.
+ * @throws ClientError `aborted`, `closed`
+ */
 export async function collectBallots(
   context: Parts,
   file: PollFile,
@@ -47,7 +54,7 @@ export async function collectBallots(
   const errors = errorsIn(listed)
   const lists = listed.flatMap(({ answer }) => answer ?? [])
   const ballots = new Map<string, Ballot>()
-  // One after the other: the first shows nearly all, and the others what it lacks.
+  // Ask the members one at a time: the first serves nearly all ballots, and the others only those still missing.
   for (const list of shuffled(lists, random)) {
     const showing = await askMembers(
       federation,
@@ -62,7 +69,7 @@ export async function collectBallots(
     )
     errors.push(...errorsIn(showing))
   }
-  // Others may have shown what one was too slow to show.
+  // A list counts if all of its ballots were obtained, even if other members served them because this one was too slow.
   const good = lists.filter(({ ids }) => ids.every((id) => ballots.has(bytesToHex(id))))
   const held = new Set(good.flatMap(({ ids }) => ids.map(bytesToHex)))
   const rising = [...ballots].filter(([id]) => held.has(id)).sort(([a], [b]) => (a < b ? -1 : 1))
@@ -109,7 +116,10 @@ interface Listing {
   readonly manifest: Manifest
 }
 
-/** @throws ClientError `misbehaviour` when it has not signed them all */
+/**
+ * Fetches a member's list of ballot ids page by page, and verifies its signature.
+ * @throws ClientError `misbehaviour` if the ids are not in order or the signature does not cover them
+ */
 async function listAt(
   { federation }: Parts,
   { node: { address }, member, file, manifest }: Listing,
@@ -139,7 +149,10 @@ async function listAt(
 
 type ReadBallots = Extract<PollRequestBody, { kind: 'read-ballots' }>
 
-/** Members let texts leave first, and may say for a while that they are busy. */
+/**
+ * Sends a request, and retries while the member responds `busy`. Members give priority to messages, so that can last a
+ * while.
+ */
 async function askPatiently(
   federation: Federation,
   address: string,
@@ -163,12 +176,15 @@ function badList(address: string): ClientError {
 
 interface Showing extends Omit<Listing, 'member'> {
   readonly list: SignedList
-  /** By id in hex: what is known already, to which it adds. */
+  /** The ballots obtained so far, by id in hex. `fetchBallots` adds to this map. */
   readonly ballots: Map<string, Ballot>
   readonly checks: CountChecks
 }
 
-/** @throws ClientError `misbehaviour` for a list with something else than ballots */
+/**
+ * Fetches and verifies the ballots in a member's list that are still missing.
+ * @throws ClientError `misbehaviour` if the member does not serve a valid ballot for each of them
+ */
 async function showAt(
   { federation }: Parts,
   { node: { address }, file, manifest, list, ballots, checks }: Showing,

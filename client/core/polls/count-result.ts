@@ -1,4 +1,4 @@
-/** Counts what is in result files, offline: everything that they say is checked. docs/protocol/polls.md, "Counting". */
+/** Verifies poll result files offline, and counts their ballots. See docs/protocol/polls.md, "Counting". */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { type Count, countBallots } from '../../../proto/polls/counting.js'
@@ -16,7 +16,7 @@ import { worstOf } from '../requests/failures.js'
 import { breathing } from './breathing.js'
 
 export interface CountChecks {
-  /** A faster one than ours, as of a native library. */
+  /** A faster check of BLS signatures than the built-in one, for example from a native library. */
   readonly check?: CheckSigners | undefined
   readonly signatures?: Signatures | undefined
 }
@@ -27,7 +27,10 @@ export interface CountedResult {
   readonly members: { readonly counted: number; readonly all: number }
 }
 
-/** @throws ClientError `invalid-input`, saying what does not hold; `no-quorum` when lists are missing */
+/**
+ * Parses, verifies and merges the result files of one poll, and counts the ballots.
+ * @throws ClientError `invalid-input` with the check that failed; `no-quorum` if too many members' lists are missing
+ */
 export async function countResultFiles(
   texts: readonly string[],
   checks: CountChecks = {},
@@ -52,8 +55,9 @@ export async function countResultFiles(
 }
 
 /**
- * Of what was checked.
- * @param errors why lists are missing @throws ClientError `no-quorum`: ballots could be missing that fewer members show
+ * Counts a result that is already verified.
+ * @param errors The errors that explain why lists are missing.
+ * @throws ClientError `no-quorum` if fewer than a quorum of lists are present, since ballots could then be missing
  */
 export function countResult(
   result: PollResult,
@@ -73,7 +77,7 @@ export function countResult(
   return { result, count, members: { counted, all } }
 }
 
-/** The id of a ballot, as `Count.counted` has it. */
+/** Whether the ballot with this id was counted. */
 export function isCounted({ counted }: Count, id: Uint8Array): boolean {
   return counted.has(bytesToHex(id))
 }

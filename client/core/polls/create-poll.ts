@@ -1,4 +1,6 @@
-/** Makes a poll, or the passes of a service, with all members. docs/protocol/polls.md, "The poll file". */
+/**
+ * Creates a poll, or the passes of a service, together with all members. See docs/protocol/polls.md, "The poll file".
+ */
 import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
 import { isKeyOf, verifyPollFile } from '../../../proto/polls/poll-checks.js'
 import {
@@ -21,19 +23,24 @@ import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
 import { askMembers, isEarlierVersion, isFinalRefusal, type Outcome } from './ask-members.js'
 
-/** A poll that is not with its members yet. Each keeps the first file only, so that all have to get the same one. */
+/**
+ * A signed poll that the members have not stored yet. A member keeps only the first poll file that it receives, so
+ * retries must send the same file.
+ */
 export interface BegunPoll extends SignedPollHead {
-  /** Once it was made. */
+  /** The poll file, if an earlier attempt has already built it. */
   readonly file?: PollFile | undefined
-  /** Keeps it, before any member gets it. */
+  /** Persists a newly built poll file. It is called before any member receives the file. */
   readonly onFile?: (file: PollFile) => Promise<void>
 }
 
 export type HeadWishes = Omit<PollHeadContent, 'federationId' | 'epoch' | 'device' | 'random'>
 
 /**
- * Signs what is asked. Keep it until `finishPoll` has ended well, and give it the same one again when it has not: members count heads.
- * @param device of the organiser's name @throws RefusedError `malformed` for a question or choices that cannot be
+ * Builds and signs the head of a poll. Store the head until `finishPoll` succeeds, and reuse it for retries: members
+ * count each head against the organiser's quota.
+ * @param device The signer of a device of the organiser's name.
+ * @throws RefusedError `malformed` for an invalid question or invalid choices
  */
 export function beginPoll(
   { federation, random }: Pick<Context, 'federation' | 'random'>,
@@ -51,8 +58,8 @@ export function beginPoll(
 }
 
 /**
- * Asks all members for their keys, and leaves the finished file with them.
- * @throws ClientError `no-quorum` when too few take part, `refused` when too many refuse, `aborted`, `closed`
+ * Collects the members' keys for a poll, builds the poll file, and stores it at the members.
+ * @throws ClientError `no-quorum` if too few members take part, `refused` if too many refuse, `aborted`, `closed`
  */
 export async function finishPoll(
   context: Pick<Context, 'federation'>,
@@ -70,12 +77,15 @@ export async function finishPoll(
   }
   const members = file.members.map(({ member }) => member)
   const left = await askMembers(federation, manifest, { members, ask }, deadline)
-  // Voters bring it to those that were away.
+  // One member is enough, because voters forward the file to the members that missed it.
   if (left.some(({ answer }) => answer)) return file
   throw left[0]?.error ?? new ClientError('timeout', 'No member accepted the poll.')
 }
 
-/** @throws ClientError `no-quorum`, `refused` */
+/**
+ * Asks all members for their keys, and builds the poll file from them.
+ * @throws ClientError `no-quorum`, `refused`
+ */
 async function fileOf(
   { federation }: Pick<Context, 'federation'>,
   manifest: Manifest,

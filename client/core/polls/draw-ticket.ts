@@ -1,4 +1,8 @@
-/** Draws a ticket: members note one for each name and day, and sign it without seeing it. docs/protocol/polls.md, "Tickets". */
+/**
+ * Obtains a ticket, the blind signature that entitles a voter to one ballot. The protocol calls this a draw. Members
+ * first acknowledge (`note`) one blinded ticket per name and day, and then sign it without seeing it. See
+ * docs/protocol/polls.md, "Tickets".
+ */
 import type { Manifest } from '../../../proto/members/manifest.js'
 import { type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
 import {
@@ -23,40 +27,49 @@ import { shuffled } from '../shuffled.js'
 import type { Deadline } from '../waiting.js'
 import { askMembers, askWithFile, isFinalRefusal, type Outcome } from './ask-members.js'
 
-/** Secret. It is kept before any member is asked: they never note another one. */
+/**
+ * The secret state of a ticket request. It must be stored before any member is asked, because members never acknowledge
+ * a second ticket for the same name and day.
+ */
 export interface Draw {
-  /** Days since the first one of a pass; 0 for a vote. */
+  /** The number of days since the first day of a pass, or 0 for a vote. */
   readonly day: number
-  /** Of the Ed25519 key that only this ticket has. */
+  /** The seed of the Ed25519 key that belongs to this ticket alone. */
   readonly seed: Uint8Array
   readonly point: Uint8Array
   readonly factor: Uint8Array
-  /** Words of members that they know no other ticket of the name. */
+  /** The members' signed acknowledgements that they know no other ticket of this name. */
   readonly notes: readonly DrawNote[]
-  /** Right ones. */
+  /** The members' blind signatures that passed verification. */
   readonly answers: readonly DrawAnswer[]
   readonly refusals: readonly DrawRefusal[]
 }
 
 export interface DrawAnswer {
-  /** Its place in the manifest. */
+  /** The member's index in the manifest. */
   readonly member: number
   readonly signed: Uint8Array
 }
 
 export interface DrawRefusal {
   readonly member: number
-  /** Absent: it has signed something else. */
+  /** The member's refusal. Absent if the member returned an invalid signature instead. */
   readonly refusal?: Refusal
 }
 
-/** A member treats us in another way than others do, and may know our ballot by that. */
+/**
+ * A warning that a member treats this voter differently than the other members do, and might use that to recognise the
+ * voter's ballot.
+ */
 export interface BallotWarning {
-  /** It has signed something else; it refuses what others grant; or it refuses for another reason than others. */
+  /**
+   * `lied`: the member signed something other than the ballot. `refused`: it refuses a ballot that others grant.
+   * `other-reason`: it refuses for a different reason than the others.
+   */
   readonly code: 'lied' | 'refused' | 'other-reason'
-  /** Places in the manifest. */
+  /** The indexes of these members in the manifest. */
   readonly members: readonly number[]
-  /** For people. */
+  /** A description of the warning for the user. */
   readonly sentence: string
 }
 
@@ -71,13 +84,15 @@ export interface Drawing {
   readonly file: PollFile
   readonly draw: Draw
   readonly name: string
-  /** The device that the name lists first. */
+  /** The signer of the name's first device, the only one that may request tickets. */
   readonly device: Signer
 }
 
 /**
- * Asks members to note the ticket, and once a quorum has, each that has not signed yet to sign it.
- * @returns what is known then; as it was, where nobody has answered @throws ClientError `aborted`, `closed`
+ * Advances a ticket request. Asks members to acknowledge the ticket and, once a quorum has, asks for the missing
+ * signatures.
+ * @returns The updated state, which is unchanged if no member responded.
+ * @throws ClientError `aborted`, `closed`
  */
 export async function goOnDrawing(
   context: Pick<Context, 'federation'>,
@@ -130,7 +145,8 @@ async function collectNotes(
     return nodeKey !== undefined && portableSignatures.verifyEd25519(nodeKey, signed, note)
   })
   const notes = good.map(({ member, answer }) => ({ member, signature: answer }))
-  // A member without a key signs no ticket, so it cannot mark one. Older versions refuse everybody there.
+  // A member without a key signs no ticket, so it cannot mark one. Its refusal is ignored, since older members without
+  // a key refuse all voters.
   const ofSigners = refusals.filter(({ member }) => hasKeysIn(file, member))
   return { ...draw, notes: [...draw.notes, ...notes], refusals: ofSigners }
 }
@@ -167,8 +183,9 @@ async function collectAnswers(
 }
 
 /**
- * Gets the answer of the only signer that is missing from all other members, each of which has a share of its key. The result is
- * the answer that the signer itself would give. docs/protocol/polls.md, "A member that is away".
+ * Reconstructs the blind signature of the only missing signer from all other members, each of which has a share of its
+ * key. The result equals the signature that the signer itself would give. See docs/protocol/polls.md, "A member that is
+ * away".
  */
 async function collectShares(
   { federation }: Pick<Context, 'federation'>,
@@ -209,7 +226,7 @@ function membersWithout(
   })
 }
 
-/** Whoever answers rightly refuses no more. */
+/** Splits outcomes into valid responses and refusals. A valid response clears that member's earlier refusal. */
 function sorted(
   asked: readonly Outcome<Uint8Array>[],
   { refusals: before }: Draw,
@@ -230,17 +247,20 @@ function sorted(
   return { good, refusals: [...refusals.values()] }
 }
 
-/** It has not heard of the newest registration yet, which was looked up just now: it may give a ballot soon. */
+/**
+ * Whether a refusal only means that the member lacks the name's newest registration, which we have just looked up. Such
+ * a member may grant the ticket soon.
+ */
 function isBehind({ code }: Refusal): boolean {
   return code === 'unknown-name' || code === 'other-device'
 }
 
-/** Whether a quorum has signed it. */
+/** Whether a quorum of members has signed the ticket. */
 export function isDrawn({ answers }: Draw, { quorum }: Pick<Manifest, 'quorum'>): boolean {
   return answers.length >= quorum
 }
 
-/** Whether so many refuse that the others are no quorum. */
+/** Whether so many members refuse the ticket that the rest cannot form a quorum. */
 export function isRefused(
   { refusals }: Draw,
   { members }: Pick<PollFile, 'members'>,
@@ -250,8 +270,10 @@ export function isRefused(
 }
 
 /**
- * Adds up the answers of a quorum that is drawn at random: by a fixed one, a member could mark people whom it does not answer.
- * @throws ClientError `misbehaviour` @throws RangeError when it is not drawn
+ * Combines and unblinds the signatures of a random quorum. With a fixed quorum, a member could mark a voter's ticket by
+ * not responding to that voter.
+ * @throws ClientError `memory` if the stored signatures do not give a valid ticket
+ * @throws RangeError if fewer than a quorum have signed
  */
 export function ticketOf(
   file: PollFile,
@@ -275,7 +297,7 @@ export function ticketOf(
   throw new ClientError('memory', 'The ballot saved on this device is damaged.')
 }
 
-/** Undefined: no member treats us in another way than others do. */
+/** Returns a warning if a member treats this voter differently than the other members do. */
 export function oddityOf(
   draw: Draw,
   file: Pick<PollFile, 'members'>,
@@ -309,14 +331,17 @@ function oddity(
   return { code, members, sentence: `${who} ${does}` }
 }
 
-/** Why there is no ballot, as most members say it. Undefined: they sign something else. */
+/**
+ * Returns the refusal whose code most members gave. Undefined if none refused, as when they returned invalid signatures
+ * instead.
+ */
 export function commonRefusal({ refusals }: Pick<Draw, 'refusals'>): Refusal | undefined {
   const all = refusals.flatMap(({ refusal }) => refusal ?? [])
   const countOf = ({ code }: Refusal) => all.filter((one) => one.code === code).length
   return all.toSorted((a, b) => countOf(b) - countOf(a))[0]
 }
 
-/** What to tell whoever wanted a ballot that too many members refuse. */
+/** Creates the error for a voter whose ticket too many members refuse. */
 export function refusedDraw(draw: Pick<Draw, 'refusals'>): ClientError {
   const refusal = commonRefusal(draw)
   const sentence = refusal?.sentence ?? 'Too many members signed something other than your ballot.'

@@ -1,4 +1,4 @@
-/** Reads a poll by the hash in its link, from any member. docs/protocol/polls.md, "The poll file". */
+/** Fetches a poll file from any member, by the hash in the poll's link. See docs/protocol/polls.md, "The poll file". */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
@@ -15,12 +15,13 @@ import { shuffled } from '../shuffled.js'
 import type { Deadline } from '../waiting.js'
 import { askMembers, isEarlierVersion } from './ask-members.js'
 
-/** A spare is asked beside a silent member after this part of its time. */
+/** The fraction of a node's timeout after which a further member is asked as well. */
 const sparePart = 1 / 5
 
 /**
- * @throws ClientError `unknown-name` when no member has it, `no-quorum` when none of them knows polls, `invalid-input` when it does not
- *   hold, and what keeps members from answering
+ * Fetches and verifies a poll file, trying the members in random order.
+ * @throws ClientError `unknown-name` if no member has the file, `no-quorum` if no member supports polls,
+ *   `invalid-input` if the file is invalid, and the errors of node requests
  */
 export async function readPoll(
   context: Pick<Context, 'federation' | 'clock' | 'random'>,
@@ -76,7 +77,10 @@ async function readAt(
   return expectPoll(file, manifestOf(federation.chain, epoch))
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Verifies a poll file against the manifest of its epoch.
+ * @throws ClientError `invalid-input`
+ */
 export function expectPoll(file: PollFile, manifest: Manifest): Verified<PollFile> {
   try {
     return verifyPollFile(file, manifest, portableSignatures)

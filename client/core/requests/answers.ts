@@ -1,4 +1,4 @@
-/** What comes out of the mixnet, sorted: an answer to a request, something unasked, or noise. */
+/** Classifies incoming mixnet messages as responses, unsolicited pushes or noise. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { responseBytesMax } from '../../../proto/limits.js'
@@ -11,12 +11,15 @@ import {
 
 export type Arrival =
   | { readonly kind: 'answer'; readonly requestId: string; readonly body: ResponseBody }
-  /** An answer whose request can be told, and which cannot be read otherwise. */
+  /** A response whose request id can be read, but whose body cannot be decoded. */
   | { readonly kind: 'unreadable'; readonly requestId: string; readonly fault: string }
   | { readonly kind: 'unasked'; readonly body: ResponseBody }
   | { readonly kind: 'noise' }
 
-/** Never throws: anybody who knows our address can send us anything. */
+/**
+ * Decodes and classifies an incoming message. Malformed input never throws, since anyone who knows our address can send
+ * us anything.
+ */
 export function readArrival(bytes: Uint8Array): Arrival {
   if (bytes[0] !== protocolVersion || bytes.length > responseBytesMax) return { kind: 'noise' }
   try {

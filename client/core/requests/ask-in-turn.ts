@@ -1,24 +1,34 @@
-/** Asking one after the other, without waiting for those that are silent. */
+/**
+ * Asks candidates one after another, with hedged requests: if a candidate is slow, the next one is asked in parallel.
+ */
 import type { Clock } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
 import { before, deadlineIn, sooner } from '../waiting.js'
 
 export interface Turns<Asked, Answer> {
   readonly clock: Clock
-  /** Ends by itself. @param index of the one that is asked */
+  /**
+   * Asks one candidate. The call must time out by itself.
+   * @param index The candidate's position in the list.
+   */
   readonly ask: (asked: Asked, index: number) => Promise<Answer>
-  /** So many are asked at once. */
+  /** The number of candidates that are asked at once. It defaults to 1. */
   readonly width?: number
-  /** Who has said nothing for so long is doubted: the next one is asked besides. */
+  /**
+   * Returns the time without a response after which a candidate counts as slow, and the next one is asked in parallel.
+   */
   readonly doubtMs: () => number
-  /** Measures that time. Ask under a deadline that is `timedBy` it, so that time in our own queue does not count. */
+  /**
+   * Measures the time until a candidate counts as slow. Pass it to `timedBy` for the requests' deadline, so that time
+   * in our own send queue does not count.
+   */
   readonly stopwatch?: Stopwatch
   readonly onDoubt?: (asked: Asked) => void
 }
 
 export interface InTurn<Asked, Answer> {
   readonly asked: Asked
-  /** Settled. */
+  /** The candidate's response or failure. The promise is already settled. */
   readonly answer: Promise<Answer>
 }
 
@@ -27,8 +37,8 @@ interface Question<Asked, Answer> extends InTurn<Asked, Answer> {
 }
 
 /**
- * Gives each answer as it comes, late ones and failures too; others are asked when whoever takes them wants more. What
- * is under way when nobody does is left to end.
+ * Yields each response as it arrives, including late ones and failures. Further candidates are asked only while the
+ * consumer keeps iterating. Requests that are in flight when it stops are not cancelled.
  */
 export async function* askInTurn<Asked, Answer>(
   all: readonly Asked[],

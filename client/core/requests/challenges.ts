@@ -16,10 +16,10 @@ interface Prefetched {
   readonly challenge: Promise<Uint8Array>
 }
 
-/** Half of the time for which nodes accept a challenge. */
+/** How long a prefetched challenge is used: half of the time for which nodes accept it. */
 const usableMs = 60_000
 
-/** A challenge is bound to a sender tag, so each lane has its own instance. */
+/** The prefetched challenges of one lane. A challenge is bound to a sender tag, so each lane has its own instance. */
 export class Challenges {
   readonly #clock: Clock
   readonly #ask: AskChallenge

@@ -1,6 +1,7 @@
 /**
- * Requests and their answers over a network that loses, repeats and reorders. docs/protocol/requests.md, "Repeats": a
- * request has a random id and is repeated, with the same bytes, until its answer comes or time is up.
+ * Matches requests with responses over a network that loses, duplicates and reorders messages. Each request has a
+ * random id, and is retransmitted unchanged until its response arrives or its deadline passes. See
+ * docs/protocol/requests.md, "Repeats".
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { requestIdBytes } from '../../../proto/limits.js'
@@ -43,11 +44,11 @@ export interface ExchangeOptions {
   readonly openCarrier: OpenCarrier
   readonly random: RandomBytes
   readonly clock: Clock
-  /** How long answers take; several exchanges of one program learn it together. */
+  /** The estimator of round-trip times. All exchanges of a client share it. */
   readonly roundTrips: RoundTrips
-  /** Something that a node, or anybody who knows our address, sent by itself. */
+  /** Called for an unsolicited message. It may come from a node, or from anyone who knows our address. */
   readonly onUnasked: (body: ResponseBody) => void
-  /** A frame that is none of the protocol's, by whomever. */
+  /** Called for a frame that is not part of the request protocol. It may come from anyone. */
   readonly onForeign: (bytes: Uint8Array) => void
   readonly onRepeat: (address: string, attempt: number) => void
 }
@@ -59,30 +60,36 @@ interface LateRequest {
   readonly stopwatch: Stopwatch
 }
 
-/** Requests that were given up, and may be answered all the same. */
+/** The maximum number of timed-out requests that are remembered in case their responses still arrive. */
 const lateMax = 64
 
-/** The chunks of a file may start a burst, and so may the first key packages of a new device, for which its user waits. */
+/**
+ * Whether a request may start a burst of fast send slots: file chunks, and the first key packages of a new device, for
+ * which its user is waiting.
+ */
 function isBulk(body: RequestBody): boolean {
   if (body.kind === 'publish-key-packages')
     return body.lastResort !== undefined && body.packages.length > 0
   return body.kind === 'shelve' || body.kind === 'take-piece'
 }
 
-/** Owns the carrier and the requests that wait for an answer. */
+/** Owns one transport, and the requests on it that are waiting for a response. */
 export class Exchange {
   readonly #options: ExchangeOptions
   readonly #waiting = new Map<string, { address: string; settle: Settle }>()
-  /** The requests that were given up, by their ids. */
+  /** The requests that timed out, by request id. */
   readonly #late = new Map<string, LateRequest>()
   readonly #replyBlocks = new ReplyBlocks()
-  /** For each request that the carrier has not accepted yet, a function that follows a change of the connection. */
+  /** One listener for changes of the connection state for each request that the transport has not accepted yet. */
   readonly #queued = new Set<(state: CarrierState) => void>()
   readonly #loggedInAt = new Set<string>()
   #carrier: Asker | undefined
   #closed = false
 
-  /** @throws CarrierError when the mixnet cannot be reached */
+  /**
+   * Opens the transport and returns an exchange on it.
+   * @throws CarrierError if the mixnet cannot be reached
+   */
   static async open(options: ExchangeOptions, signal: AbortSignal): Promise<Exchange> {
     const exchange = new Exchange(options)
     const events: CarrierEvents = {
@@ -100,7 +107,7 @@ export class Exchange {
     this.#options = options
   }
 
-  /** Our own mixnet address. */
+  /** This client's mixnet address. */
   get address(): string {
     return this.#carrier?.address ?? ''
   }
@@ -109,17 +116,17 @@ export class Exchange {
     return this.#carrier?.state ?? 'connecting'
   }
 
-  /** How long answers take. */
+  /** The timeouts that follow from the measured round-trip times. */
   get roundTrips(): Pick<RoundTrips, 'doubtMs' | 'silenceMs'> {
     return this.#options.roundTrips
   }
 
   /**
-   * Asks one node, repeating the same bytes until the deadline. Late and repeated answers are dropped,
-   * as are answers to anything that was not asked.
-   * @returns an answer of the request's kind, or a refusal
-   * @throws ClientError `timeout`, `unreachable`, `misbehaviour` (an answer of another kind, or an
-   *   unreadable one), `aborted`, `closed`
+   * Sends a request to one node, and retransmits the same bytes until the deadline. Late, duplicate and unmatched
+   * responses are dropped.
+   * @returns A response of the request's kind, or a refusal.
+   * @throws ClientError `timeout`, `unreachable`, `misbehaviour` (an undecodable response, or one of another kind),
+   *   `aborted`, `closed`
    */
   async ask(address: string, body: RequestBody, deadline: Deadline): Promise<Answered> {
     if (this.#closed) throw closedError()
@@ -162,7 +169,10 @@ export class Exchange {
     }
   }
 
-  /** A user waits for the logins at the start of a program. Later ones only renew sessions. */
+  /**
+   * Whether this is the first login at a node, which may start a burst because the user is waiting for it. Later logins
+   * only renew the session.
+   */
   #isFirstLogin(address: string, { kind }: RequestBody): boolean {
     if (kind !== 'login' || this.#loggedInAt.has(address)) return false
     this.#loggedInAt.add(address)
@@ -175,7 +185,9 @@ export class Exchange {
     if (this.#late.size > lateMax && oldest !== undefined) this.#late.delete(oldest)
   }
 
-  /** Whoever is given up too early would be given up each time, if nothing were learnt from its answer. */
+  /**
+   * Learns from a response that arrived after its request timed out. Otherwise a slow node would time out every time.
+   */
   #onLate(requestId: string, bytes: Uint8Array): void {
     const late = this.#late.get(requestId)
     if (late === undefined) return
@@ -184,7 +196,10 @@ export class Exchange {
     this.#options.roundTrips.answeredLate(late.stopwatch.elapsedMs)
   }
 
-  /** Pauses the stopwatch until a request has left or is withdrawn. It runs on while the connection is down, so that outages show. */
+  /**
+   * Pauses the stopwatch until a request has been sent or withdrawn. The stopwatch keeps running while the connection
+   * is down, so that an outage causes a timeout.
+   */
   async #whileQueued<T>(
     sent: Promise<T>,
     stopwatch: Stopwatch,
@@ -206,7 +221,10 @@ export class Exchange {
     return sent.finally(end)
   }
 
-  /** Returns undefined when the deadline has passed. */
+  /**
+   * Sends a request, and retransmits it with backoff until the response arrives. Returns undefined if the deadline
+   * passes first.
+   */
   async #repeat(
     address: string,
     send: () => Promise<'sent'>,
@@ -252,20 +270,26 @@ export class Exchange {
     }
   }
 
-  /** Spreads repeats of many clients that lost the same node at the same moment. */
+  /**
+   * Varies a delay by up to 20 %, so that clients which lost the same node at the same moment do not retransmit in
+   * step.
+   */
   #jittered(ms: number): number {
     const [byte = 0] = this.#options.random(1)
     return ms * (0.8 + (0.4 * byte) / 255)
   }
 
-  /** Sends bytes of another kind, once and without a way back. @throws ClientError `unreachable`, `closed` */
+  /**
+   * Sends bytes outside the request protocol, once and without reply blocks.
+   * @throws ClientError `unreachable`, `closed`
+   */
   async sendForeign(address: string, bytes: Uint8Array): Promise<void> {
     if (bytes[0] === protocolVersion) throw new RangeError('These bytes would pass for a request')
     await this.#send(address, bytes, 0)
   }
 
   #onFrame({ bytes, senderTag }: Frame): void {
-    // An answer comes back through our own reply blocks and so without a sender tag.
+    // Responses arrive through our own reply blocks, so they never have a sender tag.
     if (this.#closed || senderTag !== undefined) return
     if (bytes[0] !== protocolVersion) {
       this.#options.onForeign(bytes)
@@ -291,7 +315,7 @@ export class Exchange {
     )
   }
 
-  /** Ends every request with `closed` and gives the carrier back. Safe to call twice. */
+  /** Rejects all pending requests with `closed`, and closes the transport. Safe to call twice. */
   async close(): Promise<void> {
     if (this.#closed) return
     this.#closed = true
@@ -301,7 +325,10 @@ export class Exchange {
   }
 }
 
-/** Opens an exchange before the deadline; a carrier that opens later is closed again. @throws ClientError `unreachable` */
+/**
+ * Opens an exchange within the deadline. A transport that opens too late is closed again.
+ * @throws ClientError `unreachable`
+ */
 export async function openExchange(
   options: ExchangeOptions,
   deadline: Deadline,
@@ -325,7 +352,10 @@ export async function openExchange(
   throw new ClientError('unreachable', 'The mixnet could not be reached in time.')
 }
 
-/** The error names the node, unless the caller's time ran out on a request that had spent most of it in our own queue. */
+/**
+ * Creates the `timeout` error of a request. The error names the node, unless the caller's deadline passed while the
+ * request had spent most of its time in our own send queue.
+ */
 export function timeoutError(address: string, deadline: Deadline, request: Stopwatch): ClientError {
   if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
     return new ClientError('timeout', 'The time ran out before a node could answer.')

@@ -1,9 +1,9 @@
-/** What a node's failure means for the others: whether to ask them, and which failure to tell of. */
+/** Classifies the failures of nodes: whether trying another node can help, and which of several failures to report. */
 import type { RefusalCode } from '../../../proto/errors.js'
 import { CarrierError } from '../../mixnet/carrier.js'
 import { ClientError } from '../errors.js'
 
-/** Refusals that are about the node, and say nothing about what was asked. */
+/** The refusal codes that describe the node's own condition, and say nothing about the request. */
 const nodeBound: readonly RefusalCode[] = [
   'rate-limited',
   'busy',
@@ -15,36 +15,42 @@ const nodeBound: readonly RefusalCode[] = [
   'bad-challenge',
 ]
 
-/** Rethrows what another node cannot mend. */
+/** Returns the error if trying another node may help, and rethrows it otherwise. */
 export function expectOtherNodeHelps(error: unknown): ClientError {
   if (error instanceof ClientError && canOtherNodeHelp(error)) return error
   throw error
 }
 
-/** Nobody was there, or nobody answered in time. */
+/** Whether a node did not respond in time, or could not be reached although the transport works. */
 export function isSilence(error: unknown): error is ClientError {
   if (!(error instanceof ClientError)) return false
   return isNodeTimeout(error) || (error.code === 'unreachable' && error.cause === undefined)
 }
 
-/** A node had its time to answer, and did not. */
+/** Whether the error is a timeout that counts against a particular node, and not against our own send queue. */
 export function isNodeTimeout(error: unknown): boolean {
   return (
     error instanceof ClientError && error.code === 'timeout' && error.details.node !== undefined
   )
 }
 
-/** The mixnet or the nodes: what was asked can be done later, or without them. */
+/** Whether the mixnet or the nodes were unreachable, so that the caller can retry later or continue without them. */
 export function isOutOfReach(error: unknown): error is ClientError {
   return error instanceof ClientError && ['unreachable', 'timeout'].includes(error.code)
 }
 
-/** Where one certain node is asked after another: rethrows what the next cannot mend. */
+/**
+ * Like `rethrowUnlessFailoverHelps`, but for callers that try specific nodes in turn, such as home nodes. An
+ * unreachable node also lets them continue.
+ */
 export function expectOtherHomeHelps(error: unknown): ClientError {
   return isSilence(error) ? error : expectOtherNodeHelps(error)
 }
 
-/** Also when a node refuses for good: its no is one node's word. Ours, without a node, is not. */
+/**
+ * Whether trying another node may help. That includes a permanent refusal, which is only one node's verdict, but not a
+ * refusal that this client raised itself.
+ */
 function canOtherNodeHelp({ code, details, cause }: ClientError): boolean {
   if (code === 'refused') return details.node !== undefined
   if (code === 'unreachable') {
@@ -53,7 +59,7 @@ function canOtherNodeHelp({ code, details, cause }: ClientError): boolean {
   return ['timeout', 'pending', 'misbehaviour', 'outdated', 'unsettled', 'clock'].includes(code)
 }
 
-/** A lie says more than a lag, a lag more than a refusal, and a refusal more than silence. */
+/** The kinds of failure, most informative first: misbehaviour, then lagging, then refusals, then no response. */
 const byWeight: readonly ((error: ClientError) => boolean)[] = [
   ({ code }) => code === 'misbehaviour',
   ({ code }) => code === 'outdated',
@@ -67,7 +73,7 @@ const byWeight: readonly ((error: ClientError) => boolean)[] = [
   ({ code }) => code === 'unreachable',
 ]
 
-/** The most telling of what nodes did. */
+/** Returns the most informative of several nodes' failures. */
 export function worstOf(failures: readonly ClientError[]): ClientError {
   for (const isThis of byWeight) {
     const found = failures.find(isThis)

@@ -1,10 +1,12 @@
-/** What nodes, and others who know our address, send without being asked. */
+/** Distributes unsolicited messages, which come from nodes or from anyone who knows our address. */
 import type { ResponseBody } from '../../../proto/requests/requests.js'
 import type { Context } from '../context.js'
 
 export type UnaskedMessages = ReturnType<typeof createUnaskedMessages>
 
-/** Passes what a lane receives unasked to those who subscribe. */
+/**
+ * Creates the listener lists for one lane: `unasked` for pushes, and `foreign` for frames outside the request protocol.
+ */
 export function createUnaskedMessages() {
   const unasked = createListeners<ResponseBody>()
   const foreign = createListeners<Uint8Array>()
@@ -30,7 +32,7 @@ interface Listeners<Told> {
 }
 
 function createListeners<Told>(): Listeners<Told> {
-  // Each addition is another one, also of the same function.
+  // Each subscription has its own entry, so that the same function can be added twice.
   const listeners = new Set<{ readonly listener: (told: Told) => void }>()
   return {
     add(listener) {

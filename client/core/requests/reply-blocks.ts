@@ -1,26 +1,30 @@
 /**
- * How many reply blocks go along with a request. Each costs its maker as much as a packet, so that a node is given
- * those that it has used, and not the same number again with each request. docs/protocol/requests.md, "Reply blocks".
+ * Decides how many reply blocks to attach to a request. Creating a block costs as much as creating a packet, so each
+ * request only replaces the blocks that the node has used. See docs/protocol/requests.md, "Reply blocks".
  */
 import { replyBlocksKept } from '../../../proto/limits.js'
 import { replyPackets } from '../../../proto/requests/reply-packets.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 
-/** Three fill a packet: thirteen packets with one request are enough. */
+/**
+ * The maximum number of reply blocks per request. A packet holds about three, so this limits a request to about
+ * thirteen packets.
+ */
 const mostBlocks = 44
 
 /**
- * A node repeats each lost packet with a further block, and it may use its last one for that. It then cannot ask for more, and
- * the answer waits until we repeat the request. So long answers get more spare blocks than short ones.
+ * The extra blocks for short and long responses. A node uses a further block to retransmit each lost packet, and may
+ * use up its last one. It then cannot ask for more, and the response waits until we retransmit the request. So long
+ * responses get more extra blocks.
  */
 const spareBlocks = { short: 1, long: 3 }
 /**
- * We cannot see those repeats, so the estimate assumes this share of them in answers of several packets. It is twice what the
- * public network causes by losing packets and acks.
+ * The assumed share of retransmitted packets in a response of several packets, since we cannot observe them. It is
+ * twice the share that lost packets and acks cause on the public network.
  */
 const repeatedShare = 1 / 16
 
-/** Packets of an answer that is longer than one. */
+/** The expected number of packets in the response, for the requests whose response has more than one. */
 const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
   hello: 8,
   presence: 8,
@@ -28,7 +32,7 @@ const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
   'take-key-package': 2,
 }
 
-/** What keeps a session warm: with these, what the node pushed meanwhile is made up for. */
+/** The requests that also replace the reply blocks which the node has used for pushes, so that it can keep pushing. */
 const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
   register: true,
   login: true,
@@ -39,15 +43,18 @@ const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
   'publish-key-packages': true,
 }
 
-/** By address: what a node has left of ours, by estimate. A node that has fewer asks our carrier for more. */
+/**
+ * Estimates how many of our reply blocks each node has left, by address. If a node has too few, it asks our transport
+ * for more.
+ */
 export class ReplyBlocks {
   readonly #left = new Map<string, number>()
-  /** The part of them that requested pieces will use. The next request cannot count on those. */
+  /** The blocks that requested file chunks will use, by address. The next request cannot count on them. */
   readonly #reserved = new Map<string, number>()
 
-  /** Counts what it gives. */
+  /** Returns the number of reply blocks to attach to a request, and adds them to the node's estimate. */
   take(address: string, body: RequestBody): number {
-    // A node that has restarted has none left: whoever logs in starts anew.
+    // A login starts the count from zero, because the node may have restarted and lost all blocks.
     const left = body.kind === 'login' ? 0 : (this.#left.get(address) ?? 0)
     const answer = packetsOfAnswer(body)
     const kept = isOfSession[body.kind] ? Math.max(answer, replyBlocksKept) : answer
@@ -59,13 +66,16 @@ export class ReplyBlocks {
     return blocks
   }
 
-  /** Call this once for each `take`, when the request has been answered or given up. */
+  /**
+   * Releases the blocks reserved for a request. Call it once for each `take`, when the request has been answered or
+   * abandoned.
+   */
   release(address: string, body: RequestBody): void {
     if (body.kind !== 'take-piece') return
     this.#reserved.set(address, (this.#reserved.get(address) ?? 0) - packetsOfAnswer(body))
   }
 
-  /** A node has answered. */
+  /** Subtracts the blocks that a node used for a response of this size. */
   answered(address: string, bytes: number): void {
     const left = this.#left.get(address)
     const packets = replyPackets(bytes)
@@ -73,7 +83,7 @@ export class ReplyBlocks {
     if (left !== undefined) this.#left.set(address, Math.max(0, left - used))
   }
 
-  /** Some node has sent something by itself; nobody knows which. */
+  /** Subtracts the blocks of a push from every node's estimate, because the sender of a push is unknown. */
   pushed(bytes: number): void {
     for (const address of this.#left.keys()) this.answered(address, bytes)
   }
@@ -84,7 +94,7 @@ function isLong(body: RequestBody): body is Extract<RequestBody, { kind: 'fetch'
 }
 
 function packetsOfAnswer(body: RequestBody): number {
-  // A client that has manifests rarely lacks one, and then the node asks for more blocks.
+  // A client that has manifests rarely lacks one. If it does, the node asks for more blocks.
   if (body.kind === 'hello' && body.knownEpoch !== undefined) return 1
   return isLong(body) ? replyPackets(body.bytesMax) : (answerPackets[body.kind] ?? 1)
 }

@@ -1,67 +1,75 @@
 /**
- * How long to wait for an answer before the request is repeated, learnt from how long answers take (RFC 6298): where
- * the network or the machine is slow, repeats that are sent too early make it slower still.
+ * Derives retransmission timeouts from measured round-trip times (RFC 6298). On a slow network or machine,
+ * retransmitting too early would slow it down further.
  */
 
-/** How long to wait before a request is repeated: each time longer by the factor, up to a bound. */
+/** The retransmission timing. The timeout grows by `factor` with each attempt, up to `longestMs`. */
 export interface Patience {
-  /** The least, however fast answers come. */
+  /** The minimum timeout of the first attempt, however fast responses arrive. */
   readonly firstMs: number
   readonly factor: number
   readonly longestMs: number
-  /** No node is doubted sooner, however fast answers come, since a machine may be busy: 2,500 when absent. */
+  /**
+   * The minimum time before another node is asked in parallel, however fast responses arrive, since a machine may be
+   * busy. It defaults to 2,500.
+   */
   readonly doubtMsMin?: number
 }
 
-/** A round trip takes about a second on the public network; a lost packet should not cost ten. */
+/**
+ * The default timing. A round trip takes about a second on the public network, and a lost packet should not cost ten.
+ */
 export const patienceDefault: Patience = { firstMs: 2_500, factor: 1.7, longestMs: 12_000 }
 
 const meanGain = 1 / 8
 const deviationGain = 1 / 4
 const deviations = 4
 
-/** An answer that took so many times the longest wait tells nothing: the computer has slept meanwhile. */
+/**
+ * A round trip that took more than this multiple of the longest timeout is ignored, because the computer must have
+ * slept meanwhile.
+ */
 const sleepFactor = 10
 
 const doubtMsMinDefault = 2_500
-/** Then a repeat has had the time to be answered, too. */
+/** The factor from `doubtMs` to `silenceMs`. It leaves time for the response to one retransmission. */
 const silencePart = 1.6
 
 export class RoundTrips {
   readonly #patience: Patience
   #meanMs: number | undefined
   #deviationMs = 0
-  /** What repeats have made of it since the last answer that was not repeated. */
+  /** The timeout that backoff has reached since the last response to a request that was sent only once. */
   #backedOffMs = 0
 
   constructor(patience: Patience) {
     this.#patience = patience
   }
 
-  /** How long to wait after the first attempt. */
+  /** The time to wait for a response to the first attempt. */
   get firstMs(): number {
     const { firstMs, longestMs } = this.#patience
     const expectedMs = (this.#meanMs ?? 0) + deviations * this.#deviationMs
     return Math.min(longestMs, Math.max(firstMs, expectedMs, this.#backedOffMs))
   }
 
-  /** After so long without a word somebody else may be asked besides. */
+  /** The time without a response after which another node may be asked in parallel. */
   get doubtMs(): number {
     return Math.max(this.#patience.doubtMsMin ?? doubtMsMinDefault, this.firstMs)
   }
 
-  /** Whoever has said nothing for so long is probably gone. */
+  /** The time without a response after which a node is probably down. */
   get silenceMs(): number {
     return this.doubtMs * silencePart
   }
 
-  /** How long to wait after the next attempt, when there was no answer after so long. */
+  /** Returns the timeout for the next attempt, after an attempt went unanswered for `waitMs`. */
   after(waitMs: number): number {
     const { factor, longestMs } = this.#patience
     return Math.min(longestMs, waitMs * factor)
   }
 
-  /** An answer to a request that was sent once. */
+  /** Records the round-trip time of a request that was sent only once. */
   answered(tookMs: number): void {
     if (tookMs > sleepFactor * this.#patience.longestMs) return
     this.#backedOffMs = 0
@@ -75,8 +83,8 @@ export class RoundTrips {
   }
 
   /**
-   * An answer to a request that was repeated, or given up: to which attempt is not known, so that it tells no time (Karn's
-   * algorithm); the longer wait stays until an answer does.
+   * Records a response to a request that was retransmitted or timed out. It gives no round-trip sample, because it
+   * could belong to any attempt (Karn's algorithm). The longer timeout stays in effect until the next valid sample.
    */
   answeredLate(waitMs: number): void {
     if (waitMs > sleepFactor * this.#patience.longestMs) return

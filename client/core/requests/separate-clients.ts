@@ -1,6 +1,6 @@
 /**
- * Short-lived lanes, one for each name that is not ours. A lane is a Nym client with sender tags of its own on the shared
- * connection. With a single tag, a node would see which names a logged-in user asks about.
+ * Manages a pool of short-lived lanes, one for each name that is not ours. A lane is a Nym client with its own sender
+ * tags on the shared connection. With a single tag, a node would see which names a logged-in user asks about.
  */
 import { CarrierError } from '../../mixnet/carrier.js'
 import { ClientError } from '../errors.js'
@@ -9,25 +9,29 @@ import { Stopwatch } from '../stopwatch.js'
 import { before, type Deadline, expectGoingOn, pauseWith, remainingMs, within } from '../waiting.js'
 
 /**
- * A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124 instances, which must also cover lanes that are closing, file
- * transfers and ballots. A message to a larger group reuses the place of a lane as soon as that lane is idle.
+ * The maximum number of open lanes in the pool. A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124
+ * instances, which must also cover lanes that are closing, file transfers and ballots. A message to a larger group
+ * replaces lanes as soon as they are idle.
  */
 export const openMax = 24
-/** What follows a question mostly follows soon. */
+/** How long an idle lane stays open. Follow-up requests about a name usually come soon. */
 const idleMs = 30_000
-/** Then the next question about that name comes under new sender tags. */
+/** The age after which an idle lane is not reused, so that the next request about its name has new sender tags. */
 const ageMsMax = 10 * 60_000
 
 export interface SeparateClientsParts<NymClient> {
   readonly clock: Clock
-  /** @throws ClientError `unreachable` */
+  /**
+   * Opens a lane.
+   * @throws ClientError `unreachable`
+   */
   readonly open: () => Promise<NymClient>
 }
 
 interface Opened<NymClient> {
   readonly client: Promise<NymClient>
   readonly openedAtMs: number
-  /** Pieces of work that use it now. */
+  /** The number of tasks that are using the lane. */
   users: number
   idleSinceMs: number
   cancelClosing: () => void
@@ -37,7 +41,7 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
   readonly #parts: SeparateClientsParts<NymClient>
   readonly #byName = new Map<string, Opened<NymClient>>()
   readonly #closing = new Set<Promise<void>>()
-  /** Who waits until one is free. */
+  /** Callbacks that wake the callers which are waiting for a free lane. */
   #waiting: (() => void)[] = []
   #isClosed = false
 
@@ -45,7 +49,10 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
     this.#parts = parts
   }
 
-  /** @throws ClientError `unreachable`, `timeout`, `aborted`, `closed`, and what the work throws */
+  /**
+   * Runs `work` on the lane for a name, and opens that lane if necessary.
+   * @throws ClientError `unreachable`, `timeout`, `aborted`, `closed`, and any error of `work`
+   */
   async use<T>(
     name: string,
     deadline: Deadline,
@@ -84,7 +91,7 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       const isFree = new Promise<true>((resolve) => {
         this.#waiting.push(() => resolve(true))
       })
-      // Waiting for a lane is time in our own queue.
+      // Waiting for a free lane is our own delay, so it does not count against any node.
       const waiting = new Stopwatch(deadline.clock)
       pauseWith(deadline, waiting)
       const resume = waiting.pause()
@@ -109,7 +116,7 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       idleSinceMs: nowMs,
       cancelClosing: () => {},
     }
-    // Told to whoever uses it.
+    // A failure to open is reported to the callers of `use`.
     opened.client.catch(() => {})
     this.#byName.set(name, opened)
     return opened
@@ -126,7 +133,7 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
     for (const wake of this.#waiting.splice(0)) wake()
   }
 
-  /** The one that has been idle for longest. */
+  /** Closes the lane that has been idle for the longest time, if any. */
   #closeIdle(): void {
     const idle = [...this.#byName].filter(([, { users }]) => users === 0)
     const [first] = idle.sort(([, a], [, b]) => a.idleSinceMs - b.idleSinceMs)
@@ -143,11 +150,11 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       )
       .finally(() => this.#closing.delete(closing))
     this.#closing.add(closing)
-    // Told by `close`.
+    // A failure to close is reported by `close`.
     closing.catch(() => {})
   }
 
-  /** Ends all of them, also those in use. */
+  /** Closes all lanes, including those in use. */
   async close(): Promise<void> {
     this.#isClosed = true
     for (const [name, opened] of [...this.#byName]) this.#close(name, opened)

@@ -1,4 +1,7 @@
-/** Sessions: a node binds a device of a name to the way back to us. docs/protocol/requests.md, "Sessions". */
+/**
+ * Implements login, logout and ping. In a session, a node binds a device of a name to our reply blocks. See
+ * docs/protocol/requests.md, "Sessions".
+ */
 import { loginKeys } from '../../../proto/names/registration.js'
 import {
   type DeviceProof,
@@ -16,7 +19,7 @@ import { isRefusedFor } from './failures.js'
 export interface Session {
   readonly name: string
   readonly device: Uint8Array
-  /** Mixnet address of the node that keeps it. */
+  /** The mixnet address of the node that has the session. */
   readonly node: string
   readonly waiting: number
   readonly sessionSeconds: number
@@ -24,9 +27,9 @@ export interface Session {
 
 export interface Pong {
   readonly node: string
-  /** By the node's clock. */
+  /** The time by the node's clock, in milliseconds since 1970. */
   readonly timeMs: number
-  /** 0: no session. */
+  /** The remaining lifetime of the session at this node, or 0 if there is none. */
   readonly sessionSeconds: number
   readonly roundTripMs: number
 }
@@ -37,11 +40,11 @@ type LogoutBody = Extract<RequestBody, { kind: 'logout' }>
 const challengesMax = 3
 
 /**
- * Logs a device of a name in, at the first node that answers. The session ends after `sessionSeconds`,
- * or when that node has used up the way back to us. Nothing renews it here: log in again in time, which
- * replaces it at the node that is asked.
- * @throws ClientError `unknown-name`, `not-owner` (no device key of the name is here), and what asking
- *   nodes throws
+ * Logs in as a device of a name, at the first node that responds. The session ends after `sessionSeconds`, or when the
+ * node has used up our reply blocks. It is not renewed automatically: log in again in time, which replaces the session
+ * at the node that is asked.
+ * @throws ClientError `unknown-name`, `not-owner` (this client has no device key of the name), and the errors of node
+ *   requests
  */
 export function login(context: Context, name: string, deadline: Deadline): Promise<Session> {
   return context.federation.withNode(deadline, async (node, share) => {
@@ -49,7 +52,10 @@ export function login(context: Context, name: string, deadline: Deadline): Promi
   })
 }
 
-/** As `login`, of one device at one node that knows its name. @throws ClientError what asking throws */
+/**
+ * Logs in with a given device key at one node, which must know the name.
+ * @throws ClientError The errors of node requests.
+ */
 export async function loginAt(
   context: Context,
   node: IntroducedNode,
@@ -68,7 +74,10 @@ export async function loginAt(
   return { name, device: signer.publicKey, node: node.address, waiting, sessionSeconds }
 }
 
-/** As `loginAt`, of the device of this name that is here. @throws ClientError also `unknown-name`, `not-owner` */
+/**
+ * Like `loginAt`, but looks up the name and uses this client's device key for it.
+ * @throws ClientError `unknown-name`, `not-owner`, and the errors of node requests
+ */
 export async function loginAsOwnDevice(
   context: Context,
   node: IntroducedNode,
@@ -78,7 +87,7 @@ export async function loginAsOwnDevice(
   return loginAt(context, node, name, await deviceOf(context, node, name, deadline), deadline)
 }
 
-/** Ends a session at the node that keeps it. */
+/** Ends a session at the node that has it. */
 export function logout(
   context: Context,
   { name, node: address }: Pick<Session, 'name' | 'node'>,
@@ -92,8 +101,7 @@ export function logout(
 }
 
 /**
- * At one node, or else at the first one that answers: of a session that another node keeps it tells
- * nothing.
+ * Pings the given node, or else the first node that responds. The result says nothing about sessions at other nodes.
  */
 export function ping(
   { federation, clock }: Context,
@@ -128,7 +136,10 @@ async function deviceOf(
   throw new ClientError('not-owner', sentence, { holder: found.holder })
 }
 
-/** Answers a challenge with the device's key; one that has run out is asked for again. */
+/**
+ * Sends a login or logout with the node's challenge signed by the device key. Retries with a new challenge if it has
+ * expired.
+ */
 async function prove<Body extends LoginBody | LogoutBody>(
   { federation }: Context,
   { address, presence }: IntroducedNode,

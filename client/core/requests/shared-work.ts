@@ -11,7 +11,10 @@ interface Running<Result> {
 export class SharedWork<Result extends object> {
   readonly #running = new Map<string, Running<Result>>()
 
-  /** A failure is not shared, since it may be due to the first caller's lane or deadline: the next caller does the work itself. */
+  /**
+   * Returns the result of the running work for this key, or else starts `work`. A failure is not shared, since it may
+   * be due to the first caller's lane or deadline: the next caller then does the work itself.
+   */
   async run(
     key: string,
     deadline: Deadline,
@@ -20,7 +23,7 @@ export class SharedWork<Result extends object> {
     for (let other = this.#running.get(key); other; other = this.#running.get(key)) {
       pauseWith(deadline, other.stopwatch)
       const outcome = await before(other.outcome, deadline)
-      // With no time left, the work sends nothing and throws its usual error.
+      // The deadline has passed, so `work` sends nothing and throws its usual timeout error.
       if (outcome === undefined) return work(deadline)
       if (outcome.result !== undefined) return outcome.result
     }

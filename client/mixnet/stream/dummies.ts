@@ -1,7 +1,9 @@
 /**
- * Keeps the pacer supplied with dummies. A dummy is a message to ourselves that an SDK client makes like any other, because the
- * SDK's own dummies have another Sphinx version. Most are replies, since a gateway can tell a reply, which begins with a hash,
- * from other messages, which begin with a point of the curve.
+ * Supplies the pacer with dummy packets for cover traffic. A dummy is a message to ourselves that an SDK client creates
+ * like any other, because the SDK's own dummies have a different Sphinx version.
+ *
+ * Most dummies are replies, since a gateway can tell a reply, which begins with a hash, from other messages, which
+ * begin with a curve point. The rest are supply dummies, which carry the reply blocks for those replies.
  */
 import { ctr } from '@noble/ciphers/aes.js'
 import { x25519 } from '@noble/curves/ed25519.js'
@@ -10,23 +12,29 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { replyDummies, supplyDummies } from './pacer.js'
 import type { NymClient } from './sdk-bindings.js'
 
-/** Enough for a burst, so that no slot waits for the SDK's thread. */
+/**
+ * The number of dummies of each kind to keep ready. It is enough for a burst, so that no slot waits for the SDK's
+ * thread.
+ */
 const stockMax = new Map([
   [replyDummies, 80],
   [supplyDummies, 40],
 ])
-/** As many as fit into one packet. */
+/** The number of reply blocks in a supply dummy: as many as fit into one packet. */
 const blocksPerSupply = 3
-/** Beyond this, supply dummies carry no reply blocks. They look the same. */
+/** The number of unused reply blocks above which supply dummies carry none. They look the same either way. */
 const spareBlocksMax = 100
-/** The SDK writes no packet for a reply whose block has expired. */
+/**
+ * The time after which the client counts as stuck if it has not written a dummy's packet. The SDK writes none for a
+ * reply whose block has expired.
+ */
 const writeMsMax = 5_000
 const keyBytes = 32
 
 /**
- * Returns the bytes with which every dummy of an identity begins. They are secret: a sender who passed for ourselves would
- * receive our reply dummies, and see the gaps between them.
- * @param secret the identity's X25519 key
+ * Returns the bytes with which every dummy of an identity begins. They must stay secret: a sender who could imitate our
+ * dummies would receive our reply dummies, and see the gaps between them.
+ * @param secret The identity's X25519 key.
  */
 export function dummyPrefix(secret: Uint8Array): Uint8Array {
   return blake3(secret, { context: new TextEncoder().encode('rookery dummy prefix'), dkLen: 16 })
@@ -34,7 +42,7 @@ export function dummyPrefix(secret: Uint8Array): Uint8Array {
 
 export interface DummyParts {
   readonly enqueue: (queue: number, packet: Uint8Array) => void
-  /** The client makes no more packets, and has to be replaced. */
+  /** Called when the client no longer produces packets, and must be replaced. */
   readonly onStuck: () => void
 }
 
@@ -47,14 +55,17 @@ export class Dummies {
   #mark = new Uint8Array()
   #ownTag = ''
   #blocks = 0
-  /** The client makes one dummy at a time, so that we know the kind of each packet. */
+  /** The dummy that is being created. The client creates one at a time, so that we know the kind of each packet. */
   #making: { readonly queue: number; readonly timer: ReturnType<typeof setTimeout> } | undefined
 
   constructor(parts: DummyParts) {
     this.#parts = parts
   }
 
-  /** @param secret the client's X25519 key */
+  /**
+   * Starts creating dummies with a connected client.
+   * @param secret The client's X25519 key.
+   */
   start(client: NymClient, secret: Uint8Array): void {
     this.#client = client
     this.#secret = secret
@@ -68,7 +79,7 @@ export class Dummies {
     this.#client = undefined
   }
 
-  /** Takes a packet that the client has written. */
+  /** Queues the packet that the client has written for the current dummy. */
   write(packet: Uint8Array): void {
     if (this.#making === undefined) return
     const { queue, timer } = this.#making
@@ -76,7 +87,7 @@ export class Dummies {
     this.#making = undefined
     this.#stock.set(queue, (this.#stock.get(queue) ?? 0) + 1)
     this.#parts.enqueue(queue, packet)
-    // Real messages get their turn in between.
+    // Refill in a later turn, so that the thread can handle real messages in between.
     setTimeout(() => this.#refill())
   }
 
@@ -85,7 +96,7 @@ export class Dummies {
     this.#refill()
   }
 
-  /** Takes a dummy that has come back. */
+  /** Handles a dummy that has come back to us. If it has a sender tag, it brought new reply blocks. */
   receive(senderTag: string | undefined): void {
     if (senderTag === undefined) return
     this.#ownTag = senderTag
@@ -93,7 +104,9 @@ export class Dummies {
     setTimeout(() => this.#refill())
   }
 
-  /** Whether a frame that is no reply is one of our supply dummies, and not somebody's message to our address. */
+  /**
+   * Whether a frame that is not a reply is one of our supply dummies, and not another sender's message to our address.
+   */
   isSupply(plaintext: Uint8Array): boolean {
     if (this.#secret === undefined) return false
     try {
@@ -115,7 +128,7 @@ export class Dummies {
     const queue = isReply ? replyDummies : supplyDummies
     if (fullness(queue) >= 1) return
     this.#making = { queue, timer: setTimeout(this.#parts.onStuck, writeMsMax) }
-    // A refusal ends in the timeout above.
+    // If the client refuses the dummy, the timeout above reports it as stuck.
     this.#make(client, isReply).catch(() => {})
   }
 

@@ -12,7 +12,10 @@ const answers: Readonly<Record<string, object>> = {
   },
 }
 
-/** The websocket of a further client. The stream's connection is logged in already, so the client's login is answered here. */
+/**
+ * The fake websocket of an additional SDK client. The stream's connection is already logged in, so this socket answers
+ * the client's login itself.
+ */
 export class LaneSocket {
   readonly readyState = 1
   readonly #onPacket: (packet: Uint8Array) => void
@@ -31,7 +34,7 @@ export class LaneSocket {
   }
 
   send(data: string | Uint8Array): void {
-    // A packet is a view into WASM memory.
+    // A packet is a view into WASM memory, so it must be copied.
     if (typeof data !== 'string') this.#onPacket(data.slice())
     else {
       const answer = answers[String(parseGatewayText(data)?.type)]

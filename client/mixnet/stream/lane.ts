@@ -1,4 +1,7 @@
-/** A lane is one SDK client of the stream, with sender tags of its own. This class feeds it messages, and follows its packets. */
+/**
+ * Feeds messages to one lane and tracks their packets, in the SDK's thread. A lane is one SDK client of the stream,
+ * with its own sender tags.
+ */
 import { PacketTraffic } from '../packet-traffic.js'
 import { BlockRequests } from './block-requests.js'
 import type { PacketKind } from './pacer.js'
@@ -18,18 +21,27 @@ export type LaneJob =
 export interface LaneParts {
   readonly clock: PausableClock
   readonly enqueue: (packet: Uint8Array, kind: PacketKind) => void
-  /** Whether packets wait for slots now. A message then counts as accepted only when it has left, so that timeouts start then. */
+  /**
+   * Whether packets currently wait for send slots. If so, a message counts as accepted only when its packets have left,
+   * so that timeouts start then.
+   */
   readonly isPaced: () => boolean
   /** Reports that a message was accepted, or why it was refused. */
   readonly onDone: (id: number, refusal?: unknown) => void
 }
 
-/** See docs/protocol/nym.md, "What a data packet carries". */
+/** The payload of one packet, and the size of a reply block. See docs/protocol/nym.md, "What a data packet carries". */
 const fragmentBytes = 1_604
 const replyBlockBytes = 460
-/** While more packets wait, the next message stays outside the SDK, where it can still be withdrawn. */
+/**
+ * The number of waiting packets above which the next message is not given to the SDK, so that it can still be
+ * withdrawn.
+ */
 const waitingMax = 32
-/** The SDK silently drops a message to a gateway that it does not know. */
+/**
+ * The time without a packet after which a message counts as dropped. The SDK silently drops a message to a gateway that
+ * it does not know.
+ */
 const dropMs = 1_000
 
 export class Lane {
@@ -37,7 +49,7 @@ export class Lane {
   readonly blockRequests = new BlockRequests()
   readonly #parts: LaneParts
   readonly #jobs = new Map<number, LaneJob>()
-  /** The messages that the SDK has, each with the count of packets at which it will have left. */
+  /** The messages that the SDK has, each with the total number of sent packets at which it will have left. */
   #leaving: { readonly id: number; readonly packets: number }[] = []
   #client: NymClient | undefined
   #isFeeding = false
@@ -51,7 +63,7 @@ export class Lane {
     this.#parts = parts
   }
 
-  /** The client has started. */
+  /** Starts feeding messages to the client, which has just started. */
   start(client: NymClient): void {
     this.#client = client
     this.proceed()
@@ -66,13 +78,13 @@ export class Lane {
     this.#jobs.delete(id)
   }
 
-  /** Refuses the messages that the SDK does not have yet. */
+  /** Rejects the messages that have not been given to the SDK yet. */
   refuseWaiting(reason: unknown): void {
     for (const id of this.#jobs.keys()) this.#parts.onDone(id, reason)
     this.#jobs.clear()
   }
 
-  /** Takes a packet that the client has written. */
+  /** Queues a packet that the client has written, and pauses the client's clock until it has left. */
   write(packet: Uint8Array): void {
     this.#written += 1
     this.traffic.noteWritten()
@@ -111,7 +123,9 @@ export class Lane {
     this.proceed()
   }
 
-  /** Hands over one message after the other: the client's input channel has room for one, and this keeps their order. */
+  /**
+   * Gives the messages to the SDK one at a time. The client's input channel holds only one, and this keeps their order.
+   */
   async #feed(client: NymClient): Promise<void> {
     for (const [id, job] of this.#jobs) {
       if (
@@ -126,7 +140,7 @@ export class Lane {
         await handOver(client, job)
         this.#leaving.push({ id, packets })
       } catch (error) {
-        // A trap leaves the instance in an unknown state. Uncaught, it makes the carrier start a new thread.
+        // A trap leaves the instance in an unknown state. The uncaught error makes the transport start a new thread.
         if (error instanceof WebAssembly.RuntimeError) throw error
         this.#expected -= packetsOf(job)
         this.#parts.onDone(id, error)
@@ -136,7 +150,10 @@ export class Lane {
     }
   }
 
-  /** Returns the count of packets at which the message will have left, at the earliest. */
+  /**
+   * Counts a message's expected packets. Returns the total number of sent packets at which it will have left, at the
+   * earliest.
+   */
   #expect(job: LaneJob): number {
     const packets = packetsOf(job)
     this.#expected = Math.max(this.#written, this.#expected) + packets
@@ -146,7 +163,7 @@ export class Lane {
   }
 }
 
-/** Returns a lower bound: headers can add one packet. */
+/** Returns a lower bound for the number of packets in a message. Headers can add one more. */
 function packetsOf(job: LaneJob): number {
   const replySurbs = job.kind === 'send' ? job.replySurbs : 0
   return Math.max(1, Math.ceil((job.bytes.length + replySurbs * replyBlockBytes) / fragmentBytes))

@@ -1,4 +1,4 @@
-/** The side of the SDK's thread of `pacer-service.ts`. */
+/** Controls the pacer service (`pacer-service.ts`) from the SDK's thread. */
 import type { PlainSocket } from '../gateway-websocket.js'
 import { type FromPacer, servePacer, type ToPacer } from './pacer-service.js'
 
@@ -10,7 +10,10 @@ export class PacerClient {
   readonly #sockets = new Map<number, RemoteSocket>()
   #newest = 0
 
-  /** @param service a port to the pacer's thread. Without one, the service runs here and opens its sockets with this function. */
+  /**
+   * @param service A port to the pacer's thread, or else a function that opens sockets. With a function, the service
+   *   runs in this thread.
+   */
   constructor(
     service: MessagePort | ((url: string) => PlainSocket),
     onLeft: (queue: number, bytes: number) => void,
@@ -24,12 +27,15 @@ export class PacerClient {
     }
   }
 
-  /** Lets packets leave through the socket that was opened last, or holds them back. */
+  /** Lets packets leave through the most recently opened socket, or holds them back while the link is down. */
   setLinkUp(isUp: boolean): void {
     this.post({ kind: 'use', socket: isUp ? this.#newest : undefined })
   }
 
-  /** Returns a socket for texts. Packets go through `post`. */
+  /**
+   * Opens a socket in the service, and returns a proxy for it. The proxy sends only text frames; packets go through
+   * `post`.
+   */
   readonly openSocket = (url: string): PlainSocket => {
     const socket = ++this.#newest
     const remote: RemoteSocket = {

@@ -1,6 +1,7 @@
 /**
- * Owns the connection to the gateway, and the pacer that writes to it. A paced stream runs this in a thread of its own: the
- * SDK computes for up to seconds on a long message, and the gap would show. It holds no keys.
+ * Owns the connection to the gateway, and the pacer that writes to it. A paced stream runs this service in its own
+ * thread, because the SDK computes for up to seconds on a long message, and an observer would see the gap. The service
+ * holds no keys.
  */
 import type { PlainSocket } from '../gateway-websocket.js'
 import type { Pace } from '../traffic-modes.js'
@@ -10,7 +11,7 @@ export type ToPacer =
   | { readonly kind: 'connect'; socket: number; url: string }
   | { readonly kind: 'text'; socket: number; text: string }
   | { readonly kind: 'watch' | 'close'; socket: number }
-  /** Names the socket that is logged in and takes the packets, if any. */
+  /** Selects the logged-in socket through which packets are sent, if any. */
   | { readonly kind: 'use'; socket: number | undefined }
   | { readonly kind: 'packet'; queue: number; packet: Uint8Array; packetKind: PacketKind }
   | { readonly kind: 'drop'; queue: number }
@@ -28,7 +29,7 @@ export type FromPacer =
     }
   | { readonly kind: 'left'; queue: number; bytes: number }
 
-/** Returns the function that takes the messages for the service. */
+/** Starts the pacer service, and returns the function that handles the messages to it. */
 export function servePacer(
   openSocket: (url: string) => PlainSocket,
   post: (message: FromPacer) => void,

@@ -1,32 +1,44 @@
 /** Sends one packet in each slot of a Poisson process: a real one if any waits, and otherwise a dummy. */
 import type { Pace } from '../traffic-modes.js'
 
-/** The queue of the dummies that are replies. They look like the answers of nodes when they come back. */
+/** The id of the queue of reply dummies. When they come back to us, they look like the responses of nodes. */
 export const replyDummies = -1
-/** The queue of the dummies that bring us the reply blocks for the others. A gateway can tell them from replies. */
+/**
+ * The id of the queue of supply dummies, which carry the reply blocks for the reply dummies. A gateway can tell them
+ * from replies.
+ */
 export const supplyDummies = -2
 
-/** A supply dummy carries three reply blocks, so a quarter would just suffice. The rest makes up for loss. */
+/**
+ * The share of slots for supply dummies. Each carries three reply blocks, so a quarter would just suffice; the rest
+ * makes up for loss.
+ */
 const supplyShare = 0.3
-/** A burst begins when more packets wait than this. A text to a few people stays below it. */
+/** The number of waiting packets above which a burst begins. A message to a few people stays below it. */
 const backlogMax = 24
-/** The same while a part of a file waits. */
+/** The lower threshold for a burst that applies while a bulk packet, such as part of a file, is waiting. */
 const bulkBacklogMax = 4
-/** After a longer delay, as when the machine has slept, the missed slots are skipped. */
+/**
+ * The longest delay that the pacer catches up on. After a longer one, as when the machine has slept, the missed slots
+ * are skipped.
+ */
 const catchUpMsMax = 100
 
 export interface PacerParts {
   readonly send: (packet: Uint8Array) => void
-  /** A packet has left its queue. `bytes` is 0 if it was discarded. */
+  /** Called when a packet has left its queue. `bytes` is 0 if the packet was discarded. */
   readonly onLeft: (queue: number, bytes: number) => void
   readonly nowMs: () => number
-  /** Returns a number from 0 to below 1. Nobody may be able to predict it. */
+  /** Returns a number from 0 to below 1. It must be unpredictable. */
   readonly random: () => number
-  /** Returns a function that cancels the timer. */
+  /** Starts a timer, and returns a function that cancels it. */
   readonly startTimer: (ms: number, call: () => void) => () => void
 }
 
-/** `bulk` belongs to a file. `unasked` is a repeat, or has reply blocks that a receiver requested: it never starts a burst. */
+/**
+ * The kind of a packet, which determines whether it can start a burst. `bulk` belongs to a file. `unasked` is a
+ * retransmission, or carries reply blocks that a receiver requested, and never starts a burst.
+ */
 export type PacketKind = 'message' | 'bulk' | 'unasked'
 
 interface Waiting {
@@ -36,7 +48,7 @@ interface Waiting {
 
 export class Pacer {
   readonly #parts: PacerParts
-  /** The lanes that have packets, in the order of their turns, so that a text does not wait behind a file. */
+  /** The lanes that have waiting packets, in round-robin order, so that a message does not wait behind a file. */
   readonly #lanes = new Map<number, Waiting[]>()
   readonly #dummies = new Map<number, Uint8Array[]>([
     [replyDummies, []],
@@ -55,14 +67,17 @@ export class Pacer {
     this.#activeAtMs = parts.nowMs()
   }
 
-  /** Without a pace, packets leave at once. */
+  /** Sets the rate of the stream. Without a pace, packets leave at once. */
   setPace(pace: Pace | undefined): void {
     this.#pace = pace
     this.#burstSlots = 0
     this.#restart()
   }
 
-  /** Packets wait while the connection is not logged in. The first connection begins with a burst, for the program's start. */
+  /**
+   * Sets whether the connection is logged in; packets wait while it is not. The first connection begins with a burst,
+   * to speed up the program's start.
+   */
   setOpen(isOpen: boolean): void {
     this.#isOpen = isOpen
     if (isOpen && !this.#hasOpened) this.#burstSlots = this.#pace?.burst?.slots ?? 0
@@ -88,7 +103,7 @@ export class Pacer {
     if (this.#pace === undefined || this.#startBurst()) this.#restart()
   }
 
-  /** Forgets the packets of a queue, without telling `onLeft`. */
+  /** Deletes the packets of a queue, without calling `onLeft`. */
   drop(queue: number): void {
     this.#lanes.delete(queue)
     this.#dummies.get(queue)?.splice(0)
@@ -101,7 +116,10 @@ export class Pacer {
     for (const [lane, waiting] of lanes) for (const _ of waiting) this.#parts.onLeft(lane, 0)
   }
 
-  /** An exponential wait has no memory, so a change of the rate can simply draw it again. */
+  /**
+   * Schedules the next slot again. An exponential wait is memoryless, so after a change of the rate it can simply be
+   * sampled anew.
+   */
   #restart(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
@@ -139,7 +157,10 @@ export class Pacer {
     return true
   }
 
-  /** A real packet only postpones a supply dummy. If it replaced one, a gateway could count the real packets by the missing ones. */
+  /**
+   * Sends a real packet, or else a dummy. A real packet only postpones a supply dummy: if it replaced one, a gateway
+   * could count the real packets from the missing supply dummies.
+   */
   #fillSlot(): void {
     if (this.#parts.random() < supplyShare)
       this.#suppliesDue = Math.min(this.#suppliesDue + 1, backlogMax)

@@ -7,8 +7,10 @@ interface Timeout {
 }
 
 /**
- * The time of one SDK client. It stands still while the client's packets wait for a slot. Otherwise the client would miss their
- * acks, and repeat packets that have not even left. A client cannot be stopped, but without its timers it can be collected.
+ * The clock and timers of one SDK client. The clock is paused while the client's packets wait for a slot. Otherwise the
+ * client would miss their acks, and retransmit packets that have not even left.
+ *
+ * A client cannot be stopped, but once its timers are cancelled it can be garbage-collected.
  */
 export class PausableClock {
   readonly #timeouts = new Set<Timeout>()

@@ -1,14 +1,19 @@
 /**
- * Finds the client that a frame of the gateway is for. Showing each frame to all clients would cost too much processor time. The SDK
- * draws 16 random bytes for the IV of an ack and for the key of a reply block, and a frame begins with that IV or with the hash
- * of that key. So the client that drew the bytes is the receiver.
+ * Finds the SDK client that a frame from the gateway is meant for. Passing each frame to all clients would cost too
+ * much processor time.
+ *
+ * The SDK generates 16 random bytes for the IV of an ack and for the key of a reply block, and a frame begins with that
+ * IV or with the hash of that key. So the client that generated those bytes is the receiver.
  */
 import { blake3 } from '@noble/hashes/blake3.js'
 
 const drawBytes = 16
-/** The plaintext of an ack: its IV, and the encrypted id of a fragment. */
+/** The length of an ack's plaintext, which is its IV and the encrypted id of a fragment. */
 export const ackBytes = 21
-/** Per client, the oldest are forgotten beyond this. A client has a few hundred packets and reply blocks outstanding at most. */
+/**
+ * The maximum number of entries per client, beyond which the oldest are evicted. A client has at most a few hundred
+ * packets and reply blocks outstanding.
+ */
 const namesMax = 8_192
 
 export interface Route {
@@ -31,7 +36,7 @@ export class PushRoutes {
     }
   }
 
-  /** Returns the client that expects this plaintext, if any. */
+  /** Returns the route of the client that expects this plaintext, if any, and removes that route. */
   take(plaintext: Uint8Array): Route | undefined {
     const name = nameOf(plaintext)
     for (const [client, draws] of this.#draws) {

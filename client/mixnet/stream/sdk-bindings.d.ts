@@ -28,5 +28,8 @@ export interface SdkInstance {
   ): Promise<NymClient>
 }
 
-/** Creates an instance for which `scope` is the global object, and provides the timers, `console`, `fetch` and `WebSocket`. */
+/**
+ * Creates a WASM instance that uses `scope` as its global object. `scope` must provide the timers, `console`, `fetch`
+ * and `WebSocket`.
+ */
 export function instantiate(module: WebAssembly.Module, scope: object): Promise<SdkInstance>

@@ -3,13 +3,18 @@ import { base58 } from '@scure/base'
 import type { PausableClock } from './pausable-clock.js'
 import { instantiate, type NymClient, type SdkOptions } from './sdk-bindings.js'
 
-/** The same for all clients of one stream. They share one database, and so one identity and address. */
+/**
+ * The environment that all clients of one stream share. They use one database, and therefore one identity and address.
+ */
 export interface SdkEnvironment {
   readonly module: WebAssembly.Module
   readonly indexedDB: IDBFactory
   readonly fetch: typeof fetch
   readonly options: SdkOptions
-  /** The place in the SDK's source where a client has panicked. The text of a panic could hold anything, so it is dropped. */
+  /**
+   * Called with the location in the SDK's source at which a client has panicked. The text of a panic could contain
+   * anything, so it is dropped.
+   */
   readonly onPanic: (place: string) => void
 }
 
@@ -17,13 +22,16 @@ export interface SdkClientParts {
   readonly clock: PausableClock
   readonly openSocket: (url: string) => object
   readonly onMessage: (bytes: Uint8Array, senderTag: string | undefined) => void
-  /** Sees all random bytes that the client draws. */
+  /** Called with all random bytes that the client generates. */
   readonly onRandom: (bytes: Uint8Array) => void
-  /** Releases the client's connections to the database. */
+  /** Closes the client's database connections when it fires. */
   readonly stopped: AbortSignal
 }
 
-/** Where the bytes of a tag lie in WASM memory (docs/protocol/nym.md, "Addresses and sender tags"). */
+/**
+ * The offset of a sender tag's bytes within its object in WASM memory (docs/protocol/nym.md, "Addresses and sender
+ * tags").
+ */
 const senderTagOffset = 4
 const senderTagBytes = 16
 
@@ -40,14 +48,14 @@ export async function startSdkClient(
     ...clock.globals,
     fetch,
     indexedDB: closingAt(stopped, indexedDB),
-    // The client logs every step, with addresses.
+    // Silence the client, which logs every step, including addresses.
     console: { log: silent, info: silent, debug: silent, warn: silent, error },
     crypto: {
       getRandomValues: (bytes: Uint8Array<ArrayBuffer>) => onRandom(crypto.getRandomValues(bytes)),
     },
     WebSocket: new Proxy(Object, { construct: (_, [url]) => openSocket(url) }),
   }
-  // The client looks for this property to find out where it runs.
+  // The client checks for the `global` property to detect its environment.
   const { memory, start } = await instantiate(module, Object.assign(scope, { global: scope }))
   return start((bytes, tag) => {
     const tagBytes =
@@ -58,7 +66,10 @@ export async function startSdkClient(
   }, options)
 }
 
-/** An open connection would keep the whole instance in memory, and block the deletion of the database. */
+/**
+ * Wraps IndexedDB so that its connections close when `stopped` fires. An open connection would keep the whole instance
+ * in memory, and block the deletion of the database.
+ */
 function closingAt(stopped: AbortSignal, factory: IDBFactory): Pick<IDBFactory, 'open'> {
   return {
     open(name, version) {

@@ -1,4 +1,7 @@
-/** The thread in which the SDK runs, in Node.js and in browsers. It chooses the gateway, starts the stream, and serves the carrier. */
+/**
+ * Runs the SDK's thread, in Node.js and in browsers. It chooses the gateway, starts the stream, and handles the
+ * transport's messages.
+ */
 import { databaseName } from '../browser-messages.js'
 import { withTopology } from '../client-override.js'
 import { awaitGateway, GatewayChoiceError, ownAttempts } from '../gateway-choice.js'
@@ -21,7 +24,7 @@ import { Stream } from './stream.js'
 export interface WorkerPlatform {
   readonly indexedDB: IDBFactory
   readonly compileSdk: () => Promise<WebAssembly.Module>
-  /** The port to the pacer's thread. Without such a thread, the function that opens a websocket here. */
+  /** The port to the pacer's thread or, without such a thread, the function that opens a websocket in this one. */
   readonly pacer: MessagePort | ((url: string) => PlainSocket)
   readonly tell: (message: FromWorker) => void
   readonly listen: (listener: (message: ToWorker) => void) => void
@@ -85,10 +88,11 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
       options: {
         clientId: start.clientId,
         nymApiUrl: start.apiUrls[0] ?? '',
-        // Which URL of the gateway is used is decided where the connection is opened.
+        // The gateway's URL, and so the use of TLS, is chosen when the connection is opened.
         forceTls: false,
         clientOverride: withTopology(start.clientOverride, directory.rotations),
-        // With a stored gateway the client must be told that very one.
+        // If the identity has a stored gateway, the client must be given exactly that one, or it registers with
+        // another.
         preferredGateway: own,
       },
       onPanic: (place) => tell({ kind: 'panicked', place }),

@@ -1,4 +1,7 @@
-/** Joins several SDK clients to one gateway connection: their packets go to the pacer, and each frame to the client that expects it. */
+/**
+ * Multiplexes several SDK clients over one gateway connection. Their packets go to the pacer, and each incoming frame
+ * goes to the client that expects it.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { CarrierTraffic } from '../carrier.js'
 import { resealed } from '../gateway-authentication.js'
@@ -26,7 +29,7 @@ export interface StreamParts {
     'gatewayUrl' | 'saveGatewayKey' | 'onLink' | 'onSilence' | 'onRefusal' | 'onUseless'
   >
   readonly loadIdentity: () => Promise<DatabaseContent>
-  /** Limits the reply blocks that receivers may request. */
+  /** Whether to limit the reply blocks that receivers may request. */
   readonly isLimited: boolean
   readonly onMessage: (lane: number, bytes: Uint8Array, senderTag: string | undefined) => void
   readonly onDone: (lane: number, id: number, refusal?: unknown) => void
@@ -36,7 +39,9 @@ interface Running {
   readonly clock: PausableClock
   readonly stop: AbortController
   socket?: { deliver(frame: Uint8Array): void }
-  /** The gateway key that the client read when it started. The connection has another one after a new registration. */
+  /**
+   * The gateway key that the client read when it started. After a new registration, the connection has a different one.
+   */
   key?: Uint8Array
 }
 
@@ -62,11 +67,11 @@ export class Stream {
     return { sentBytes: this.#sentBytes, receivedBytes: this.#receivedBytes }
   }
 
-  /** Starts the main client, which registers if it has to, and logs in. Returns our address. */
+  /** Starts the main client, which registers if necessary and logs in. Returns our address. */
   async connect(): Promise<string> {
     const running = this.#run(mainLane)
     const lane = this.#addLane(mainLane, running)
-    // The gateway may hand over dummies of an earlier run. A new identity has none.
+    // The gateway may deliver dummies from an earlier run, which must be filtered out. A new identity has none.
     const prefixOf = (identity: DatabaseContent): Uint8Array =>
       dummyPrefix(encryptionSecret(identity))
     let prefix = await this.#parts
@@ -115,7 +120,7 @@ export class Stream {
     return lane
   }
 
-  /** Gives the packets of a lane some time to leave, and then forgets its client and its tags. */
+  /** Gives a lane's packets up to `graceMs` to leave, and then discards its client and its sender tags. */
   async closeLane(id: number, graceMs: number): Promise<void> {
     const lane = this.#lanes.get(id)
     lane?.refuseWaiting('the lane is closed')
@@ -145,7 +150,10 @@ export class Stream {
     this.#adjust()
   }
 
-  /** Dummies are never kept over a pause: the mixes may have changed their keys by its end. */
+  /**
+   * Starts or stops the dummies after a change of the link or the pace, and lets the lanes proceed. Dummies are never
+   * kept over a pause, because the mixes may have rotated their keys by its end.
+   */
   #adjust(): void {
     if (!this.#isUp || this.#pace === undefined) this.#stopDummies()
     else if (this.#dummies === undefined) this.#startDummies()
@@ -159,7 +167,7 @@ export class Stream {
       openSocket: this.#pacer.openSocket,
       loadKeys: async () => identityFacts(await loadIdentity()),
       saveGatewayKey: (key) => {
-        // The waiting packets are sealed with the former key.
+        // The waiting packets are encrypted with the previous key, so they are useless.
         this.#pacer.post({ kind: 'discard' })
         return gateway.saveGatewayKey(key)
       },
@@ -209,7 +217,8 @@ export class Stream {
     parts: Pick<SdkClientParts, 'openSocket' | 'onMessage'>,
   ): Promise<NymClient> {
     const onRandom = (bytes: Uint8Array): void => {
-      // The main client gets every frame that no other one expects, so a node needs no routes.
+      // The main client receives every frame that no other client expects. It needs routes only to limit reply blocks,
+      // which a node does not do.
       const isNeeded = id !== mainLane || this.#parts.isLimited
       if (isNeeded && !stop.signal.aborted) this.#routes.noteRandom(id, bytes)
     }
@@ -285,7 +294,10 @@ export class Stream {
     else this.#lanes.get(queue)?.noteLeft()
   }
 
-  /** @param plaintext undefined while the key is not known yet */
+  /**
+   * Delivers an incoming frame to the client that expects it, or else to the main client.
+   * @param plaintext Undefined while the key is not known yet.
+   */
   #route(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
     const isAck = plaintext?.length === ackBytes
     const route = plaintext && this.#routes.take(plaintext)
@@ -309,7 +321,10 @@ function withKey(
     : resealed(frame, from, to)
 }
 
-/** The client of the dummies repeats nothing, and never asks itself for more reply blocks. */
+/**
+ * Returns the environment for the client that creates dummies. It never retransmits, and never asks itself for more
+ * reply blocks.
+ */
 function forDummies(sdk: SdkEnvironment): SdkEnvironment {
   const { traffic, replySurbs } = sdk.options.clientOverride
   const clientOverride = {
