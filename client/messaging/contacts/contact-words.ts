@@ -1,6 +1,9 @@
 /**
- * Words by which home nodes know letters of contacts. Ours is left at our home nodes and goes along with texts; those of
- * others go into the ids of letters to them. docs/protocol/messages.md, "Room for contacts"
+ * Manages contact tokens, by which a home node tells envelopes of contacts from those of strangers. We register our
+ * token at our home nodes and attach it to our messages. A contact's token goes into the ids of our envelopes to that
+ * contact.
+ *
+ * `word` is the wire and stored name of a token. See docs/protocol/messages.md, "Room for contacts".
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { contactWordBytes, messageIdBytes } from '../../../proto/limits.js'
@@ -17,13 +20,16 @@ import type { MessengerParts } from '../runtime/messenger-parts.js'
 import type { WordsRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 
-/** Contacts have to hear of a new word before the next one makes the one before useless. */
+/** The minimum time between two new tokens. Only the last two are valid, so contacts need time to learn each one. */
 const renewedMs = 7 * 86_400_000
-/** Then a home node is given them again: it may have lost them. */
+/** The time after which the tokens are registered at a home node again, in case the node has lost them. */
 const leftMs = 7 * 86_400_000
 const numberMax = 2 ** 32 - 1
 
-/** The id of a letter: anything, or what shows the recipient's home node that it comes from a contact. */
+/**
+ * Returns the id for a new envelope. If we know the recipient's contact token, the id proves to the recipient's home
+ * node that a contact sent it. Otherwise the id is random.
+ */
 export function letterId(
   { transactions, random }: MessengerParts,
   recipient: string,
@@ -34,7 +40,10 @@ export function letterId(
   return contactMessageId(known.word, recipient, sha256(receiptKey))
 }
 
-/** Somebody has told us the word for letters to him, or another device of ours the one that we tell others. */
+/**
+ * Stores a contact token that arrived with a message. It is the sender's token for our envelopes to that name, or our
+ * own token if the sender is another of our devices.
+ */
 export function learnWord(
   parts: MessengerParts,
   transaction: Transaction,
@@ -49,13 +58,16 @@ export function learnWord(
   if (ownerKey === undefined) return
   const before = transaction.find('words', name)
   const [known] = before?.words ?? []
-  // Whoever holds the name now may count from the beginning.
+  // A new owner of the name may number its tokens from the beginning.
   const isSameOwner = before?.ownerKey !== undefined && equalBytes(before.ownerKey, ownerKey)
   if (known && isSameOwner && compareLatestFirst(known, told) <= 0) return
   transaction.put('words', { key: name, words: [told], ownerKey, sinceMs: parts.timeMs() })
 }
 
-/** What our home nodes are given, and what they and our other devices know. */
+/**
+ * Returns the store through which the mailbox registers our tokens at home nodes, and merges in the tokens that our
+ * other devices have registered there.
+ */
 export function ownWords(parts: MessengerParts): OwnWords {
   const { transactions, name, timeMs } = parts
   const find = () => transactions.find('words', name)
@@ -95,7 +107,10 @@ function keepOwn(
   transaction.put('words', { ...before, key: name, words, sinceMs })
 }
 
-/** @returns our words: when the node does not know all of them, it is given them */
+/**
+ * Records that a home node has our tokens, if `known` matches them.
+ * @returns Our tokens. The caller registers them at the node if it lacks any.
+ */
 function noteLeft(
   { name, timeMs, homes }: MessengerParts,
   transaction: Transaction,
@@ -108,7 +123,7 @@ function noteLeft(
   const number = known[0]?.number ?? 0
   const before = row.leftAt?.[key]
   if (before?.number === number && isWithin(timeMs(), before.atMs, leftMs / 2)) return row.words
-  // Former home nodes are forgotten.
+  // Entries of former home nodes are dropped.
   const present = new Set(homes().map((home) => bytesToHex(home.node)))
   const kept = Object.entries(row.leftAt ?? {}).filter(([one]) => present.has(one))
   const leftAt = { ...Object.fromEntries(kept), [key]: { number, atMs: timeMs() } }
@@ -116,7 +131,10 @@ function noteLeft(
   return row.words
 }
 
-/** A clock that was set back makes nothing last longer. */
+/**
+ * Whether `atMs` is less than `ageMsMax` away from now, in either direction, so that setting the clock back extends
+ * nothing.
+ */
 function isWithin(nowMs: number, atMs: number | undefined, ageMsMax: number): boolean {
   return atMs !== undefined && Math.abs(nowMs - atMs) < ageMsMax
 }

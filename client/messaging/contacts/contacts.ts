@@ -1,6 +1,7 @@
 /**
- * Whom we know: the owner key of each contact is pinned when it is first seen. A registration under another key
- * may be the same person with a new key, or somebody else: nothing is sent until the user has accepted it.
+ * Manages contacts by trust on first use: a contact's owner key is pinned when it is first seen. A registration under
+ * another key may belong to the same person or to a different one, so nothing is sent to the name until the user
+ * accepts the new key.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
@@ -18,8 +19,8 @@ import { dropProfile } from './profiles.js'
 import { reactingOf } from './reacting-devices.js'
 
 /**
- * Pins a name when it is seen for the first time.
- * @throws NotAsked
+ * Creates a contact and pins its owner key, if the name is registered and not a contact yet.
+ * @throws LookupNeeded
  */
 export function pinContact(parts: MessengerParts, transaction: Transaction, name: string): void {
   if (transaction.find('contacts', name) !== undefined) return
@@ -38,7 +39,10 @@ export function pinContact(parts: MessengerParts, transaction: Transaction, name
   })
 }
 
-/** What a newer registration of a contact means: a warning, and changes of the groups that it is in. */
+/**
+ * Applies a newer registration of a contact. Warns the user if the owner key has changed, and queues the changes that
+ * bring the contact's groups in line with its devices.
+ */
 export async function followAddressee(parts: MessengerParts, addressee: Addressee): Promise<void> {
   const { name, sequence } = addressee
   const known = parts.transactions.find('contacts', name)
@@ -47,7 +51,7 @@ export async function followAddressee(parts: MessengerParts, addressee: Addresse
     const before = transaction.find('contacts', name)
     if (before === undefined || sequence <= before.sequence) return
     const { ownerKey, devices, issuedAtMs } = addressee
-    // Our own key changes by our own doing.
+    // A change of our own key needs no approval, because the user made it.
     const pinnedKey = name === parts.name ? ownerKey : before.pinnedKey
     const isNewDevice = devices.some((key) => !before.devices.some((one) => equalBytes(one, key)))
     const devicesSinceMs = isNewDevice ? issuedAtMs : before.devicesSinceMs
@@ -72,7 +76,10 @@ export async function followAddressee(parts: MessengerParts, addressee: Addresse
   })
 }
 
-/** Our own registration, for every group that we are in. @throws NotAsked */
+/**
+ * Queues the changes that bring all our groups in line with the devices in our own registration.
+ * @throws LookupNeeded
+ */
 export function followOwnDevices(parts: MessengerParts, transaction: Transaction): void {
   pinContact(parts, transaction, parts.name)
   const own = transaction.find('contacts', parts.name)
@@ -103,7 +110,10 @@ export function isChanged({ pinnedKey, ownerKey }: ContactRow): boolean {
   return !equalBytes(pinnedKey, ownerKey)
 }
 
-/** @throws ClientError `key-changed` */
+/**
+ * Asserts that none of the names has an owner key that the user still has to accept.
+ * @throws ClientError `key-changed`
+ */
 export function expectTrusted(reading: Reading, names: Iterable<string>): void {
   for (const name of names) {
     const contact = reading.find('contacts', name)
@@ -113,7 +123,7 @@ export function expectTrusted(reading: Reading, names: Iterable<string>): void {
   }
 }
 
-/** Trusts the key that holds the name now. */
+/** Accepts a key change by pinning the contact's current owner key. */
 export async function acceptContact(parts: MessengerParts, name: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const before = transaction.find('contacts', name)
@@ -121,7 +131,7 @@ export async function acceptContact(parts: MessengerParts, name: string): Promis
     const after = { ...before, pinnedKey: before.ownerKey }
     transaction.put('contacts', after)
     const isSigned = before.keyChange === 'rotated' || before.keyChange === 'devices-dropped'
-    // Perhaps it is somebody else, who would be shown by the name and the picture of the former holder.
+    // The name may have a different owner, who must not appear with the former owner's display name and picture.
     if (!isSigned) dropProfile(transaction, name)
     transaction.tell({ kind: 'contact-changed', contact: contactOf(after) })
     followRegistration(parts, transaction, after)
@@ -140,7 +150,7 @@ export function contactOf(row: ContactRow): Contact {
   }
 }
 
-/** Everybody but those of whom only deleted conversations know. */
+/** Returns all contacts, except unblocked ones that appear only in deleted conversations. */
 export function contactsIn(reading: Reading): Contact[] {
   const namesIn = (wanted: 'kept' | 'deleted') =>
     reading.list('groups').flatMap(({ conversation, members }) => {
@@ -156,8 +166,9 @@ export function contactsIn(reading: Reading): Contact[] {
 }
 
 /**
- * The number to compare with a contact: of the key that holds its name now, so that a changed key shows.
- * @throws ClientError `unknown-name` for who is no contact
+ * Returns the safety number to compare with a contact. It uses the current owner key rather than the pinned one, so a
+ * key change alters the number.
+ * @throws ClientError `unknown-name` if the name is not a contact
  */
 export function safetyNumberWith({ transactions, name }: MessengerParts, contact: string): string {
   const own = transactions.find('contacts', name)

@@ -1,29 +1,42 @@
 /**
- * Which display names are shown: those that nobody takes for a registered name or for somebody else. A registered name belongs
- * to a key; a display name is only what its owner writes.
+ * Validates display names, so that none can be mistaken for a registered name or for another person. A registered name
+ * is bound to a key, but a display name is only what its owner claims.
  */
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
 import { shapesOf } from './look-alikes.js'
 
-/** characters: some could deceive, or are no part of names; registered: it is written as registered names are. */
+/**
+ * The reason why a display name is refused.
+ * - `characters`: it has characters that could deceive, or that do not belong in names.
+ * - `registered`: it is written like a registered name.
+ */
 export type DisplayNameFault = 'characters' | 'registered'
 
-/** Letters with their marks, digits, and what stands between them. No emoji: ticks and locks would promise something. */
+/**
+ * Matches letters with their marks, digits and separators. Emoji are excluded, because a tick or a lock would suggest
+ * verification.
+ */
 const allowed = /^[\p{L}\p{M}\p{Nd} '’.,&()\-\u200c\u200d]+$/u
-/** Some letters show nothing, and so many marks cover the line above. */
+/** Matches invisible characters, and runs of four combining marks, which would cover the line above. */
 const hidden = /(?![\u200c\u200d])\p{Default_Ignorable_Code_Point}|\p{M}{4}/u
-/** Between Arabic and Indian letters they mean something; elsewhere nobody sees them. */
+/**
+ * Matches a zero-width joiner or non-joiner that is only invisible. They have a meaning only within Arabic and Indic
+ * words.
+ */
 const loneJoiner = /(?<![\p{Script=Arabic}\u0900-\u0dff])[\u200c\u200d]|[\u200c\u200d](?!\p{L})/u
-/** Many letters of these three look the same. */
+/** The scripts that one word must not mix, because many of their letters look the same. */
 const alphabets = [/\p{Script=Latin}/u, /\p{Script=Greek}/u, /\p{Script=Cyrillic}/u]
 
-/** What somebody means who types a display name: without spaces too many, and with letters in their usual form. */
+/** Normalizes a display name that the user typed: applies NFKC, collapses white space and trims it. */
 export function typedDisplayName(text: string): string {
   return text.normalize('NFKC').replace(/\s+/gu, ' ').trim()
 }
 
-/** @param owner the registered name of whoever is called so */
+/**
+ * Returns the reason why a display name is refused, or undefined if it is acceptable.
+ * @param owner The registered name of the person who uses the display name.
+ */
 export function displayNameFault(text: string, owner: string): DisplayNameFault | undefined {
   const isMixed = (word: string) => alphabets.filter((letter) => letter.test(word)).length > 1
   const isName =
@@ -40,7 +53,7 @@ export function displayNameFault(text: string, owner: string): DisplayNameFault 
   return isLowerCase && isRegistrable && text !== owner ? 'registered' : undefined
 }
 
-/** Letters that look like a Latin one, large or small. */
+/** The upper-case and lower-case characters that look like each Latin letter. */
 const twins = Object.entries({
   a: 'АаΑα',
   b: 'ВвЬьΒβ',
@@ -70,23 +83,26 @@ const twins = Object.entries({
 })
 const latinOf = new Map(twins.flatMap(([latin, all]) => [...all].map((one) => [one, latin])))
 
-/** As it looks to somebody who reads Latin letters: small, and without accents. */
+/**
+ * Returns the text as a reader of Latin script would see it: in lower case, without accents, and with homoglyphs
+ * replaced.
+ */
 function inLatin(text: string): string {
   const plain = text.normalize('NFKD').replace(/[\p{M}\u200c\u200d]/gu, '')
   return [...plain].map((letter) => latinOf.get(letter) ?? letter.toLowerCase()).join('')
 }
 
-/** @returns the first name that one could take a display name for */
+/** Returns the first of `names` that the display name could be mistaken for, if any. */
 export function alikeAmong(names: readonly string[], displayName: string): string | undefined {
   const looks = looksOf(displayName)
   return names.find((name) => looksOf(name).some((look) => looks.includes(look)))
 }
 
-/** Whoever has many contacts compares them all, again and again. */
+/** Caches the results of `lookAlikeKeysOf`, because all contacts are compared with each other repeatedly. */
 const known = new Map<string, readonly string[]>()
 const knownMax = 20_000
 
-/** Names that look alike, registered or not, have one of these in common. */
+/** Returns the comparison keys of a registered name or a display name. Two names look alike if they share a key. */
 export function looksOf(name: string): readonly string[] {
   const before = known.get(name)
   if (before !== undefined) return before

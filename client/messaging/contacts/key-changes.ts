@@ -1,18 +1,18 @@
-/** Why another owner key holds a contact's name, as far as its newest registration shows it. */
+/** Classifies a change of a contact's owner key, as far as the newest registration shows its cause. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { isRotationBy } from '../../../proto/names/registration.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Addressee } from '../mail/mail.js'
 import type { ContactRow, KeyChange } from '../store/message-store.js'
 
-/** Of two changes, the later one in this list is what both come to. */
+/** The kinds of key change, from the least to the most severe. Two changes in a row count as the more severe one. */
 const byWeight: readonly KeyChange[] = ['rotated', 'devices-dropped', 'claimed-again']
 
-/** Undefined: nobody can tell, as when there were several registrations meanwhile. */
+/** Returns the kind of key change, or undefined if it cannot be determined, for example after missed registrations. */
 export function keyChangeOf(before: ContactRow, addressee: Addressee): KeyChange | undefined {
   const last = lastChange(before, addressee)
   if (equalBytes(before.pinnedKey, before.ownerKey)) return last
-  // The user has not accepted the change before this one.
+  // The user has not accepted the previous key change, so both changes count.
   const both = [before.keyChange, last]
   if (both.includes(undefined)) return undefined
   return byWeight.findLast((change) => both.includes(change))

@@ -1,7 +1,10 @@
-/** Names that one could take for each other: `anna.bell`, `anna-bell` and `annabe11`. */
+/** Detects registered names that could be mistaken for each other, such as `anna.bell`, `anna-bell` and `annabe11`. */
 import type { Contact, Conversation } from '../events.js'
 
-/** Signs that look alike in common fonts, and one that stands for them. Pairs come last: they are made of what stands for others. */
+/**
+ * Characters that look alike in common fonts, each with its canonical replacement. Two-letter patterns come last,
+ * because they match the output of the earlier replacements.
+ */
 const twins: readonly (readonly [RegExp, string])[] = [
   [/[-._]/g, ''],
   [/0/g, 'o'],
@@ -12,7 +15,7 @@ const twins: readonly (readonly [RegExp, string])[] = [
   [/cl/g, 'd'],
 ]
 
-/** Whom somebody knows. */
+/** Read access to the user's contacts and conversations. */
 export interface Acquaintances {
   contacts(): readonly Contact[]
   conversation(key: string): Conversation | undefined
@@ -24,12 +27,18 @@ export function isLookAlike(one: string, other: string): boolean {
   return shapesOf(one).some((shape, i) => shape === shapes[i])
 }
 
-/** Two names look alike where the first or the second of these are the same. */
+/**
+ * Returns two canonical forms of a name, with and without doubled letters. Two names look alike if they agree in the
+ * first form or in the second.
+ */
 export function shapesOf(name: string): readonly [string, string] {
   return [shapeOf(name), shapeOf(withoutDoubles(name))]
 }
 
-/** Contacts that one could mean instead of a name. None once we have written to the name, or accepted it. */
+/**
+ * Returns the contacts that `name` could be mistaken for. Returns none once the user has written to the name or
+ * accepted it.
+ */
 export function lookAlikesOf(known: Acquaintances, name: string): readonly string[] {
   const standingOf = (one: string) => known.conversation(`@${one}`)?.standing
   if (standingOf(name) === 'open') return []
@@ -45,7 +54,7 @@ function shapeOf(name: string): string {
   return twins.reduce((shape, [signs, sign]) => shape.replace(signs, sign), name)
 }
 
-/** Digits count: `bot1` and `bot11` are told apart. */
+/** Collapses repeated letters. Repeated digits stay, because readers do tell `bot1` from `bot11`. */
 function withoutDoubles(name: string): string {
   return name.replace(/([a-z])\1+/g, '$1')
 }

@@ -1,4 +1,4 @@
-/** The user chooses a display name and a picture, or removes them. */
+/** Sets and removes the user's own display name and picture. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, profilePictureBytesMax, profilePixelsMax } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
@@ -11,11 +11,11 @@ import { alikeAmong, displayNameFault, typedDisplayName } from './display-names.
 import { keepProfile } from './take-profile.js'
 import { tellOwnDevices } from './tell-profile.js'
 
-/** What is left out stays as it is. */
+/** A change to the user's own profile. Omitted fields keep their values. */
 export interface ProfileChange {
-  /** Empty: none any more. */
+  /** The new display name. An empty string removes it. */
   readonly displayName?: string
-  /** A small JPEG, as `smallPicture` makes it; empty: none any more. */
+  /** The new picture, a small JPEG as `smallPicture` returns it. An empty array removes it. */
   readonly picture?: Uint8Array
 }
 
@@ -28,7 +28,10 @@ export async function ownProfile(
   return { displayName, ...(row && { picture: row.picture }) }
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Stores the changed profile and queues it for our other devices.
+ * @throws ClientError `invalid-input`
+ */
 export function setProfile(parts: MessengerParts, change: ProfileChange): Promise<OwnProfile> {
   return parts.transactions.step(async (transaction) => {
     const { name, random } = parts
@@ -41,7 +44,7 @@ export function setProfile(parts: MessengerParts, change: ProfileChange): Promis
     const isSame = equalBytes(picture, before.picture ?? new Uint8Array())
     if (displayName === before.displayName && isSame) return before
     const beforeMs = transaction.find('profiles', name)?.said?.setAtMs ?? 0
-    // Later than all that is known here, whatever the clocks say.
+    // The new profile must be dated after the stored one, even if the clocks disagree.
     const setAtMs = Math.max(parts.timeMs(), beforeMs + 1)
     keepProfile(parts, transaction, name, {
       id: random(messageIdBytes),
@@ -60,7 +63,7 @@ function expectDisplayName(
   typed: string,
 ): string {
   const text = typedDisplayName(typed)
-  // The registered name stands beside it anyway.
+  // A display name that equals the registered name is dropped, because the registered name is always shown.
   if (text === '' || text === name) return ''
   const fault = displayNameFault(text, name)
   if (fault !== undefined) throw new ClientError('invalid-input', sentences[fault])

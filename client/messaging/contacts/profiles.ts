@@ -1,8 +1,11 @@
-/** Rows of what somebody calls himself. */
+/** Deletes stored profiles of contacts. */
 import type { ProfileRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 
-/** Nothing of what came from a name stays, but for what is said of it here. */
+/**
+ * Deletes the display name and picture that a contact has sent. Our own records in the row stay, such as which of its
+ * devices have our profile.
+ */
 export function dropProfile(
   transaction: Transaction,
   name: string,

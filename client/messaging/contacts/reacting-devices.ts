@@ -1,8 +1,10 @@
 /**
- * Whose programs know reactions, edits, deletions, lifetimes, profiles and texts with files. Nobody else gets any: earlier programs
- * refuse the whole message.
- * Leaves of groups say what a program knew when it last renewed its keys there, so that programs also say it in each receipt.
- * It is remembered by device, and forgotten with it.
+ * Tracks which devices support message updates (reactions, edits and deletions), and with them lifetimes, profiles and
+ * messages with files. Other devices are not sent such content, because older clients refuse the whole message.
+ *
+ * An MLS leaf shows only what the client supported when it last replaced that leaf, so clients also signal support in
+ * every receipt. Support is stored per device, in `reactingDevices` of the contact, and is deleted when the device is
+ * unlisted.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { hasKey, openGroup } from '../groups/group-states.js'
@@ -12,7 +14,7 @@ import type { MessengerParts } from '../runtime/messenger-parts.js'
 import type { ContactRow, GroupRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 
-/** A device has shown that its program knows them. */
+/** Records that a device has shown support for message updates. */
 export function noteReacting(transaction: Transaction, { name, deviceKey }: Member): void {
   const contact = transaction.find('contacts', name)
   const known = contact?.reactingDevices ?? []
@@ -20,7 +22,7 @@ export function noteReacting(transaction: Transaction, { name, deviceKey }: Memb
   transaction.put('contacts', { ...contact, reactingDevices: [...known, deviceKey] })
 }
 
-/** What is left of it when a name has other devices. */
+/** Returns the contact's records of update support, without those of devices that are no longer in `devices`. */
 export function reactingOf(
   { reactingDevices, toldDevices }: ContactRow,
   devices: readonly Uint8Array[],
@@ -35,7 +37,7 @@ export function reactingOf(
   }
 }
 
-/** Those of the names all of whose devices in a group have such a program. Our own device is not asked. */
+/** Returns the names whose devices in the group all support message updates. This device is not checked. */
 export async function reactingNames(
   parts: MessengerParts,
   transaction: Transaction,
@@ -46,7 +48,7 @@ export async function reactingNames(
   return names.filter((name) => isReacting(transaction, row, group, name))
 }
 
-/** Whether all devices of a name in a group have such a program. */
+/** Whether all devices of a name in the group support message updates. This device is not checked. */
 export function isReacting(
   reading: Reading,
   { members, ownLeaf }: GroupRow,

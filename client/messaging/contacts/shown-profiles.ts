@@ -1,4 +1,4 @@
-/** What the user sees of how contacts call themselves. A name that could be somebody else's is not shown. */
+/** Selects the profiles that the user sees. A display name that could be mistaken for another person is hidden. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Profile } from '../events.js'
 import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
@@ -7,14 +7,14 @@ import type { Reading, Transaction } from '../store/transactions.js'
 import { isChanged } from './contacts.js'
 import { displayNameFault, looksOf } from './display-names.js'
 
-/** Whoever has been accepted, and whose key is the one that is trusted. */
+/** Whether the user has an open direct conversation with the name, has not blocked it, and trusts its current key. */
 function isKnown(reading: Reading, name: string): boolean {
   const contact = reading.find('contacts', name)
   const isAccepted = reading.find('conversations', pairKey(name))?.standing === 'open'
   return contact !== undefined && isAccepted && !contact.isBlocked && !isChanged(contact)
 }
 
-/** Of contacts that have told us something, in the order of their names. */
+/** Returns the profiles of accepted contacts that have sent one, sorted by registered name. */
 export function profilesIn(reading: Reading, ownName: string): readonly Profile[] {
   const isTold = ({ key, said }: ProfileRow) => said !== undefined && key !== ownName
   if (!reading.list('profiles').some(isTold)) return []
@@ -30,7 +30,7 @@ export function profilesIn(reading: Reading, ownName: string): readonly Profile[
     .list('profiles')
     .filter(({ key }) => key !== ownName && isKnown(reading, key))
     .flatMap(({ key: name, said }) => (said === undefined ? [] : [{ name, said }]))
-    // Whoever was called so first keeps it.
+    // If two display names look alike, the one that arrived first is shown.
     .sort((a, b) => a.said.sinceMs - b.said.sinceMs)
   const shown = told.map(({ name, said }): Profile => {
     const { displayName } = said
@@ -47,7 +47,7 @@ export function profilesIn(reading: Reading, ownName: string): readonly Profile[
   return shown.sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** Of a contact whom the user knows, or our own. */
+/** Returns the profile picture of an accepted contact, or our own. Returns undefined for any other name. */
 export async function shownPicture(
   { name: ownName }: MessengerParts,
   transaction: Transaction,

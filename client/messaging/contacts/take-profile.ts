@@ -1,4 +1,4 @@
-/** What others call themselves, and what our other devices say of us. */
+/** Handles incoming profiles: those of contacts, and our own when another of our devices has changed it. */
 import type { ProfileContent } from '../content/content.js'
 import { isLaterProfile } from '../content/profile.js'
 import type { Member } from '../mls/group.js'
@@ -11,10 +11,13 @@ import { isChanged } from './contacts.js'
 import { dropProfile } from './profiles.js'
 import { noteTold } from './tell-profile.js'
 
-/** Strangers whose profiles are kept: whoever is accepted has one at once. */
+/**
+ * The maximum number of stored profiles of strangers. They are stored so that a profile shows as soon as the user
+ * accepts its sender.
+ */
 const strangersMax = 200
 
-/** Keeps it unless a later one is here. */
+/** Stores a profile, unless a newer one is stored already. */
 export function keepProfile(
   parts: MessengerParts,
   transaction: Transaction,
@@ -35,7 +38,10 @@ export function keepProfile(
   transaction.tell({ kind: 'profile-changed', name })
 }
 
-/** Only what is said between two counts: nobody gets it by a group. */
+/**
+ * Handles a received profile. The profile of another name is accepted only in the direct conversation with it, never in
+ * a group.
+ */
 export async function takeProfile(
   parts: MessengerParts,
   transaction: Transaction,
@@ -47,7 +53,8 @@ export async function takeProfile(
   const { conversation } = group
   if (name === parts.name) return takeFromOwnDevice(parts, transaction, group, sender, content)
   const contact = transaction.find('contacts', name)
-  // What is not confirmed comes again, weeks later: when the key is accepted, or somebody is not blocked any more.
+  // No receipt is sent, so the sender repeats the profile weeks later, when the user may have accepted its key or
+  // unblocked it.
   if (conversation !== pairKey(name) || !contact || contact.isBlocked || isChanged(contact)) return
   const standing = transaction.find('conversations', conversation)?.standing
   if (standing === undefined || (standing === 'request' && isFull(transaction, name))) return
@@ -84,7 +91,10 @@ async function takeFromOwnDevice(
   })
 }
 
-/** The user has blocked somebody, or deleted what a stranger began: what came from there goes. It is asked for if that changes. */
+/**
+ * Deletes a contact's profile after the user has blocked the contact or deleted its message request. The profile is
+ * requested again if the user reverses that decision.
+ */
 export function removeProfile(transaction: Transaction, name: string): void {
   const said = transaction.find('profiles', name)?.said
   if (said === undefined) return

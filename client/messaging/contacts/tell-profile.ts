@@ -1,7 +1,7 @@
 /**
- * Our display name and picture, for people whom we write to, and for our other devices. They leave with something that leaves
- * anyway: nodes learn no further moment. Members of groups get nothing by that, since letters of one unusual size to all of
- * them would show nodes who they are.
+ * Sends our display name and picture to the people we write to directly, and to our other devices. A profile only
+ * accompanies a message that is sent anyway, so nodes learn nothing new from its timing. Group members do not get it
+ * through the group, because envelopes of one unusual size to all of them would show nodes who the members are.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { hasKey, openGroup, writingGroup } from '../groups/group-states.js'
@@ -12,7 +12,10 @@ import type { GroupRow, LeafRow, SaidProfile, ToldProfile } from '../store/messa
 import type { Reading, Transaction } from '../store/transactions.js'
 import { isChanged } from './contacts.js'
 
-/** We write in a conversation, or answer there: whoever lacks our profile gets it behind that. */
+/**
+ * Queues our profile behind a message or receipt that we send in a conversation. It goes to those devices of the peer,
+ * and of our own name, that lack it.
+ */
 export async function tellProfile(
   parts: MessengerParts,
   transaction: Transaction,
@@ -27,16 +30,21 @@ export async function tellProfile(
   await tellName(parts, transaction, group, parts.name)
 }
 
-/** Whom the user has blocked, and who may be somebody else by now. Receipts go to them all the same. */
+/**
+ * Whether the name must not get our profile, because it is blocked or its key has changed. Such names still get
+ * receipts.
+ */
 function isBarred(reading: Reading, name: string): boolean {
   const contact = reading.find('contacts', name)
   return contact !== undefined && (contact.isBlocked || isChanged(contact))
 }
 
-/** Groups in which our other devices are looked for: each of them is in most. */
+/**
+ * The number of groups that are searched for our other devices. A few suffice, because each device is in most groups.
+ */
 const groupsAskedMax = 5
 
-/** Our other devices get it with the copies that wait for them. */
+/** Queues our profile for our other devices. It is sent with the message copies that wait for them. */
 export async function tellOwnDevices(
   parts: MessengerParts,
   transaction: Transaction,
@@ -48,7 +56,10 @@ export async function tellOwnDevices(
   }
 }
 
-/** Somebody looks at another device of ours, which may have been away for longer than a mailbox keeps anything. */
+/**
+ * Queues our profile for another of our devices that has become active or was just added, and repeats an unconfirmed
+ * one sooner than usual. The device may have been offline for longer than its mailbox keeps messages.
+ */
 export async function tellOwnDevice(
   parts: MessengerParts,
   transaction: Transaction,
@@ -57,7 +68,10 @@ export async function tellOwnDevice(
   await tellName(parts, transaction, group, parts.name, parts.timings.wantedAgainMs)
 }
 
-/** @param againMs after so long a device is told again that has not confirmed it */
+/**
+ * Queues our profile for the devices of one name that lack it and support profiles.
+ * @param againMs The time after which the profile is sent again to a device that has not confirmed it.
+ */
 async function tellName(
   parts: MessengerParts,
   transaction: Transaction,
@@ -70,7 +84,7 @@ async function tellName(
   if (own === undefined || group === undefined) return
   const row = transaction.find('profiles', name) ?? { key: name }
   const { told = {} } = row
-  // That there is none any more is news only for who had one.
+  // An empty profile matters only to contacts that were sent an earlier one.
   const isEmpty = own.displayName === '' && !own.hasPicture
   if (isEmpty && name !== parts.name && Object.keys(told).length === 0) return
   const isToTell = ({ deviceKey }: LeafRow) => {
@@ -106,13 +120,16 @@ async function contentOf(
   return { kind: 'profile', id, displayName, picture, setAtMs } as const
 }
 
-/** What is kept does not grow with each device that a name has had. */
+/**
+ * Whether the name still lists the device. Records of other devices are dropped, so that the row does not grow with
+ * each device that the name has ever had.
+ */
 function isListed(reading: Reading, name: string, device: string): boolean {
   const devices = reading.find('contacts', name)?.devices ?? []
   return devices.some((key) => bytesToHex(key) === device)
 }
 
-/** Those whose program knows it. */
+/** Returns the leaves whose clients support profiles. */
 async function knowingOf(
   parts: MessengerParts,
   transaction: Transaction,
@@ -126,7 +143,11 @@ async function knowingOf(
   return leaves.filter((leaf) => isHeard(leaf) || announcesReactions(group, leaf.leafIndex))
 }
 
-/** A device has our profile: it says so, or told us of the same one. @returns ids of what else it has */
+/**
+ * Records that a device has our current profile, if its id is among `ids`. The device has either confirmed the profile
+ * or sent us the same one.
+ * @returns The remaining ids.
+ */
 export function noteTold(
   { name: ownName, timeMs }: MessengerParts,
   transaction: Transaction,
@@ -142,7 +163,10 @@ export function noteTold(
   return ids.filter((id) => !equalBytes(id, own.id))
 }
 
-/** A device has removed what it had of us, and wants it again. @param ids also of texts that it wants */
+/**
+ * Sends our profile again to a device that has deleted it and asks for it.
+ * @param ids The requested ids, which may also be ids of messages.
+ */
 export async function tellAgain(
   parts: MessengerParts,
   transaction: Transaction,
@@ -152,7 +176,8 @@ export async function tellAgain(
 ): Promise<void> {
   const texts = ids.map((id) => textKey(group.conversation, parts.name, id))
   const known = await Promise.all(texts.map((text) => transaction.get('history', text)))
-  // It may be the id of an earlier profile.
+  // Any id that names none of our messages counts as a request for the profile, because it may be the id of an earlier
+  // profile.
   if (known.every((text) => text !== undefined)) return
   const row = transaction.find('profiles', name)
   const device = bytesToHex(deviceKey)
@@ -160,7 +185,7 @@ export async function tellAgain(
   if (group.conversation !== pairKey(name) || row === undefined || before === undefined) return
   const told = { ...row.told, [device]: { ...before, atMs: 0, isConfirmed: false } }
   transaction.put('profiles', { ...row, told })
-  // Whoever is a stranger again, or blocked, has to wait for our next text.
+  // If the user has not accepted the name or has blocked it, the profile waits for our next message.
   const standing = transaction.find('conversations', group.conversation)?.standing
   if (standing !== 'open' || isBarred(transaction, name)) return
   await tellName(parts, transaction, group, name)

@@ -1,6 +1,7 @@
 /**
- * Our amendments of texts: reactions, edits, deletions. Each is a row of the history that no page of a conversation shows, with
- * an id and deliveries of its own. So it is sent, confirmed, and said again as texts are.
+ * Stores our own message updates: reactions, edits and deletions. Each is a hidden history row with its own id and
+ * delivery states, so it is sent, confirmed and resent like a message. The row's `amends` field names the message that
+ * it updates.
  */
 import { messageIdBytes } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
@@ -14,14 +15,14 @@ import { placeOf } from './history.js'
 
 export interface Amendment {
   readonly conversation: string
-  /** Whom it is for. */
+  /** The recipients. */
   readonly names: readonly string[]
   readonly amends: AmendedText
   readonly text: string
   readonly replyTo?: Uint8Array | undefined
   readonly file?: AttachedFile | undefined
   readonly atMs: number
-  /** As of the text: it goes with it. */
+  /** The lifetime of the updated message. The update expires together with that message. */
   readonly lifetime?: TextLifetime | undefined
   readonly endsAtMs?: number | undefined
 }
@@ -57,7 +58,10 @@ export function putAmendment(
   return row
 }
 
-/** Programs of these names get nothing of it. */
+/**
+ * Removes the delivery states of these names from a row, because their clients do not support it and it is not sent to
+ * them.
+ */
 export async function dropDeliveries(
   transaction: Transaction,
   key: string,

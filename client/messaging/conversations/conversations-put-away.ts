@@ -1,8 +1,11 @@
-/** Conversations that the user has archived or deleted. What somebody writes there brings them back. */
+/** Handles conversations that the user has archived or deleted. A new message makes them visible again. */
 import type { Reading, Transaction } from '../store/transactions.js'
 import { conversationOf } from './views.js'
 
-/** A text has come, or was written. */
+/**
+ * Restores a deleted or archived conversation after a message was received or written in it. One archived with `always`
+ * stays archived.
+ */
 export function bringBack(transaction: Transaction, key: string, ownName: string): void {
   const row = transaction.find('conversations', key)
   if (row === undefined || !(row.archived === 'until-text' || row.isDeleted)) return
@@ -13,7 +16,10 @@ export function bringBack(transaction: Transaction, key: string, ownName: string
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-/** A group that the user has deleted, while another member still has to take us out: nobody reads what happens there. */
+/**
+ * Whether the user has deleted this group. It is kept only until another member commits our removal, and nothing in it
+ * is shown.
+ */
 export function isLeftForGood(reading: Reading, key: string): boolean {
   const row = reading.find('conversations', key)
   return row?.kind === 'group' && row.isDeleted === true

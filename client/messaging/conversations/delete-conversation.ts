@@ -1,6 +1,6 @@
 /**
- * Marking, archiving and deleting whole conversations. Of a deleted one its keys stay: what somebody writes later opens it anew, with nothing
- * of before.
+ * Mutes, pins, archives and deletes conversations. A deleted conversation keeps its MLS keys, so a later message
+ * reopens it with an empty history.
  */
 import { ClientError } from '../../core/errors.js'
 import type { DecisionContent } from '../content/content.js'
@@ -17,22 +17,29 @@ import { rememberDeleted } from './early-amendments.js'
 import { clearHistory } from './message-removal.js'
 import { conversationOf } from './views.js'
 
-/** No text stands further up than this before it came. */
+/** The longest time by which a message's position in the history can precede its arrival. */
 const lateMsMax = 30 * 86_400_000
-/** Two devices date the same text by clocks that may differ by so much. */
+/** The allowed difference between the times at which two of our devices date the same message. */
 const sameTextMs = 2_000
-/** What came to a mailbox that is read is here after so long. */
+/** The time within which a message reaches this device after it arrived in a mailbox that we are reading. */
 const onItsWayMs = 60_000
 const placesPerMs = 1_000
 
-/** @throws ClientError `unknown-name` */
+/**
+ * Returns a conversation that exists and is not deleted.
+ * @throws ClientError `unknown-name`
+ */
 function expectShown(reading: Reading, key: string): ConversationRow {
   const row = reading.find('conversations', key)
   if (row !== undefined && !row.isDeleted) return row
   throw new ClientError('unknown-name', 'Conversation not found.')
 }
 
-/** @param archived undefined: it stands among the others again @throws ClientError `unknown-name` */
+/**
+ * Archives or unarchives a conversation.
+ * @param archived Undefined to move the conversation back to the main list.
+ * @throws ClientError `unknown-name`
+ */
 export function archive(
   parts: MessengerParts,
   key: string,
@@ -43,11 +50,14 @@ export function archive(
   )
 }
 
-/** @throws ClientError `unknown-name` */
+/**
+ * Mutes or pins a conversation, or undoes that.
+ * @throws ClientError `unknown-name`
+ */
 export function mark(parts: MessengerParts, key: string, marks: ConversationMarks): Promise<void> {
   return change(parts, key, (row) => {
     const { isMuted = row.isMuted ?? false, isPinned = row.isPinned ?? false } = marks
-    // Nothing new brings a muted one back from the archive.
+    // A new message does not bring a muted conversation back from the archive.
     const archived = isMuted ? 'always' : 'until-text'
     const isMeant = row.archived !== undefined && marks.isMuted !== undefined
     return { ...row, isMuted, isPinned, ...(isMeant && { archived }) }
@@ -67,7 +77,10 @@ function change(
   })
 }
 
-/** Leaves a group first. @throws ClientError `unknown-name` */
+/**
+ * Deletes a conversation on this device and tells our other devices to do the same. A group is left first.
+ * @throws ClientError `unknown-name`
+ */
 export async function deleteConversation(parts: MessengerParts, key: string): Promise<void> {
   if (expectShown(parts.transactions, key).standing === 'request') return dismiss(parts, key)
   await parts.transactions.step(async (transaction) => {
@@ -82,7 +95,10 @@ export async function deleteConversation(parts: MessengerParts, key: string): Pr
   })
 }
 
-/** The user has deleted it on another device of ours, which may not have had all that is here. */
+/**
+ * Handles the deletion of a conversation on another of our devices. Messages after `atMs` stay, because that device may
+ * not have had them.
+ */
 export async function takeClearing(
   parts: MessengerParts,
   transaction: Transaction,
@@ -95,26 +111,32 @@ export async function takeClearing(
   takeUp(parts, transaction, key)
   const row = transaction.find('conversations', key)
   if (row === undefined) return
-  // The other device has said there that we leave.
+  // The other device has already sent the leave note to the group.
   if (row.kind === 'group' && row.standing === 'open') {
     transaction.put('conversations', { ...row, standing: 'left' })
   }
   await clear(parts, transaction, key, atMs, atMs)
 }
 
-/** The same on all of our devices: a copy of what we wrote on another one comes later than it was written. */
+/**
+ * Returns a time for the message on which all our devices agree. Our own messages use their send time, because their
+ * copies reach our other devices late.
+ */
 export function saidAtMs({ direction, sentAtMs, arrivedAtMs }: HistoryRow): number {
   return direction === 'out' ? sentAtMs : arrivedAtMs
 }
 
-/** Until when our other devices delete: the last text that was here, or later if nothing can be there that has not come here. */
+/**
+ * Returns the time up to which our other devices delete the conversation. It is the time of the last message here, or
+ * later if those devices cannot have a message that this one lacks.
+ */
 async function deletedUntil(
   parts: MessengerParts,
   transaction: Transaction,
   key: string,
 ): Promise<number> {
   const last = await transaction.page(key, Number.MAX_SAFE_INTEGER, historyPageMax)
-  // One that came late stands further up.
+  // A message that arrived late is sorted by its send time, so it may not be on the last page.
   const all = [...last, ...(await newest(parts, transaction, key))]
   const times = all.flatMap((row) => (row.kind === 'text' ? [saidAtMs(row)] : []))
   if (times.length === 0) return parts.timeMs()
@@ -125,12 +147,15 @@ async function deletedUntil(
   const groups = groupsOf(transaction, key)
   const isWaiting = transaction.list('waiting').some(({ group }) => groups.includes(group))
   if (!isRead || isWaiting) return lastMs
-  // Texts that have disappeared here may still be on another device.
+  // The cutoff extends towards the present, because messages that have expired here may still exist on another device.
   const nowMs = parts.timeMs()
   return Math.max(lastMs, Math.min(lastMs + sameTextMs, nowMs), nowMs - onItsWayMs)
 }
 
-/** What may have come, or been written, within the last weeks before that time. */
+/**
+ * Returns the rows from `lateMsMax` before `untilMs` onwards, newest first. No older row can have arrived after
+ * `untilMs`.
+ */
 async function newest(
   parts: MessengerParts,
   transaction: Transaction,
@@ -149,7 +174,10 @@ async function newest(
   return rows
 }
 
-/** As many older rows as can be remembered: their writers can edit them at any time. */
+/**
+ * Returns the rows before a position, about as many as can be remembered as deleted. They must be remembered because
+ * their authors can edit them at any time.
+ */
 async function lastBefore(
   transaction: Transaction,
   key: string,
@@ -164,14 +192,15 @@ async function lastBefore(
   return rows
 }
 
-/** A place. */
+/** Returns the history position at which the range of `recentRows` begins. */
 function beginOfNewest({ timeMs }: MessengerParts, untilMs: number): number {
   return Math.max(0, Math.floor(Math.min(timeMs(), untilMs) - lateMsMax)) * placesPerMs
 }
 
 /**
- * @param untilMs what was said later stays
- * @param deletedUntilMs what we had written until then stays away, whenever its copy comes
+ * Clears the history of a conversation, and marks the conversation as deleted if no message remains.
+ * @param untilMs Later messages stay.
+ * @param deletedUntilMs Copies of our own messages up to this time are dropped, whenever they arrive.
  */
 async function clear(
   parts: MessengerParts,
@@ -192,7 +221,7 @@ async function clear(
   const { archived: _, heldBy: __, ...others } = row
   const after = { ...others, deletedUntilMs: Math.max(deletedUntilMs, row.deletedUntilMs ?? 0) }
   if (!isWhole) transaction.put('conversations', after)
-  // Nothing can be said there any more.
+  // Without an MLS group, no message can ever reopen the conversation.
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)
   else transaction.put('conversations', { ...after, isDeleted: true })
   transaction.tell({ kind: 'conversation-deleted', conversation: key })

@@ -1,16 +1,25 @@
-/** How far a text is on its way to each name: which word counts when several speak of it. */
+/** Merges reports about the delivery of a message to one recipient, and decides which report takes precedence. */
 import type { Delivery, DeliveryState } from '../store/message-store.js'
 
-/** recipient: the recipient's own program, encrypted, or by its silence; user: the writer sends it again. */
+/**
+ * The source of a delivery report.
+ * - `node`: a node.
+ * - `recipient`: the recipient's client, by an encrypted receipt or by the lack of one.
+ * - `user`: the author, who retries the message.
+ */
 export type Reporter = 'node' | 'recipient' | 'user'
 
-/** How far each is. The others are ends, from which only a retry or the recipient's own word leads on. */
+/**
+ * The delivery states in order of progress. The other states are final, unless the user retries or the recipient itself
+ * reports.
+ */
 const steps: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 'held', 'delivered']
 
 /**
- * States never go back, since answers overtake each other and a text may be sent again. One thing can be corrected: a text
- * that is delivered by a node's word alone. A `reason` says that it is.
- * @returns undefined when nothing changes
+ * Returns the delivery state after a report. A node's report never moves the state back, because answers overtake each
+ * other and a message may be resent. A `delivered` state can be corrected only if it rests on a node's report alone,
+ * which its `reason` indicates.
+ * @returns Undefined if nothing changes.
  */
 export function nextDelivery(
   before: Delivery,
@@ -30,14 +39,14 @@ function counted(before: Delivery, told: Delivery, reporter: Reporter): Delivery
   const [from, to] = [steps.indexOf(before.state), steps.indexOf(told.state)]
   if (from === -1) return before
   if (to === -1 || to >= from) return told
-  // It is as far as it was, and now waits for something.
+  // The state stays as it is, but takes the reason that the message is waiting for.
   return told.reason === undefined ? before : { state: before.state, reason: told.reason }
 }
 
-/** All that there are, from the one that needs most attention to the one that needs none. */
+/** All delivery states, from the one that needs the most attention to the one that needs none. */
 export const deliveryStates: readonly DeliveryState[] = ['failed', 'expired', ...steps]
 
-/** Of all names that a text is for, the one least far. */
+/** Returns the overall state of a message: the least advanced one among its recipients. */
 export function stateOf(deliveries: Readonly<Record<string, Delivery>>): DeliveryState {
   const states = Object.values(deliveries).map(({ state }) => state)
   return deliveryStates.find((state) => states.includes(state)) ?? 'delivered'

@@ -1,4 +1,7 @@
-/** A reaction or a deletion can come before its text. It is kept until then, among the letters that are known. */
+/**
+ * Keeps reactions and deletions that arrive before the message they refer to. They wait in the table `seen`, beside the
+ * ids of handled envelopes.
+ */
 import { rememberedTextsMax } from '../runtime/limits.js'
 import type { HistoryRow, SeenRow } from '../store/message-store.js'
 import { seenShelf, type Transaction } from '../store/transactions.js'
@@ -7,7 +10,10 @@ export type EarlyAmendments = Pick<SeenRow, 'reactions' | 'isDeleted'>
 
 const keyOf = (text: string) => `amended ${text}`
 
-/** @param text key of a history row that is not there yet */
+/**
+ * Returns the reactions and the deletion that have arrived for a message that is not stored.
+ * @param text The key that the message's history row would have.
+ */
 export async function earlyAmendments(
   transaction: Transaction,
   text: string,
@@ -16,7 +22,10 @@ export async function earlyAmendments(
   return { ...(reactions && { reactions }), ...(isDeleted && { isDeleted }) }
 }
 
-/** Like `earlyAmendments`, for a message that is stored now. Its row holds the reactions from then on. */
+/**
+ * Like `findEarlyUpdates`, but for a message that is being stored. The reactions are removed here, because its history
+ * row holds them from then on.
+ */
 export async function takeEarlyAmendments(
   transaction: Transaction,
   text: string,
@@ -36,9 +45,9 @@ export function keepAmendments(
 }
 
 /**
- * The user has deleted these. Whoever has not got our receipt says them again, their writers may edit them, and people may
- * still react to ours.
- * @param rows the newest first
+ * Remembers messages that the user has deleted, so that they do not come back. A sender that missed our receipt resends
+ * them, their authors may edit them, and others may still react to ours.
+ * @param rows The deleted rows, newest first.
  */
 export function rememberDeleted(transaction: Transaction, rows: readonly HistoryRow[]): void {
   const texts = rows.filter(({ kind }) => kind === 'text')

@@ -1,6 +1,7 @@
 /**
- * What a recipient says of a text can come to another device of its writer before the text itself, whose copy waits for
- * minutes. It is kept until then, among the letters that are known.
+ * Keeps receipts that arrive before the message they refer to. That happens when another of our devices wrote the
+ * message, because its copy is delayed by minutes. The receipts wait in the table `seen`, beside the ids of handled
+ * envelopes.
  */
 
 import { undeliveredReasons } from '../mail/undelivered-reasons.js'
@@ -12,7 +13,10 @@ export type Answer = (typeof answers)[number]
 
 const keyOf = (text: string, name: string, answer: Answer) => `${answer} ${text}>${name}`
 
-/** @param text key of a history row that is not there yet */
+/**
+ * Stores a recipient's receipt for a message of ours that is not stored yet.
+ * @param text The key that the message's history row will have.
+ */
 export function keepAnswer(
   transaction: Transaction,
   text: string,
@@ -23,7 +27,7 @@ export function keepAnswer(
   transaction.put('seen', { key: keyOf(text, name, answer), shelf: seenShelf, place })
 }
 
-/** What is known of a text of ours that comes only now. */
+/** Returns the initial delivery state for a copy of our own message: that of an early receipt, or else `sent`. */
 export async function answerBefore(
   transaction: Transaction,
   text: string,

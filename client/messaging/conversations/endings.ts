@@ -1,9 +1,11 @@
 /**
- * When texts of a conversation with a lifetime go. Ours go that long after a node has them, those of others that long after
- * the user has read them on any device (`read-receipts.ts`). Their sender is not told, so an unread one goes in the end, too.
+ * Expires disappearing messages. The timer of our own message starts when a node has accepted it. That of a received
+ * message starts when the user reads it on any device (`read-receipts.ts`). Its sender is not told about that, so an
+ * unread message eventually expires too. The table `endings` holds the expiry times.
  *
- * Only the time of the nodes removes a text: this computer's clock may be wrong. Until a node has said what time it is, what seems
- * to be over is only hidden. A program that is online soon hears whether the clock was set, or the computer has slept for days.
+ * Messages are deleted only by the nodes' time, because the local clock may be wrong. Until a node has reported the
+ * time, messages that seem expired are only hidden. A client that is online soon learns whether the clock was changed
+ * or the computer slept for days.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { TextLifetime } from '../content/text-lifetime.js'
@@ -21,13 +23,18 @@ import { keepAmendments } from './early-amendments.js'
 import { emitRemoved, removeDependents, removeRows } from './message-removal.js'
 import { earlyReadAtMs, keepEarlyRead, oweReadReceipt, readIdOf } from './read-receipts.js'
 
-/** So long after it came, a text counts as read: mailboxes keep texts that nobody fetches as long. */
+/**
+ * The time after its arrival at which an unread message counts as read. Mailboxes keep unfetched messages just as long.
+ */
 export const unreadMsMax = 14 * 86_400_000
-/** Where a text seems to be over, and nobody says what time it is: it is looked at again after so long. */
+/** The delay before the next check, if a message seems expired but no node has reported the time. */
 const unsureMs = 3_600_000
-/** Texts that are looked at together. */
+/** The number of history rows that are read at once. */
 const pageRows = 50
-/** The text that goes first has the highest place, since shelves are read from there. */
+/**
+ * Expiry times are subtracted from this position. Partitions are read from the highest position, so the message that
+ * expires first is read first.
+ */
 const placesMax = Number.MAX_SAFE_INTEGER - 1
 
 export function endingRowOf({ key, conversation }: HistoryRow, endsAtMs: number): EndingRow {
@@ -36,17 +43,21 @@ export function endingRowOf({ key, conversation }: HistoryRow, endsAtMs: number)
 
 const endOf = ({ place = placesMax }: EndingRow) => placesMax - place
 
-/** What is known of a text before anybody has read it. */
+/** The fields that determine the expiry of a message that has not been read yet. */
 interface Fresh extends Pick<HistoryRow, 'sentAtMs' | 'arrivedAtMs'> {
   readonly lifetime?: TextLifetime | undefined
 }
 
-/** @returns undefined: it stays for good */
+/** Returns when a received message expires if it is never read, or undefined if it has no lifetime. */
 export function unreadEndMs({ timeMs }: MessengerParts, { lifetime }: Fresh): number | undefined {
   return lifetime?.seconds ? timeMs() + unreadMsMax + msOf(lifetime) : undefined
 }
 
-/** Of a text of ours that another device has sent. One of the two clocks may be behind. @returns undefined: it stays for good */
+/**
+ * Returns when the copy of a message from another of our devices expires. It counts from the later of the send time and
+ * the arrival time, because either clock may be behind.
+ * @returns Undefined if the message has no lifetime.
+ */
 export function copyEndMs(
   { timeMs }: MessengerParts,
   { lifetime, sentAtMs, arrivedAtMs }: Fresh,
@@ -59,7 +70,7 @@ export function msOf({ seconds }: TextLifetime): number {
   return seconds * 1_000
 }
 
-/** Puts a text that goes then. */
+/** Stores a history row and schedules it to expire at `endsAtMs`. */
 export function putEnding(transaction: Transaction, row: HistoryRow, endsAtMs: number): void {
   transaction.put('history', { ...row, endsAtMs })
   transaction.put('endings', endingRowOf(row, endsAtMs))
@@ -72,7 +83,10 @@ export function putEnding(transaction: Transaction, row: HistoryRow, endsAtMs: n
   transaction.put('conversations', { ...conversation, nextEndMs: endsAtMs })
 }
 
-/** What a text without a word of it has: its writer may not have heard yet what had been set. */
+/**
+ * Returns the conversation's lifetime if it was set before the message was sent. It applies to a message that states no
+ * lifetime, whose author may not have received the setting yet.
+ */
 export function lifetimeSince(
   lifetime: TextLifetime | undefined,
   sentAtMs: number,
@@ -109,7 +123,10 @@ export async function endThoseSince(
   }
 }
 
-/** @returns undefined: it has not left yet */
+/**
+ * Returns when a stored message expires under the lifetime that it has just been given, or undefined if it is ours and
+ * not sent yet.
+ */
 async function endOfKnown(
   parts: MessengerParts,
   transaction: Transaction,
@@ -123,7 +140,7 @@ async function endOfKnown(
   return isUnread ? unreadEndMs(parts, row) : parts.timeMs() + msOf(row.lifetime)
 }
 
-/** A node has a text of ours, or what we said about one. */
+/** Starts the timer of our own message or message update, once a node or the recipient has it. */
 export async function beginEnding(
   parts: MessengerParts,
   transaction: Transaction,
@@ -132,12 +149,16 @@ export async function beginEnding(
   const row = key === undefined ? undefined : await transaction.get('history', key)
   if (row?.lifetime === undefined || row.lifetime.seconds === 0 || row.endsAtMs !== undefined)
     return
-  // Its file would go with it, and nobody could ever open it.
+  // The timer waits for the upload. Otherwise the file could be deleted with the message before any recipient can
+  // download it.
   if (row.upload?.state === 'waiting') return
   putEnding(transaction, row, parts.timeMs() + msOf(row.lifetime))
 }
 
-/** The file of a text of ours has left, or was given up: the text may have left before. */
+/**
+ * Starts the timer of our own message after its upload has finished or failed, if the message itself was sent before
+ * that.
+ */
 export async function beginAfterFile(
   parts: MessengerParts,
   transaction: Transaction,
@@ -150,7 +171,10 @@ export async function beginAfterFile(
 
 const leftStates: readonly DeliveryState[] = ['queued', 'stored', 'held', 'delivered']
 
-/** Somebody has read these here. */
+/**
+ * Starts the timers of messages that the user has read on this device, and schedules read receipts for our other
+ * devices.
+ */
 export async function noteShown(parts: MessengerParts, keys: readonly string[]): Promise<void> {
   const { transactions, timeMs } = parts
   const isMeant = (key: string) => {
@@ -171,7 +195,7 @@ export async function noteShown(parts: MessengerParts, keys: readonly string[]):
 /** Starts the timer of a message that was read. @returns false if it has no timer, or expires sooner anyway */
 function startTimer(transaction: Transaction, row: HistoryRow, readAtMs: number): boolean {
   if (row.lifetime === undefined || row.endsAtMs === undefined) return false
-  // It was not read before it arrived, whatever the clock says.
+  // The read time is at least the arrival time, even if the clocks disagree.
   const endsAtMs = Math.max(readAtMs, row.arrivedAtMs) + msOf(row.lifetime)
   if (endsAtMs >= row.endsAtMs) return false
   putEnding(transaction, row, endsAtMs)
@@ -197,7 +221,7 @@ export async function takeReadReceipt(
       if (missing.delete(bytesToHex(readIdOf(row.key)))) startTimer(transaction, row, readAtMs)
     }
     before = page.at(-1)?.place ?? 0
-    // Older messages count as read already.
+    // Paging stops at messages so old that they already count as read.
     isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > readAtMs - unreadMsMax)
   }
   for (const id of missing) keepEarlyRead(transaction, id, readAtMs)
@@ -209,7 +233,10 @@ export async function applyEarlyRead(transaction: Transaction, row: HistoryRow):
   if (readAtMs !== undefined) startTimer(transaction, row, readAtMs)
 }
 
-/** Whoever answers on another device of ours has read there what came before. */
+/**
+ * Starts the timers of the messages before a reply that the user wrote on another device. The reply shows that they
+ * were read there.
+ */
 export async function noteAnswered(
   parts: MessengerParts,
   transaction: Transaction,
@@ -217,7 +244,7 @@ export async function noteAnswered(
 ): Promise<void> {
   if (transaction.find('conversations', conversation)?.nextEndMs === undefined) return
   const readAtMs = Math.min(sentAtMs, parts.timeMs())
-  // What stands above those that were read before was read before, too.
+  // Paging stops when a page changes nothing: if its messages were read already, so were the older ones.
   for (let before = place, isMore = true; isMore; ) {
     const page = await transaction.page(conversation, before, pageRows)
     before = page.at(-1)?.place ?? 0
@@ -233,10 +260,16 @@ export async function noteAnswered(
   }
 }
 
-/** Whoever sleeps for a night has a right clock all the same. After a longer leap the next node that answers is asked for its time. */
+/**
+ * The largest clock jump that is trusted, such as a night of sleep. After a longer one, the next node that answers is
+ * asked for the time.
+ */
 const leapMsMax = 86_400_000
 
-/** By what time texts go. @returns isSure: what is over by then is so for good */
+/**
+ * Returns the current time for expiring messages. If `isSure` is false, messages that have expired by that time may be
+ * hidden but not deleted.
+ */
 export function timeOfEndings(parts: MessengerParts): { nowMs: number; isSure: boolean } {
   const [nowMs, earliestMs] = [parts.timeMs(), parts.earliestTimeMs()]
   const isSure = parts.isTimeKnown()
@@ -244,7 +277,7 @@ export function timeOfEndings(parts: MessengerParts): { nowMs: number; isSure: b
   return isOnline(parts) ? { nowMs: earliestMs, isSure } : { nowMs, isSure: false }
 }
 
-/** Whether nobody is to see it any more. */
+/** Whether the message has expired and must no longer be shown. */
 export function isOver({ endsAtMs }: Pick<HistoryRow, 'endsAtMs'>, nowMs: number): boolean {
   return endsAtMs !== undefined && endsAtMs <= nowMs
 }
@@ -258,13 +291,13 @@ export function dueEndings(parts: MessengerParts): WorkQueue[] {
   })
 }
 
-/** All conversations are looked at anew: only now is it known what time it is. */
+/** Makes the expiry check of every conversation due. Call it when the nodes' time becomes known. */
 export function lookAtEndings(transaction: Transaction): void {
   for (const row of transaction.list('conversations'))
     if (row.nextEndMs !== undefined) transaction.put('conversations', { ...row, nextEndMs: 0 })
 }
 
-/** Removes what is over in a conversation. */
+/** Removes the expired messages of a conversation, and schedules the next check. */
 export async function runEndings(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const { nowMs, isSure } = timeOfEndings(parts)
@@ -290,7 +323,7 @@ export async function runEndings(parts: MessengerParts, key: string): Promise<vo
   })
 }
 
-/** Returns the messages that these rows belong to, without our edits and reactions. */
+/** Returns the messages that these expiry rows belong to, without our own edits and reactions. */
 async function messagesOf(
   transaction: Transaction,
   endings: readonly EndingRow[],
@@ -307,6 +340,6 @@ async function removeExpired(
 ): Promise<void> {
   await removeDependents(parts, transaction, messages)
   for (const { key } of endings) removeRows(transaction, key)
-  // A message does not come back when it is sent again or edited.
+  // The messages are remembered as deleted, so that a resend or an edit does not bring them back.
   for (const { key } of messages) keepAmendments(transaction, key, { isDeleted: true })
 }

@@ -1,4 +1,7 @@
-/** What our devices say to each other while one brings old messages along to another. `client/library/history` does the work. */
+/**
+ * Handles the control messages of a history transfer between two of our devices. `client/library/history` packs and
+ * moves the history itself.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { HistoryContent } from '../content/content.js'
 import type { MessengerParts } from '../runtime/messenger-parts.js'
@@ -11,31 +14,34 @@ import { endedTransfer, putTransfer, transferKey } from './transfers.js'
 
 export interface TransferChange {
   readonly row: TransferRow
-  /** For the other device, in the same step. */
+  /** A control message for the other device, queued in the same transaction. */
   readonly content?: HistoryContent
-  /** Whether nothing changes when the other device cannot be told. */
+  /** If true, the row is stored only if the control message could be queued. */
   readonly isOnlyIfTold?: boolean
 }
 
-/** Old messages on their way between our devices. */
+/** The state of history transfers between our devices. */
 export interface Transfers {
   list(): readonly TransferRow[]
-  /** Whether another device of ours can be told anything now. */
+  /** Checks whether a control message can be sent to another of our devices now. */
   reach(device: Uint8Array): Promise<Reached>
   /**
-   * Changes how one stands.
-   * @param decide gets what is saved now; undefined: nothing changes
-   * @returns undefined: nothing was to be told
+   * Updates a transfer in one transaction.
+   * @param decide Receives the stored row and returns the change, or undefined to change nothing.
+   * @returns Whether the control message was queued, or undefined if there was none.
    */
   change(
     key: string,
     decide: (now: TransferRow | undefined) => TransferChange | undefined,
   ): Promise<Reached | undefined>
-  /** Adds what another device of ours had: what is here already is there once. */
+  /** Imports history from another of our devices. Messages that are already stored are not duplicated. */
   add(messages: OldMessages): Promise<void>
 }
 
-/** What a messenger has for `client/library/history` alone: `devices.bring` of a Rookery does it all. */
+/**
+ * The part of a messenger that only `client/library/history` uses. Applications call `devices.bring` of a Rookery
+ * instead.
+ */
 export interface BringsMessages {
   readonly transfers: Transfers
 }
@@ -56,12 +62,16 @@ export function transfersOf(parts: MessengerParts): Transfers {
         if (reached === 'told' || !isOnlyIfTold) putTransfer(transaction, row)
         return reached
       }),
-    // Most devices never need it.
+    // The module is loaded on demand, because most devices never import history.
     add: async (messages) => (await import('./old-messages.js')).addOldMessages(parts, messages),
   }
 }
 
-/** @param group in which it was said @param device of ours, which says it */
+/**
+ * Handles a control message of a history transfer.
+ * @param group The group in which it arrived.
+ * @param device The key of our device that sent it.
+ */
 export async function takeHistoryStep(
   parts: MessengerParts,
   transaction: Transaction,
@@ -93,12 +103,13 @@ export async function takeHistoryStep(
     })
   }
   const known = rowOf('in')
-  // Another conversation may be broken: so it is told by several, one after the other.
+  // The answer uses the group that the message arrived in. The sender tries several groups in turn, because some may be
+  // broken.
   const answer = (step: HistoryContent) =>
     queueContent(parts, transaction, group, step, { names: [parts.name], devices: [device] })
   const { kind, step: _, transfer: __, ...part } = content
   if (known && part.number <= known.number) {
-    // The other device has not heard of it.
+    // This part was imported before, and the other device has missed our confirmation.
     await answer({ kind, step: 'taken', transfer, number: part.number })
   } else if (known && known.state !== 'going') {
     await answer({ kind, step: 'stopped', transfer })

@@ -1,4 +1,6 @@
-/** What was said: rows of history, their order, and what the user sees of them. */
+/**
+ * Stores messages and notes (system messages) as history rows, orders them, and converts them to the public `Message`.
+ */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, timeMsMax } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
@@ -17,29 +19,36 @@ import { shownReactions } from './reactions.js'
 import { lastEdit } from './text-versions.js'
 import { newsRowOf } from './unread-messages.js'
 
-/** Limits how long before its arrival a text was written, and how long ago it arrived: no mailbox keeps it so long. */
+/**
+ * The limit on how long before its arrival a message was written, and on how long ago it arrived. No mailbox keeps a
+ * message this long.
+ */
 const ageMaxMs = 30 * 86_400_000
 
-/** In the year 2255: places of later times would be no exact numbers. */
+/** The latest time, in the year 2255, that positions can encode. Later ones would not be exact integers. */
 const placedMsMax = 9_000_000_000_000
 
-/** When a sender's clock is further ahead than this, its times are ignored. */
+/** The most that a sender's clock may be ahead. Beyond that, our next message is dated by the arrival time instead. */
 const followedMsMax = 86_400_000
 
-/** A new text is dated after so many of the last messages. */
+/** The number of recent messages that a new message of ours is dated after. */
 const heardMax = 20
 
-/** At most so many are looked at to find where a text stands. */
+/** The maximum number of rows that are read to find the position of a message. */
 const neighboursMax = 200
 
-/** @param storedAtMs by a node's clock, which may be wrong */
+/**
+ * Returns the arrival time of a message, limited to the last 30 days.
+ * @param storedAtMs When the home node stored it, by that node's clock, which may be wrong.
+ */
 export function arrivalOf(storedAtMs: number | undefined, nowMs: number): number {
   return Math.max(nowMs - ageMaxMs, Math.min(storedAtMs ?? nowMs, nowMs))
 }
 
 /**
- * Where a message stands by its times: by its sender's clock, but never after its arrival, and no more than 30 days
- * before it, since nobody would look there. Messages of the same millisecond stand as they came.
+ * Returns the history position that a message's times give it. It is sorted by the sender's clock, but never after its
+ * arrival, and at most 30 days before it, where the user would not see it. `number` keeps messages of the same
+ * millisecond in their order of arrival.
  */
 export function placeOf(sentAtMs: number, arrivedAtMs: number, number: number): number {
   const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
@@ -47,8 +56,9 @@ export function placeOf(sentAtMs: number, arrivedAtMs: number, number: number): 
 }
 
 /**
- * The time to write into a text of ours. It is later than all messages that are here, so that the text stands below them
- * for everybody, even where clocks differ; and later than those that the user has deleted, which our other devices take for gone.
+ * Returns the send time for a new message of ours. It is later than the stored messages, so that every member sorts the
+ * message after them even if clocks differ. It is also later than the last deletion of the conversation, or our other
+ * devices would drop the copy.
  */
 export async function writingTimeMs(
   parts: MessengerParts,
@@ -61,12 +71,13 @@ export async function writingTimeMs(
   })
   const { deletedUntilMs = 0 } = transaction.find('conversations', conversation) ?? {}
   const nextMs = Math.max(parts.timeMs(), deletedUntilMs + 1, ...heardMs.map((ms) => ms + 1))
-  // After a text that was written by a clock at its very end.
+  // A received message may carry the largest valid time, which must not be exceeded.
   return Math.min(nextMs, timeMsMax)
 }
 
 /**
- * Where a text stands among others: by its times, but below every message that its writer had seen. It never moves.
+ * Returns the position of a new message: the one that its times give it, but after every message that its author had
+ * seen. A position never changes afterwards.
  */
 async function placeAmong(
   transaction: Transaction,
@@ -86,7 +97,7 @@ async function placeAmong(
     if (last !== undefined || page.length < rows) break
     before = below.at(-1) ?? 0
   }
-  // Each has a place of its own.
+  // No two rows may share a position.
   for (const taken of below.reverse()) if (taken === place) place += 1
   return place
 }
@@ -104,10 +115,10 @@ export interface Said {
   readonly deliveries?: Readonly<Record<string, Delivery>>
   readonly isDoubtful?: boolean
   readonly isAfterRemoval?: boolean
-  /** It comes by an edit. */
+  /** Set if the message first arrives in an edit. */
   readonly versions?: readonly TextVersion[]
   readonly lifetime?: TextLifetime | undefined
-  /** By this device, just now. */
+  /** True if the user has just written the message on this device. */
   readonly isWrittenHere?: boolean
 }
 
@@ -132,7 +143,8 @@ export async function putText(
   const { sentAtMs, arrivedAtMs } = said
   const byTimes = placeOf(sentAtMs, arrivedAtMs, transaction.nextNumber())
   const nowMs = parts.timeMs()
-  // Nobody reads what a group said before he came. What stands in the future got there by a wrong clock, and came before this.
+  // A join note precedes all messages, because a new member cannot read earlier ones. A row dated in the future got its
+  // position from a wrong clock, and also precedes this message.
   const hadWriter = (row: HistoryRow) =>
     isWrittenHere ||
     row.note === 'joined' ||
@@ -160,7 +172,7 @@ export async function putText(
     ...(lifetime && { lifetime }),
   }
   putNew(transaction, row)
-  // Ours begin when they have left, if they are for anybody.
+  // The timer of our own message starts only when it has been sent, unless it has no recipients.
   const isLeaving = isWrittenHere && Object.keys(deliveries ?? {}).length > 0
   const endsAtMs = isLeaving
     ? undefined
@@ -179,7 +191,7 @@ function putNew(transaction: Transaction, row: HistoryRow): void {
   transaction.tell({ kind: 'message', message: messageOf(row) })
 }
 
-/** Puts a message that was there before, and tells that it is another one now. */
+/** Stores a changed version of an existing message, and emits `message-changed`. */
 export function putAmended(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
   const { conversation } = row
@@ -192,7 +204,7 @@ export interface Noted {
   readonly sender: string
   readonly names?: readonly string[]
   readonly text?: string
-  /** Now, when absent. */
+  /** The time of the note. Defaults to the current time. */
   readonly atMs?: number
 }
 
@@ -219,7 +231,10 @@ export function putNote(parts: MessengerParts, transaction: Transaction, noted: 
   putNew(transaction, row)
 }
 
-/** Notes what somebody says of a text; `delivery-states.ts` says whose word counts. */
+/**
+ * Records a report about the delivery of a message to one recipient. `delivery-states.ts` decides which report takes
+ * precedence.
+ */
 export async function putDelivery(
   transaction: Transaction,
   key: string,
@@ -238,7 +253,10 @@ export async function putDelivery(
   transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
 }
 
-/** Notes how the file of a text of ours stands. @param upload undefined: a node has all of it */
+/**
+ * Records the upload state of the file in our own message.
+ * @param upload Undefined once a node has the whole file.
+ */
 export async function putUpload(
   transaction: Transaction,
   key: string,
@@ -253,7 +271,7 @@ export async function putUpload(
   transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
 }
 
-/** Shows with a text how far its last edit is. */
+/** Copies the delivery states of an edit to the edited message, if it is that message's latest edit. */
 async function followEdit(
   transaction: Transaction,
   { id, sender, conversation, amends, deliveries }: HistoryRow,
@@ -267,7 +285,10 @@ async function followEdit(
   transaction.tell({ kind: 'state-change', conversation, message: messageOf(changed) })
 }
 
-/** All that is meant, however long the conversation is; the oldest first. @param conversation or its `amendmentsShelf` */
+/**
+ * Returns all matching rows of a conversation, oldest first, however long its history is.
+ * @param conversation The key of the conversation, or the partition that holds its message updates.
+ */
 export async function rowsOf(
   transaction: Transaction,
   conversation: string,
@@ -294,7 +315,7 @@ export function messageOf(row: HistoryRow): Message {
     key,
     id: bytesToHex(row.id),
     conversation,
-    // A deleted text is told like something that happened.
+    // A deleted message is presented as a note.
     kind: isDeleted ? 'note' : kind,
     direction,
     sender,

@@ -57,13 +57,13 @@ export async function eraseContent(
 }
 
 export interface Clearing {
-  /** The messages and notes that the caller has read and that go. */
+  /** The messages and notes to remove, as far as the caller has read them. */
   readonly gone: readonly HistoryRow[]
-  /** Those that stay, because they are newer than a deletion on another device. */
+  /** The rows to keep, because they are newer than a deletion on another device. */
   readonly staying: readonly HistoryRow[]
-  /** Everything below this place goes unread. */
+  /** All rows before this position are removed without being read. */
   readonly below: number
-  /** If something stays, so do our deletion requests and timer changes after this time. */
+  /** If any rows are kept, our deletion requests and lifetime changes after this time are kept too. */
   readonly untilMs: number
 }
 

@@ -1,6 +1,7 @@
 /**
- * Messages that another device of ours had before this one came. They take their places among those that are here, and nobody is told
- * of them. What came here by itself is not changed by them: it was checked, and of these we have only the word of the other device.
+ * Imports the history that another of our devices has transferred. The messages are merged into the local history, and
+ * none is announced as new. They never change a message that this device received itself: that one was authenticated,
+ * whereas transferred ones rest only on the other device's claim. `isBrought` marks a transferred row.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { contactOf, isChanged, pinContact } from '../contacts/contacts.js'
@@ -39,21 +40,24 @@ export type OldContact = Pick<
 export interface OldMessages {
   readonly conversations: readonly OldConversation[]
   readonly contacts: readonly OldContact[]
-  /** Of any conversations. */
+  /** The messages, which may belong to any conversations. */
   readonly messages: readonly HistoryRow[]
-  /** Nothing follows: groups that have not let this device in yet are shown, too. */
+  /** True for the last part of a transfer. Groups that have not added this device yet are then shown too. */
   readonly isLast: boolean
 }
 
-/** So many are saved at a time: texts that come meanwhile do not wait long. */
+/** The number of messages per transaction. It is small so that incoming messages do not wait long. */
 const savedAtOnce = 100
-/** Of each the last messages are read. */
+/** The number of conversations per transaction. It is small because the latest messages of each one are read. */
 const conversationsAtOnce = 10
-/** Two devices date the same event by the clocks of their home nodes. */
+/** The allowed difference between the times at which two devices date the same event, each by its home node's clock. */
 const sameEventMs = 3_600_000
 const placesPerMs = 1_000
 
-/** Once more changes nothing. @throws ClientError `memory`: some of them may be here */
+/**
+ * Imports one part of a transferred history. Importing the same part again changes nothing.
+ * @throws ClientError `memory`, in which case some of the messages may have been stored
+ */
 export async function addOldMessages(
   parts: MessengerParts,
   { conversations, contacts, messages, isLast }: OldMessages,
@@ -74,7 +78,7 @@ export async function addOldMessages(
       await transactions.step((transaction) => addSome(parts, transaction, some))
     }
   }
-  // At last, so that a conversation is not shown without its messages.
+  // Conversations are stored last, so that none is shown without its messages.
   for (let from = 0; from < conversations.length; from += conversationsAtOnce) {
     const some = conversations.slice(from, from + conversationsAtOnce)
     await transactions.step(async (transaction) => {
@@ -95,36 +99,39 @@ async function addConversation(
     return addToKnown(parts, transaction, brought)
   }
   const isFull = transaction.list('conversations').length >= conversationsMax
-  // This device is let into it while the messages come.
+  // An open group waits for the last part, because a member normally adds this device during the transfer.
   if (isFull || (isOpenGroup && !isLast)) return
   put(parts, transaction, {
     ...brought,
     ...(isOpenGroup && awaitedGroup),
     groups: groupsOf(transaction, key),
     requestTexts: 0,
-    // Some of what was brought may have to go.
+    // Some of the transferred messages may have expired already.
     nextEndMs: 0,
   })
 }
 
-/** This device has come into it by itself. */
+/** Merges a transferred conversation into one that this device has already joined. */
 async function addToKnown(
   parts: MessengerParts,
   transaction: Transaction,
   { key, kind, title, standing, isAssumed, formerMembers }: OldConversation,
 ): Promise<void> {
-  // The user has accepted there whoever began it.
+  // The user has accepted this message request on the other device.
   if (standing === 'open' && !isAssumed) takeUp(parts, transaction, key)
   await forgetComing(parts, transaction, key)
   await awaitEndings(transaction, key)
   if (formerMembers !== undefined) noteFormerMembers(transaction, key, formerMembers)
   const known = transaction.find('conversations', key)
-  // Whoever is let into a group learns only how it was called first.
+  // A Welcome carries only the original title of a group, so the transferred title may be newer.
   const isRenamed = kind === 'group' && standing === 'open' && known && known.title !== title
   if (isRenamed && !(await isNamed(transaction, key))) put(parts, transaction, { ...known, title })
 }
 
-/** Who was taken out before this device came, whom no link lets in by itself. */
+/**
+ * Records the members that were removed before this device joined, so that the join link does not admit them
+ * automatically.
+ */
 function noteFormerMembers(
   transaction: Transaction,
   key: string,
@@ -141,7 +148,7 @@ function noteFormerMembers(
   transaction.put('conversations', { ...known, formerMembers: all })
 }
 
-/** Texts that go may have been here before their conversation. */
+/** Schedules an expiry check if disappearing messages were imported before their conversation existed. */
 async function awaitEndings(transaction: Transaction, key: string): Promise<void> {
   const known = transaction.find('conversations', key)
   if (known === undefined || known.nextEndMs !== undefined) return
@@ -149,7 +156,9 @@ async function awaitEndings(transaction: Transaction, key: string): Promise<void
   if (endings.length > 0) transaction.put('conversations', { ...known, nextEndMs: 0 })
 }
 
-/** That this device came later is of no use any more: what was said before is here. */
+/**
+ * Removes the notes that say that this device joined late. They are obsolete once the earlier messages are imported.
+ */
 async function forgetComing(
   { name }: MessengerParts,
   transaction: Transaction,
@@ -168,15 +177,16 @@ function put(parts: MessengerParts, transaction: Transaction, row: ConversationR
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-/** Whether this device has heard itself how a group is called since it came. */
+/** Whether this device has itself seen the group being renamed since it joined. */
 async function isNamed(transaction: Transaction, conversation: string): Promise<boolean> {
   const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   return last.some(({ note, isBrought }) => note === 'renamed' && !isBrought)
 }
 
 /**
- * Whom the user trusts there. That can only warn of a changed key, and never calm: whatever else is said of a contact, nodes are asked
- * before anything is written to it.
+ * Imports the key that the user trusts for a contact on the other device, and whether the contact is blocked. The key
+ * can raise a key-change warning but never clear one. Regardless of the imported data, the registration is looked up
+ * before anything is sent to the contact.
  */
 async function addContact(
   parts: MessengerParts,
@@ -206,7 +216,10 @@ async function addContact(
   await takeDecision(parts, transaction, name, decided)
 }
 
-/** @param rows of one conversation */
+/**
+ * Imports a batch of history rows.
+ * @param rows Rows of a single conversation.
+ */
 async function addSome(
   parts: MessengerParts,
   transaction: Transaction,
@@ -228,7 +241,7 @@ async function addSome(
     }
     if (row.kind === 'note' && near.some((one) => isSameEvent(one, row))) continue
     const added = await withWhatCame(parts, transaction, row)
-    // The user has deleted the conversation here, and the other device may not have heard of it yet.
+    // The user has deleted the conversation on this device, and the other device may not know that yet.
     if (added === undefined || saidAtMs(added) <= deletedUntilMs) continue
     let { place = 0 } = added
     while (taken.has(place) && place < placeMax) place += 1
@@ -240,12 +253,15 @@ async function addSome(
   }
 }
 
-/** A text of ours that had not left the other device has no end there yet. Nobody tells this one when it has left. */
+/**
+ * Returns an expiry time for our own message that the other device had not sent yet, and that therefore has none. The
+ * timer starts now, because this device is never told when the message is sent.
+ */
 function endOfWaiting({ timeMs }: MessengerParts, { lifetime }: HistoryRow): number | undefined {
   return lifetime?.seconds ? timeMs() + msOf(lifetime) : undefined
 }
 
-/** What is here and stands among these, or close to them. */
+/** Returns the stored rows whose positions lie among or near those of `rows`. */
 async function rowsAround(
   transaction: Transaction,
   rows: readonly HistoryRow[],
@@ -264,13 +280,16 @@ async function rowsAround(
 
 function isSameEvent(one: HistoryRow, { note, sender, text, names, place = 0 }: HistoryRow) {
   const isNear = Math.abs((one.place ?? 0) - place) < sameEventMs * placesPerMs
-  // One device may not have heard why somebody was let in.
+  // The text of an `added` note is ignored, because one device may have missed the reason for the admission.
   const isSame =
     one.note === note && one.sender === sender && (note === 'added' || one.text === text)
   return isNear && isSame && `${one.names}` === `${names}`
 }
 
-/** With what has been said of it since, which came here first. @returns undefined: its writer has deleted it */
+/**
+ * Returns a transferred row with the reactions and receipts that reached this device before it.
+ * @returns Undefined if the message has been deleted.
+ */
 async function withWhatCame(
   { name: ownName }: MessengerParts,
   transaction: Transaction,
@@ -306,7 +325,10 @@ function withReactions(row: HistoryRow, { reactions = {} }: Pick<HistoryRow, 're
   return after
 }
 
-/** @returns the same row when there is nothing new */
+/**
+ * Merges a transferred row into the stored row of the same message.
+ * @returns The same object `before` if nothing changes.
+ */
 function merge(before: HistoryRow, brought: HistoryRow): HistoryRow {
   if (before.isDeleted || before.kind !== 'text') return before
   const further = withFurtherDeliveries(before, brought)
@@ -318,7 +340,7 @@ function merge(before: HistoryRow, brought: HistoryRow): HistoryRow {
   return after
 }
 
-/** How far a text of ours is, another device may have heard first. */
+/** Adopts the delivery states of our own message that are more advanced on the other device. */
 function withFurtherDeliveries(before: HistoryRow, { deliveries = {} }: HistoryRow): HistoryRow {
   let after = before
   for (const [name, told] of Object.entries(deliveries)) {

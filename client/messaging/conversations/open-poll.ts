@@ -1,13 +1,14 @@
 /**
- * Open polls: an ordinary text with a question and choices, for a group or for two. People vote by reacting with the emoji of a
- * choice, and everybody sees who chose what. Earlier programs show the text, and take the reactions.
+ * Implements open polls. An open poll is an ordinary message with a question and choices, in a group or a direct
+ * conversation. Members vote by reacting with the emoji of a choice, and all of them see who chose what. Older clients
+ * show the text and accept the reactions.
  */
 import { choicesMax } from '../../../proto/limits.js'
 import { choicesFault, questionFault } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../../core/errors.js'
 import type { Reaction } from '../events.js'
 
-/** A text that `openPollText` could have made. */
+/** An open poll, as `readOpenPoll` parses it from a message in the format of `openPollText`. */
 export interface OpenPoll {
   readonly question: string
   readonly choices: readonly OpenChoice[]
@@ -15,7 +16,7 @@ export interface OpenPoll {
 
 /** One choice of an open poll. */
 export interface OpenChoice {
-  /** Reacting with it votes: `react` of a Rookery. */
+  /** The emoji of this choice. To vote for it, pass the emoji to `react` of a Rookery. */
   readonly emoji: string
   readonly text: string
 }
@@ -26,7 +27,10 @@ const emojis = Array.from({ length: choicesMax }, (_, i) =>
   i < 9 ? `${i + 1}\ufe0f\u20e3` : tenth,
 )
 
-/** Writes an open poll: a text to send, as any other. @throws ClientError `invalid-input` */
+/**
+ * Formats an open poll as the text of a message. Send the result like any other message.
+ * @throws ClientError `invalid-input` if the question or the choices are not valid
+ */
 export function openPollText(question: string, choices: readonly string[]): string {
   const [first, ...others] = [question, ...choices].map(inOneLine)
   const fault = questionFault(first ?? '') ?? choicesFault(others)
@@ -34,19 +38,22 @@ export function openPollText(question: string, choices: readonly string[]): stri
   return [`${mark} ${first}`, ...others.map((one, i) => `${emojis[i]} ${one}`)].join('\n')
 }
 
-/** As questions and choices are shown. */
+/** Trims a question or a choice and collapses its white space, so that it fits on one line. */
 export function inOneLine(typed: string): string {
   return typed.trim().replace(/\s+/g, ' ')
 }
 
-/** Finds the open poll in a text. @returns undefined: it is something else */
+/**
+ * Parses the text of a message as an open poll.
+ * @returns The poll, or undefined if the text is not one.
+ */
 export function readOpenPoll(text: string): OpenPoll | undefined {
   const [first = '', ...lines] = text.trimEnd().split('\n')
   if (!first.startsWith(mark)) return undefined
   const question = first.slice(mark.length).trim()
   const choices = lines.map((line, i): OpenChoice => {
     const emoji = emojis[i] ?? ''
-    // Some keyboards leave out what makes an emoji of a digit.
+    // Some keyboards omit the variation selector (U+FE0F) of a keycap emoji.
     const begin = [emoji, plain(emoji)].find((one) => one !== '' && line.startsWith(one)) ?? line
     return { emoji, text: line.slice(begin.length).trim() }
   })
@@ -56,8 +63,9 @@ export function readOpenPoll(text: string): OpenPoll | undefined {
 }
 
 /**
- * Who chose what, by choice. Each name has one reaction, the last one.
- * @param reactions of the message with the poll
+ * Tallies an open poll. Each name has at most one vote, its latest reaction.
+ * @param reactions The reactions to the message that contains the poll.
+ * @returns For each choice, the names that voted for it.
  */
 export function openPollVotes(
   { choices }: OpenPoll,
@@ -73,7 +81,10 @@ function plain(emoji: string): string {
   return emoji.replace('\ufe0f', '')
 }
 
-/** Votes name a choice by its position, so neither a poll nor a text that would become one can be edited. */
+/**
+ * Whether a message may be edited from `before` to `after`. Votes name a choice by its position, so neither text may be
+ * a poll.
+ */
 export function isEditable(before: string, after: string): boolean {
   return readOpenPoll(before) === undefined && readOpenPoll(after) === undefined
 }

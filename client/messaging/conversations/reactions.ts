@@ -1,8 +1,11 @@
-/** Who has reacted to a text, and how (pure). */
+/** Pure functions that merge and list the reactions to a message. */
 import type { Reaction } from '../events.js'
 import type { ReactionPart, Reactions } from '../store/message-store.js'
 
-/** The latest of each name counts, in whichever order they come. @returns undefined: it changes nothing */
+/**
+ * Merges in a reaction. The latest reaction of each name wins, regardless of the order of arrival.
+ * @returns Undefined if nothing changes.
+ */
 export function withReaction(
   before: Reactions | undefined,
   name: string,

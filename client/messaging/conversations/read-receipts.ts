@@ -1,6 +1,6 @@
 /**
- * Read receipts tell the user's other devices, and nobody else, that a disappearing message was read. They travel as
- * ordinary receipts to the user's own name. Older clients accept those, and find no message with their ids.
+ * Read receipts tell only the user's other devices that a disappearing message was read. They travel as ordinary
+ * receipts to the user's own name. Older clients accept those, and find no message with their ids.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
@@ -10,7 +10,10 @@ import { randomDelayMs } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/message-store.js'
 import { seenShelf, type Transaction } from '../store/transactions.js'
 
-/** The key includes the sender, so a member who reuses the id of another's message cannot make that one count as read. */
+/**
+ * Returns the id by which a read receipt names a message. The hashed key includes the sender, so a member who reuses
+ * the id of another member's message cannot make that message count as read.
+ */
 export function readIdOf(messageKey: string): Uint8Array {
   return sha256(new TextEncoder().encode(`read ${messageKey}`)).slice(0, messageIdBytes)
 }
@@ -39,7 +42,10 @@ export function flushReadReceipts(transaction: Transaction): void {
   }
 }
 
-/** Remembers a read receipt that has overtaken its message. @param readId in hex */
+/**
+ * Remembers a read receipt that has overtaken its message.
+ * @param readId The result of `readIdOf`, in hex.
+ */
 export function keepEarlyRead(transaction: Transaction, readId: string, readAtMs: number): void {
   const place = transaction.nextNumber()
   transaction.put('seen', { key: `read ${readId}`, shelf: seenShelf, place, readAtMs })

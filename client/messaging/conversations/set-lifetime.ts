@@ -1,4 +1,7 @@
-/** How long the texts of a conversation stay: anybody in it can set that, and each text says what its writer knew of it. */
+/**
+ * Sets and receives the lifetime of disappearing messages in a conversation. Any member may set it, unless admins
+ * restrict that right. Each message also carries the lifetime that its author knew.
+ */
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { isChanged } from '../contacts/contacts.js'
@@ -26,7 +29,10 @@ import { endThoseSince } from './endings.js'
 import { putNote, writingTimeMs } from './history.js'
 import { conversationOf } from './views.js'
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Validates a lifetime in milliseconds and returns it in seconds.
+ * @throws ClientError `invalid-input`
+ */
 export function expectLifetime(ms: number): number {
   const seconds = ms / 1_000
   const isOne = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
@@ -35,7 +41,10 @@ export function expectLifetime(ms: number): number {
   throw new ClientError('invalid-input', sentence)
 }
 
-/** For all texts that are written from now on. @throws ClientError `unknown-name`, `refused`, `key-changed` */
+/**
+ * Sets the lifetime of all messages that are written in the conversation from now on.
+ * @throws ClientError `unknown-name`, `refused`, `key-changed`
+ */
 export async function setLifetime(
   parts: MessengerParts,
   key: string,
@@ -55,14 +64,15 @@ export async function setLifetime(
     const before = row.lifetime
     if (seconds === (before?.seconds ?? 0)) return
     const names = expectOthers(parts, transaction, key)
-    // Later than what is known here, whatever the clocks say: texts from before stay.
+    // The setting is dated after all known messages and settings, even if the clocks disagree, so that earlier messages
+    // stay.
     const isKnown = before !== undefined && !isFromFuture(parts, before.setAtMs)
     const setAtMs = Math.max(
       await writingTimeMs(parts, transaction, key),
       isKnown ? before.setAtMs + 1 : 0,
     )
     adopt(parts, transaction, row, { seconds, setAtMs }, parts.name, 'set')
-    // Where nobody was ever reached, the first text says it.
+    // Without an MLS group there is no recipient yet. The first message will carry the lifetime.
     if (row.groups.length === 0) return
     const amends = {
       what: 'lifetime',
@@ -112,7 +122,7 @@ export async function takeLifetime(
 ): Promise<void> {
   const { sender } = scene
   const contact = transaction.find('contacts', sender.name)
-  // Perhaps it is somebody else. It comes again until it is confirmed.
+  // After a key change the sender may be a different person. No receipt is sent, so the sender repeats the setting.
   if (contact && isChanged(contact)) return
   if (!admit(parts, transaction, scene, id, '')) return
   await learnLifetime(parts, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
@@ -147,7 +157,10 @@ export async function learnLifetime(
   await endThoseSince(parts, transaction, key, lifetime, announcedAtMs)
 }
 
-/** Whoever comes into a conversation writes his first text as the others do. */
+/**
+ * Sends the current lifetime to newly added devices, so that their first messages disappear like those of the other
+ * members.
+ */
 export async function tellLifetime(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,19 +1,22 @@
-/** What becomes of a text that its writer edits or deletes (pure). In whichever order that comes, all devices show the same in the end. */
+/**
+ * Pure functions that apply edits and deletions to a message. All devices end up with the same result, regardless of
+ * the order of arrival.
+ */
 import { compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { textVersionsMax } from '../runtime/limits.js'
 import type { HistoryRow, TextVersion } from '../store/message-store.js'
 
-/** The first one may be missing: an edit can be faster than its text. */
+/** Returns the versions of a message, oldest first. The original may be missing, because an edit can overtake it. */
 export function versionsOf({ versions, id, text, sentAtMs }: HistoryRow): readonly TextVersion[] {
   return versions ?? [{ id, text, atMs: sentAtMs }]
 }
 
-/** The edit that shows; undefined: it was never edited. */
+/** Returns the latest edit, or undefined if the message was never edited. */
 export function lastEdit({ versions }: HistoryRow): TextVersion | undefined {
   return versions?.at(-1)
 }
 
-/** @returns undefined: it is known, or the text was deleted */
+/** Returns the row with a version added, or undefined if the version is known already or the message was deleted. */
 export function withVersion(row: HistoryRow, version: TextVersion): HistoryRow | undefined {
   const before = versionsOf(row)
   if (row.isDeleted || before.some(({ id }) => equalBytes(id, version.id))) return undefined
@@ -26,7 +29,7 @@ export function withVersion(row: HistoryRow, version: TextVersion): HistoryRow |
   return { ...row, text: versions.at(-1)?.text ?? row.text, versions }
 }
 
-/** What is left where a text was. */
+/** Returns the tombstone that replaces a deleted message. */
 export function withoutText(row: HistoryRow): HistoryRow {
   const { key, shelf, place, kind, direction, conversation, sender, id } = row
   const { sentAtMs, arrivedAtMs, lifetime, endsAtMs } = row

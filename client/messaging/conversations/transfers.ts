@@ -1,4 +1,4 @@
-/** Old messages that go to other devices of ours, or come from them: one row for each device and direction. */
+/** Stores the state of history transfers to and from our other devices, in one row per device and direction. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { HistoryProgress } from '../events.js'
 import type { TransferRow } from '../store/message-store.js'
@@ -21,13 +21,13 @@ export function progressOf(row: TransferRow): HistoryProgress {
     direction,
     state,
     doneMessages,
-    // It was counted before the last ones came.
+    // The total was counted before the latest messages arrived, so it may be too low.
     messages: Math.max(doneMessages, allMessages),
     ...(reason !== undefined && { reason }),
   }
 }
 
-/** Once it is over. */
+/** Returns the row of a transfer that has ended, without its pending part. */
 export function endedTransfer(
   { part: _, ...row }: TransferRow,
   state: 'done' | 'stopped' | 'failed',

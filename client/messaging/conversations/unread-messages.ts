@@ -1,24 +1,33 @@
 /**
- * Which messages of others were not shown yet. Each has a row of its own, durable together with the message: what is
- * new is found without reading what is not.
+ * Tracks the received messages that have not been shown yet. Each has a row in the table `news`, stored in the same
+ * transaction as the message, so unread messages are found without scanning the history.
  */
 import type { Change, HistoryRow, MessageMemory, NewsRow } from '../store/message-store.js'
 
-/** The oldest has the highest place, since shelves are read from there. */
+/**
+ * History positions are subtracted from this one. Partitions are read from the highest position, so the oldest message
+ * is read first.
+ */
 const placesMax = Number.MAX_SAFE_INTEGER - 1
 
 export function newsRowOf({ key, conversation, place = 0 }: HistoryRow): NewsRow {
   return { key, shelf: conversation, place: placesMax - place }
 }
 
-/** Where the shelf goes on after a message. @param place in its history */
+/**
+ * Returns the position from which to read the unread messages that follow a given message.
+ * @param place The position of that message in its history.
+ */
 export function newsPlaceAfter(place: number): number {
   return placesMax - place
 }
 
 const completeKey = 'complete'
 
-/** Says that every message that is not in the table was shown. Homes of earlier versions have no such row. */
+/**
+ * Writes the marker that the table is complete, which means that every message without a row has been shown. Data
+ * directories of older clients lack it.
+ */
 export const completeNews: Change = { table: 'news', put: { key: completeKey } }
 
 export async function areNewsComplete(memory: Pick<MessageMemory, 'get'>): Promise<boolean> {

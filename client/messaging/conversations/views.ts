@@ -1,4 +1,4 @@
-/** Rows as their user sees them. */
+/** Converts a stored conversation row to the public `Conversation`. */
 
 import type { Conversation } from '../events.js'
 import { leavesOf, namesOf, olderNames, writingGroup } from '../groups/group-states.js'

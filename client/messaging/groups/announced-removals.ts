@@ -1,6 +1,7 @@
 /**
- * Removals that take effect before their commit. A commit needs the sequencer, which may be down for days. So the member who
- * removes a name also announces it in the group, and every client that receives the announcement stops sending to that name.
+ * Handles removals that take effect before their commit. A commit needs the sequencer, which may be down for days. So
+ * the member who removes a name also announces it in the group, and every client that receives the announcement stops
+ * sending to that name.
  */
 
 import { putNote } from '../conversations/history.js'
@@ -45,7 +46,7 @@ export async function acceptRemoval(
   if (name === by || !active.includes(by)) return
   const successor = transaction.find('groups', currentGroupOf(transaction, key))
   if (successor !== undefined && successor.key !== key) {
-    // Its sender had not heard of the successor yet.
+    // The announcing member did not know of the successor group yet, so the removal applies there too.
     await acceptRemoval(parts, transaction, successor.key, {
       name,
       by,
@@ -94,7 +95,7 @@ export async function removeName(
   await announce(parts, transaction, key, name)
 }
 
-/** Announces our removals again after a commit that did not make them. */
+/** Announces our removals again after a commit that did not include them. */
 export async function repeatAnnouncements(
   parts: MessengerParts,
   transaction: Transaction,
@@ -116,7 +117,10 @@ export function notifyRemoved(
   return announce(parts, transaction, key, name, { names: [name], includesRemoved: true })
 }
 
-/** Older clients would report the announcement as unreadable, so they learn of the removal from the commit. */
+/**
+ * Sends the announcement to the devices that support it. Older clients would report it as unreadable, so they learn of
+ * the removal from the commit.
+ */
 async function announce(
   parts: MessengerParts,
   transaction: Transaction,
@@ -139,7 +143,10 @@ function takeoverAtMs(parts: MessengerParts, group: GroupRow, { dueAtMs }: Remov
   return dueWithin(parts, dueAtMs, 2 * removalTakeoverMs + group.members.length * turnMs)
 }
 
-/** The member who announced a removal may never commit it. After a while the other members do, one after the other. */
+/**
+ * Returns when this device must commit announced removals itself. The announcing member may never commit them, so after
+ * a while the other members try, one after the other.
+ */
 export function dueRemovals(parts: MessengerParts): WorkQueue[] {
   const queues = livingGroups(parts.transactions).flatMap((group) =>
     (group.removals ?? []).map((removal) => {

@@ -1,9 +1,12 @@
-/** Groups that a new device knows from another one or from a backup, before a member has let it in. */
+/** The state of a group that a new device knows from a history transfer or a backup, until a member adds the device. */
 import type { ConversationRow, Standing } from '../store/message-store.js'
 
 export const awaitedGroup = { standing: 'removed', isAwaited: true } as const
 
-/** How the user stands to a conversation, whatever this device does. */
+/**
+ * Returns the user's membership of a conversation as our other devices see it: a group that has yet to add this device
+ * counts as `open`.
+ */
 export function standingElsewhere({
   standing,
   isAwaited,

@@ -34,7 +34,10 @@ import { putChange } from './pending-changes.js'
 import { expectAllowed, isAdmin, mayRecreate } from './roles/permissions.js'
 import { firstClaim } from './roles/role-changes.js'
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Returns the title if it is valid for a group.
+ * @throws ClientError `invalid-input`
+ */
 export function expectTitle(title: string): string {
   try {
     if (!hasVisibleCharacter(title)) throw new RefusedError('malformed', 'A group needs a title.')
@@ -45,13 +48,20 @@ export function expectTitle(title: string): string {
   }
 }
 
-/** How a new group is run. */
+/** Options for creating a group. */
 export interface GroupOptions {
-  /** The creator is its first admin. By default a group has no admins, and every member may do everything. */
+  /**
+   * Whether the group has admins, with its creator as the first one. By default it has none, and every member may do
+   * everything.
+   */
   readonly hasAdmins?: boolean | undefined
 }
 
-/** @returns the key of the conversation @throws ClientError as `gatherPackages` */
+/**
+ * Creates a group with the given members.
+ * @returns The key of the new conversation.
+ * @throws ClientError as `gatherKeyPackages`
+ */
 export async function makeGroup(
   parts: MessengerParts,
   title: string,
@@ -112,7 +122,10 @@ export async function invite(
   })
 }
 
-/** @param name who is to go: not ourselves */
+/**
+ * Removes a member from a group.
+ * @param name The member to remove, which must not be our own name.
+ */
 export async function removeMember(
   parts: MessengerParts,
   key: string,
@@ -130,7 +143,10 @@ export async function removeMember(
   })
 }
 
-/** We write nothing more; another member removes our devices, and until then we cannot be read in it. */
+/**
+ * Leaves a group. This device stops writing in it at once, and another member later commits the removal of our devices.
+ * Messages that arrive until then are not shown.
+ */
 export async function leave(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     await leaveGroup(parts, transaction, expectGroup(transaction, key))
@@ -150,7 +166,7 @@ export async function leaveGroup(
     await leaveOneGroup(parts, transaction, one)
 }
 
-/** Tells the members that we leave, unless we are out of the group already. */
+/** Sends the leave note to one group and marks it as left, unless we are out of it already. */
 async function leaveOneGroup(
   parts: MessengerParts,
   transaction: Transaction,
@@ -159,7 +175,7 @@ async function leaveOneGroup(
   const { key, standing } = before
   if (standing === 'left' || standing === 'removed') return
   const group = writingGroup(transaction, before)
-  // What we have read is confirmed while we can still say so.
+  // Pending receipts are sent first, while we can still write in the group.
   await answerAll(parts, transaction, key)
   if (group !== undefined) await queueLeftNote(parts, transaction, group)
   for (const change of transaction.list('wishes')) {
@@ -205,9 +221,10 @@ export async function rename(parts: MessengerParts, key: string, title: string):
 }
 
 /**
- * The same conversation in a new MLS group of ours, when the old one cannot go on: its sequencer is gone for good,
- * or a change of it cannot be followed. The old one is told, and read as long as somebody writes in it.
- * @returns the key of the conversation that goes on
+ * Continues a conversation in a new MLS group when the old one cannot continue, because its sequencer is gone for good
+ * or one of its commits cannot be applied. The old group is notified, and is still read for as long as members write in
+ * it.
+ * @returns The key of the conversation that continues.
  */
 export async function recreate(
   parts: MessengerParts,

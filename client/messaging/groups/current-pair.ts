@@ -1,16 +1,20 @@
 /**
- * Whether a text to a name reaches all devices that it is for, also when our own mailbox has not been read for a while: those
- * that the registrations list are the ones in the conversation.
+ * Checks whether a direct message would reach all the devices that it should, even if our mailbox has not been read for
+ * a while.
  */
 
 import { callDeadline, type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
 import { hasKey, leavesOf, writingGroup } from './group-states.js'
 
-/** Asks nodes for the name. @throws ClientError `unknown-name`, and those of asking nodes */
+/**
+ * Whether the direct conversation with `peer` contains exactly the devices that both registrations list. Looks up the
+ * peer's registration.
+ * @throws ClientError `unknown-name`, or an error of the lookup
+ */
 export async function isPairCurrent(parts: MessengerParts, peer: string): Promise<boolean> {
   const { transactions, nameCache, name } = parts
   const conversation = transactions.find('conversations', pairKey(peer))
-  // The first text makes it, with the devices that are there.
+  // The first message creates the conversation with the current devices.
   if (conversation === undefined) return true
   await nameCache.ask(peer, callDeadline(parts))
   const group = writingGroup(transactions, conversation)

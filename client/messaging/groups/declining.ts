@@ -1,4 +1,4 @@
-/** Invitations to groups that are not followed: the group is told, and another member takes us out again. */
+/** Declines an invitation to a group: this device sends a leave note, and another member commits its removal. */
 
 import type { MessengerParts } from '../runtime/messenger-parts.js'
 import { drawnBelow } from '../runtime/timings.js'
@@ -6,7 +6,8 @@ import { queueContent } from '../send/outgoing-messages.js'
 import type { Transaction } from '../store/transactions.js'
 
 /**
- * Says that we leave. The group's keys stay until we are out of it: whoever writes there meanwhile is told that the text is held.
+ * Sends the leave note. The group's keys are kept until our removal is committed, so that members who write meanwhile
+ * can be told that their messages are withheld.
  */
 export async function decline(
   parts: MessengerParts,
@@ -16,7 +17,7 @@ export async function decline(
   const group = transaction.find('groups', key)
   if (group === undefined) return
   const { timings, random } = parts
-  // Not at once: nodes would see one mailbox answer another.
+  // The note is delayed, so that nodes do not see one mailbox answer another.
   const delayMs = drawnBelow(Math.min(timings.receiptDelayMs, timings.repeatMaxMs), random)
   const content = { kind: 'group-note', note: 'left', text: '' } as const
   await queueContent(parts, transaction, group, content, { delayMs })

@@ -1,9 +1,10 @@
 /**
- * Names that lose their last device in a commit. After `recover`, members remove the old devices of a name before they trust its
- * new one. That is no removal of the person, who is added again once a member accepts the new key.
+ * Handles names that lose their last device in a commit. After `recover`, members remove the old devices of a name
+ * before they trust its new one. That does not remove the person, who is added again once a member accepts the new key.
  *
- * A receiver cannot infer this from the registration alone: somebody who was really removed could replace her devices before a
- * slow member reads the commit. So the committer marks the leaves that it removes only because they are no longer listed.
+ * A receiver cannot infer this from the registration alone: a person who was really removed could replace their devices
+ * before a slow member reads the commit. So the committer marks the leaves that it removes only because they are no
+ * longer listed.
  */
 
 import { groupDevicesMax } from '../../../proto/limits.js'
@@ -17,7 +18,7 @@ import { hasKey, leavesOf, namesOf } from './group-states.js'
 import { followRegistration, isRemovalQueued, unseenSequence } from './pending-changes.js'
 import { removedAtMs } from './removed-senders.js'
 
-/** Why a commit removed devices. */
+/** The reason why a commit removed devices. */
 export interface Departure {
   /** Indices of the removed leaves that their names no longer list. */
   readonly unlisted: readonly number[]
@@ -44,8 +45,9 @@ function isAnnounced(reading: Reading, group: GroupRow, name: string): boolean {
 }
 
 /**
- * Checks the committer's marks against the registrations, so that a member cannot disguise a removal.
- * @throws NotAsked
+ * Returns why a received commit removed devices. The committer's marks are checked against the registrations, so that a
+ * member cannot disguise a removal.
+ * @throws LookupNeeded
  */
 export function departureOf(
   { nameCache }: MessengerParts,
@@ -59,7 +61,8 @@ export function departureOf(
     .filter(({ name }) => leavesOf(after, name).length === 0 && !isLeaving(reading, before, name))
     .filter(({ leafIndex }) => !isMarking || unlistedLeaves.includes(leafIndex))
     .filter(({ name, deviceKey }) => nameCache.isUnlisted(name, deviceKey))
-  // While our leaf lacks the capability, we would not hear if a member removed the name afterwards.
+  // While our own leaf lacks support for announced removals, we would not be told if a member removed the name
+  // afterwards.
   const mayReturn = isMarking && announcesRemovals(group, after.ownLeaf)
   return { unlisted: unlisted.map(({ leafIndex }) => leafIndex), mayReturn }
 }
@@ -89,14 +92,14 @@ export function followDepartures(
     if (conversation.startsWith('@')) continue
     const note = { conversation, note: 'left', sender: name, text: 'no-device' } as const
     putNote(parts, transaction, { ...note, names: [name] })
-    // Anybody can add a leaf under a foreign name. Such a leaf proves no membership.
+    // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
     const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
     if (mayReturn && wasMember) awaitReturn(parts, transaction, after.key, name)
   }
   return explained
 }
 
-/** A name that was removed does not come back with a new device. */
+/** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */
 function forgetNewDevices(transaction: Transaction, group: string, name: string): void {
   for (const change of transaction.list('wishes')) {
     const isMeant = change.group === group && change.want === 'add' && change.name === name
@@ -104,7 +107,10 @@ function forgetNewDevices(transaction: Transaction, group: string, name: string)
   }
 }
 
-/** Keeps the membership of a name that has no device in the group. `followRegistration` adds its devices when it may. */
+/**
+ * Keeps the membership of a name that has no device in the group. `syncGroupsWithRegistration` adds its devices once
+ * that is allowed.
+ */
 export function awaitReturn(
   parts: MessengerParts,
   transaction: Transaction,

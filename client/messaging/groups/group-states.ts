@@ -1,4 +1,7 @@
-/** Rows of MLS groups: their secret states, what is known of them, and which one a conversation writes in. */
+/**
+ * Loads and stores MLS groups: their secret states and their public rows. Also selects the group in which a
+ * conversation is written.
+ */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Engine } from '../mls/engine.js'
@@ -8,12 +11,15 @@ import type { ConversationRow, GroupRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 
 /**
- * The group of the last message, with what was saved of it. Its answers come one after the other, and in a large group it takes
- * longer to read the state than to read the answer.
+ * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
+ * in quick succession, and decoding the state of a large group takes longer than decrypting a receipt.
  */
 const latest = new WeakMap<Engine, { readonly state: Uint8Array; readonly group: Group }>()
 
-/** Of a state that a step has spent, or of one that a failed step has not saved, nothing is used: then it is decoded anew. */
+/**
+ * Loads the MLS state of a group. The cached state is used at most once, and only if it matches the stored bytes. A
+ * state that was consumed, or that a failed transaction did not store, is therefore decoded afresh.
+ */
 export async function openGroup(
   parts: MessengerParts,
   transaction: Transaction,
@@ -38,7 +44,10 @@ export type GroupMarks = Pick<
   | 'leafUpdate'
 >
 
-/** Keeps a group after a message of a member, which has changed no more than the keys of that. Nobody may use this state again. */
+/**
+ * Stores and caches a group after an application message, which has changed only its message keys. The caller must not
+ * use `group` again.
+ */
 export function keepAfterMessage(
   { engine }: MessengerParts,
   transaction: Transaction,
@@ -50,7 +59,7 @@ export function keepAfterMessage(
   return putGroup(transaction, group, state, marks)
 }
 
-/** Puts the state and what it says of itself. */
+/** Stores the MLS state of a group, and the public row that is derived from it. */
 export function keepGroup(transaction: Transaction, group: Group, marks: GroupMarks): GroupRow {
   return putGroup(transaction, group, encodeGroup(group), marks)
 }
@@ -68,7 +77,7 @@ function putGroup(
   const unchecked = marks.unchecked?.filter(isIn) ?? []
   const key = bytesToHex(groupId)
   const before = transaction.find('groups', key)
-  // The stored row is used, because the caller's `marks` may predate an announcement in the same step.
+  // The stored row is used, because the caller's `marks` may predate an announced removal in the same transaction.
   const hasLeaf = (name: string) => members.some((leaf) => leaf.name === name)
   const removals = before?.removals?.filter(({ name }) => hasLeaf(name)) ?? []
   const awaited = before?.awaited?.filter((name) => !hasLeaf(name)) ?? []
@@ -91,12 +100,12 @@ function putGroup(
     ...(marks.leafUpdate && { leafUpdate: marks.leafUpdate }),
   }
   transaction.put('states', { key: row.key, state })
-  // Most messages change nothing else.
+  // Most messages change only the secret state, so the row is written only if it differs.
   if (before === undefined || !isSameGroup(before, row)) transaction.put('groups', row)
   return row
 }
 
-/** What a group is made with never changes. */
+/** Whether two rows of one group are equal. The fields that are fixed at its creation are not compared. */
 function isSameGroup(a: GroupRow, b: GroupRow): boolean {
   const areSame = (some: readonly Uint8Array[], others: readonly Uint8Array[]) =>
     some.length === others.length && some.every((key, i) => equalBytes(key, others[i] ?? key))
@@ -115,12 +124,12 @@ function isSameGroup(a: GroupRow, b: GroupRow): boolean {
   )
 }
 
-/** Removes what is known of the group's last commit, and our next one. */
+/** Removes the group's unconfirmed commits and our pending commit. */
 export function dropCommits(transaction: Transaction, key: string): void {
   for (const table of ['pendings', 'unproven'] as const) transaction.remove(table, key)
 }
 
-/** Removes all that belongs to a group, but for what it said. */
+/** Removes all rows of an MLS group. The history of its conversation stays. */
 export function dropGroup(transaction: Transaction, key: string): void {
   const group = transaction.find('groups', key)
   for (const table of ['groups', 'states'] as const) transaction.remove(table, key)
@@ -139,9 +148,9 @@ export function dropGroup(transaction: Transaction, key: string): void {
 }
 
 /**
- * The group that a conversation writes in. When both sides made one at once, it is the one with the lower id, so that both
- * choose alike. Undefined also when the other side of a pair has lost all devices that are in the group: then a new
- * group has to be made with its present devices.
+ * Returns the MLS group in which a conversation is written, if any. If both sides created one at the same time, both
+ * choose the one with the lower id. A direct conversation has none if the peer has lost all its devices in the group,
+ * and then needs a new group with the peer's current devices.
  */
 export function writingGroup(
   reading: Reading,
@@ -156,7 +165,10 @@ export function writingGroup(
   return current.sort((a, b) => (a.key < b.key ? -1 : 1))[0]
 }
 
-/** Whether nobody is left at the other side of a pair: what is said there is never read. */
+/**
+ * Whether the peer of a direct conversation has no listed device left in the group, so that no message there would be
+ * read.
+ */
 function isForsaken(
   reading: Reading,
   conversation: ConversationRow | undefined,
@@ -170,8 +182,8 @@ function isForsaken(
 }
 
 /**
- * The groups of a conversation, oldest first. They outlive it when the user deletes what a stranger began: what the stranger
- * says later can still be read, and answered.
+ * Returns the keys of a conversation's MLS groups, oldest first. They outlive a deleted message request, so that the
+ * stranger's later messages can still be read and answered.
  */
 export function groupsOf(reading: Reading, conversation: string): string[] {
   const known = reading.find('conversations', conversation)?.groups ?? []
@@ -179,7 +191,7 @@ export function groupsOf(reading: Reading, conversation: string): string[] {
   return [...known, ...all.map(({ key }) => key).filter((key) => !known.includes(key))]
 }
 
-/** The group in which a name is told what became of its texts, also when the conversation is deleted. */
+/** Returns the MLS group in which receipts for a conversation are sent, even if the conversation is deleted. */
 export function answeringGroup(reading: Reading, conversation: string): GroupRow | undefined {
   const known = reading.find('conversations', conversation)
   if (known !== undefined) return writingGroup(reading, known)
@@ -187,7 +199,7 @@ export function answeringGroup(reading: Reading, conversation: string): GroupRow
   return groups.findLast((group) => !group.isSuperseded)
 }
 
-/** Names of a group's members, in order; our own among them. */
+/** Returns the sorted names of a group's members, including our own. */
 export function namesOf(group: Pick<GroupRow, 'members'>): string[] {
   return [...new Set(group.members.map(({ name }) => name))].sort()
 }
@@ -205,7 +217,10 @@ export function hasKey(keys: readonly Uint8Array[], key: Uint8Array): boolean {
   return keys.some((one) => equalBytes(one, key))
 }
 
-/** @throws ClientError `unknown-name` for a conversation that is not here, `invalid-input` for one of two */
+/**
+ * Returns the row of a group conversation.
+ * @throws ClientError `unknown-name` if there is no such conversation, `invalid-input` if it is a direct one
+ */
 export function expectGroup(transaction: Transaction, key: string): ConversationRow {
   const row = transaction.find('conversations', key)
   if (row === undefined) throw new ClientError('unknown-name', 'Conversation not found.')

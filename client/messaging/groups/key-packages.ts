@@ -1,4 +1,4 @@
-/** Key packages to publish, and their secrets until a Welcome uses them. */
+/** Creates the key packages that this device publishes, and keeps their secrets until a Welcome uses them. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { KeyPackageSupply } from '../mail/mail.js'
 import {
@@ -13,10 +13,16 @@ import type { PackageRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 
 const dayMs = 86_400_000
-/** A Welcome made at the last moment may lie at its sender, and then in a mailbox, as long as any letter. */
+/**
+ * The time for which secrets outlive their key package. A Welcome made at the last moment may wait in its sender's
+ * outbox and then in a mailbox, for 14 days each.
+ */
 const graceMs = 28 * dayMs
 
-/** Deletes the secrets of a key package that a Welcome has used. A last resort is marked instead: others may have it too. */
+/**
+ * Deletes the secrets of a key package that a Welcome has used. A last-resort package is only marked as used, because
+ * other inviters may have it too.
+ */
 export function consumeKeyPackage(transaction: Transaction, row: PackageRow): void {
   if (!row.isLastResort) transaction.remove('packages', row.key)
   else if (!row.isUsed) transaction.put('packages', { ...row, isUsed: true })
@@ -28,7 +34,7 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
     const lifetimeMs = isLastResort ? timings.lastResortLifetimeMs : timings.keyPackageLifetimeMs
     return makeKeyPackage(engine, { nowMs: timeMs(), lifetimeMs, isLastResort })
   }
-  /** The last resort that each home node (hex) has confirmed in this run. */
+  /** The last-resort package that each home node has confirmed in this run, by node key in hex. */
   const published = new Map<string, Uint8Array>()
   const isNewDevice = transactions.list('packages').length === 0
   return {
@@ -37,7 +43,7 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
       published.set(bytesToHex(node), lastResort)
       if (newlyReplaced(parts, transactions, published).length === 0) return
       await transactions.step(async (transaction) => {
-        // The later of the two clocks: a wrong one may delay the deletion, but not hasten it.
+        // The later of the two clocks is used, so that a wrong clock can delay the deletion but not hasten it.
         const replacedAtMs = Math.max(timeMs(), parts.clock.nowMs())
         for (const row of newlyReplaced(parts, transaction, published)) {
           transaction.put('packages', { ...row, replacedAtMs })
@@ -66,9 +72,10 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
 }
 
 /**
- * The newest one, unless it is time for another. Otherwise short runs of a program would each leave one behind, whose
- * secrets are kept for long. One that was used is replaced (RFC 9750), but not on the day on which it was made:
- * anybody can use it, and could otherwise push secrets that are still needed beyond `lastResortsMax`.
+ * Returns the newest last-resort package, unless it is due for replacement. Without this reuse, every short run of a
+ * client would leave a package behind whose secrets are kept for a long time. A used package is replaced (RFC 9750),
+ * but not within a day of its creation: anyone can use it, and could otherwise push secrets that are still needed
+ * beyond `lastResortsMax`.
  */
 function presentLastResort(
   { timings, timeMs }: MessengerParts,
@@ -84,7 +91,7 @@ function presentLastResort(
   )
 }
 
-/** Returns the last resorts that a home node may still give out, the newest first. */
+/** Returns the last-resort packages that a home node may still give out, newest first. */
 function currentLastResorts(reading: Reading): PackageRow[] {
   return reading
     .list('packages')
@@ -92,7 +99,10 @@ function currentLastResorts(reading: Reading): PackageRow[] {
     .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
 }
 
-/** Returns the last resorts that are older than those at all home nodes, and none while a home node has not answered. */
+/**
+ * Returns the last-resort packages that every home node has replaced with a newer one. Returns none while a home node
+ * has not answered.
+ */
 function newlyReplaced(
   { homes }: MessengerParts,
   reading: Reading,
@@ -107,7 +117,7 @@ function newlyReplaced(
   return rows.slice(Math.max(...positions) + 1)
 }
 
-/** How long somebody may use it. */
+/** Returns the time until which a Welcome for this key package may still arrive. */
 function usedUntilMs(keyPackage: Uint8Array, isLastResort: boolean): number {
   return endOfKeyPackageMs(keyPackage) + graceMs + (isLastResort ? lastResortToleranceMs : 0)
 }
@@ -120,9 +130,10 @@ function put(transaction: Transaction, one: OwnKeyPackage, { isLastResort = fals
 }
 
 /**
- * A last resort is deleted `graceMs` after all home nodes have a newer one, once all mailboxes have been read up to then. Until
- * they have, a home node that was away may still give it out. One wrong clock deletes no secret that a Welcome still needs,
- * here or at a home node where we read our mailbox.
+ * Deletes the secrets of expired and surplus key packages. A last-resort package is deleted `graceMs` after all home
+ * nodes have a newer one, once all mailboxes have been read up to that time. Until all have a newer one, a home node
+ * that was down may still give it out. A single wrong clock, on this device or at a home node, never deletes a secret
+ * that a Welcome still needs.
  */
 function dropOld({ clock, homes }: MessengerParts, transaction: Transaction): void {
   const reads = transaction.list('homes').map(({ readAtMs }) => readAtMs)
@@ -135,7 +146,7 @@ function dropOld({ clock, homes }: MessengerParts, transaction: Transaction): vo
     const most = isLastResort ? lastResortsMax : packagesMax
     const alike = rows.filter((row) => row.isLastResort === isLastResort)
     for (const [i, row] of alike.entries()) {
-      // Rows of earlier versions say that last resorts end with their time.
+      // The time is recomputed for last-resort packages, because older clients stored it without the extra tolerance.
       const untilMs = isLastResort ? usedUntilMs(row.package, isLastResort) : row.untilMs
       const isObsolete = row.replacedAtMs !== undefined && row.replacedAtMs + graceMs < allReadMs
       if (untilMs < nowMs || isObsolete || i >= most) transaction.remove('packages', row.key)

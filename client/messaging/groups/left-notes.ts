@@ -1,6 +1,6 @@
 /**
- * That we have left a group, its members read in a note. The note expires like any letter. Whoever was away for longer would go on
- * writing to us, and add our new devices.
+ * Sends and repeats the note that tells a group that we have left. The note expires in a mailbox like any envelope, so
+ * a member who was away for longer would otherwise keep writing to us and add our new devices.
  */
 
 import type { Member } from '../mls/group.js'
@@ -35,8 +35,10 @@ export async function queueLeftNote(
 }
 
 /**
- * Repeats the note where somebody takes us for a member long after it, or where the others no longer have the keys of its epoch.
- * @param arrivedAtMs of what was sent to us. What has only waited for us says nothing: we may be removed and invited again by now
+ * Repeats the leave note if a member still writes to us long after it, or if the members no longer have the keys of its
+ * epoch.
+ * @param arrivedAtMs When that member's message reached our mailbox. A message that merely waited there proves nothing,
+ *   because we may have been removed and invited again since.
  */
 export async function repeatLeftNote(
   parts: MessengerParts,
@@ -47,13 +49,16 @@ export async function repeatLeftNote(
   const group = transaction.find('groups', key)
   if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
   const told = transaction.find('returns', keyOf(key))
-  // Another device of ours has told it.
+  // Another of our devices has sent the leave note.
   if (told === undefined) return noteTold(parts, transaction, group)
   if (isOutdated(group, told) || arrivedAtMs - told.atMs > parts.timings.awayMs)
     await queueLeftNote(parts, transaction, group)
 }
 
-/** In a group with admins, our devices stay until an admin removes them. New devices need to know that we have left to accept a successor. */
+/**
+ * Sends the leave note to newly added devices in a group with admins, where our devices stay until an admin removes
+ * them. The new devices must know that we have left in order to accept an admin's successor.
+ */
 export async function tellNewDevicesWeLeft(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,4 +1,7 @@
-/** Membership of a group where it differs from the MLS tree. docs/protocol/messages.md, "Removals". */
+/**
+ * Answers questions about a group's membership where it differs from the MLS tree. See docs/protocol/messages.md,
+ * "Removals".
+ */
 import type { ContactRow, GroupRow } from '../store/message-store.js'
 import type { Reading } from '../store/transactions.js'
 
@@ -13,8 +16,8 @@ export function isAwaited({ awaited = [] }: GroupRow, name: string): boolean {
 }
 
 /**
- * Whether this device adds a name again by itself, once it trusts the key. This is the only place that decides it. A name that
- * was retired and claimed again may belong to somebody else, who needs an invitation.
+ * Whether this device automatically adds a name again once it trusts the key. This is the only place that decides it. A
+ * name that was retired and claimed again may belong to a different person, who needs an invitation.
  */
 export function mayReadmit(group: GroupRow, contact: ContactRow): boolean {
   return isAwaited(group, contact.key) && contact.keyChange !== 'claimed-again'

@@ -1,7 +1,9 @@
 /**
- * A name has a new device, and members learn of it some time later. What they wrote in between was not sealed for it: they
- * say it again to that name, whose other devices know the texts by their ids. So they do when one of several devices comes in
- * again that has missed the group's changes, and when a pair is made anew: perhaps for such a device.
+ * Resends recent messages to a name that has a new device. Members learn of the device only after a while, and their
+ * messages in between were not encrypted for it. The name's other devices recognize the repeats by their ids.
+ *
+ * Messages are also resent when one of several devices is re-added after missing commits, and when a direct
+ * conversation is recreated, which may have happened for such a device.
  */
 import type { Member } from '../mls/group.js'
 import type { MessengerParts } from '../runtime/messenger-parts.js'
@@ -11,10 +13,15 @@ import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { hasKey, leavesOf, namesOf } from './group-states.js'
 
-/** Of the last ones. */
+/** The maximum number of recent messages, and of recent message updates, that are resent. */
 const textsMax = 20
 
-/** @param before the group before a change, `after` with it; `added` devices came in by it */
+/**
+ * Resends our recent messages to each member that a commit has given a further device.
+ * @param before The group before the commit.
+ * @param after The group after the commit.
+ * @param added The devices that the commit added.
+ */
 export async function resendToNewDevices(
   parts: MessengerParts,
   transaction: Transaction,
@@ -29,7 +36,8 @@ export async function resendToNewDevices(
     const contact = transaction.find('contacts', name)
     if (name === parts.name || keys.length === 0 || !isOtherThere || !contact) continue
     const isBack = keys.some((key) => hasKey(had, key))
-    // A device that its name had from the first may come later all the same: it was off, or a pair was made anew without it.
+    // Even a device that the name always had can join late, if it was offline or a direct conversation was recreated
+    // without it.
     const sinceMs = isBack
       ? parts.timeMs() - parts.timings.waitingMs
       : (contact.devicesSinceMs ?? 0)
@@ -37,7 +45,10 @@ export async function resendToNewDevices(
   }
 }
 
-/** @param before the pair that the new one takes the place of */
+/**
+ * Resends our recent messages in a recreated direct conversation, if the peer has several devices.
+ * @param before The MLS group that `pair` replaces.
+ */
 export async function resendInNewPair(
   parts: MessengerParts,
   transaction: Transaction,
@@ -47,7 +58,7 @@ export async function resendInNewPair(
   const peer = pair.conversation.slice(1)
   const had = leavesOf(before, peer)
   const has = leavesOf(pair, peer)
-  // What a single device has not confirmed is said again anyway.
+  // With a single device, unconfirmed messages are resent anyway.
   if (has.length < 2) return
   const contact = transaction.find('contacts', peer)
   const isNew = has.some((key) => !hasKey(had, key))
@@ -61,7 +72,9 @@ export async function resendInNewPair(
   )
 }
 
-/** Our last texts and what we said about others, but for those that are to be said again by themselves. */
+/**
+ * Resends our latest messages and message updates to one name. Drafts are skipped, because they will be sent anyway.
+ */
 async function resendLast(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,4 +1,6 @@
-/** New MLS groups: key packages gathered, the group made and its Welcomes put, all of it in one step. */
+/**
+ * Creates MLS groups. It gathers key packages, and then creates the group and queues its Welcomes in one transaction.
+ */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -22,10 +24,10 @@ import type { Transaction } from '../store/transactions.js'
 import { hasKey, keepGroup, leavesOf } from './group-states.js'
 import { putChange } from './pending-changes.js'
 
-/** More than a device publishes at once. */
+/** The maximum number of stale key packages that are skipped per device. It is more than a device publishes at once. */
 const staleMax = 32
 
-/** A device that can be added, and with what. */
+/** A device that can be added to a group, with its key package. */
 export interface Addable {
   readonly name: string
   readonly deviceKey: Uint8Array
@@ -33,9 +35,9 @@ export interface Addable {
 }
 
 /**
- * One key package of each device of the names, and of the other devices of our own.
- * @throws ClientError `unknown-name`, `no-mailbox`, `no-device` (none of a name's devices has published any);
- *   those of asking nodes
+ * Fetches one key package for each device of the names, and for our own other devices.
+ * @throws ClientError `unknown-name`, `no-mailbox`, `no-device` if no device of a name has published any, or an error
+ *   of the requests
  */
 export async function gatherPackages(
   parts: MessengerParts,
@@ -51,8 +53,8 @@ export async function gatherPackages(
 }
 
 /**
- * Of every device of a name that has published any, or of one device of it.
- * @throws ClientError as `gatherPackages`
+ * Fetches a key package for every device of a name that has published one, or only for `deviceKey`.
+ * @throws ClientError as `gatherKeyPackages`
  */
 export async function packagesOfName(
   parts: MessengerParts,
@@ -80,11 +82,11 @@ function whyNone(name: string, fault: string | undefined, isOfDevice: boolean): 
 
 interface Published {
   readonly addable: readonly Addable[]
-  /** A sentence: why one cannot be used. */
+  /** The error message of a key package that cannot be used, if there was one. */
   readonly fault: string | undefined
 }
 
-/** Those that hold; the others are left out, as are devices that have published none. */
+/** Fetches the key packages of a name and returns the valid ones. Devices without a valid package are left out. */
 async function packagesOf(
   parts: MessengerParts,
   addressee: Addressee,
@@ -109,8 +111,9 @@ async function packagesOf(
 }
 
 /**
- * A node whose clock was wrong gives out packages that are out of their time, before those that still serve.
- * @throws RefusedError as `openKeyPackage`; those of asking nodes
+ * Validates a key package, and fetches the device's next one while it is stale. A node whose clock was wrong gives out
+ * expired packages before the valid ones.
+ * @throws RefusedError as `openKeyPackage`, or an error of the requests
  */
 async function openGiven(
   { engine, timeMs, mail }: MessengerParts,
@@ -136,7 +139,7 @@ function keysOf(addable: readonly Addable[]): Uint8Array[] {
   return addable.map(({ deviceKey }) => deviceKey)
 }
 
-/** @returns names with their device keys */
+/** Groups device keys by the name that they belong to. */
 export function byName(
   devices: readonly { readonly name: string; readonly deviceKey: Uint8Array }[],
 ): Map<string, Uint8Array[]> {
@@ -151,19 +154,25 @@ export interface Founding {
   readonly kind: 'pair' | 'group'
   readonly title: string
   readonly members: readonly Addable[]
-  /** Absent: the group is its own conversation. */
+  /** The key of the conversation that the group belongs to. Defaults to the key of the group itself. */
   readonly conversation?: string
-  /** Turns admins on. */
+  /** The initial roles, if the group has admins. */
   readonly claim?: RoleClaim | undefined
 }
 
-/** What somebody publishes cannot be used, and will not be later. @throws ClientError `invalid-input` */
+/**
+ * Rethrows the refusal of a published key package as an error that is not retried.
+ * @throws ClientError `invalid-input`
+ */
 function asUnusable(cause: unknown): never {
   if (!(cause instanceof RefusedError)) throw cause
   throw new ClientError('invalid-input', cause.message, {}, { cause })
 }
 
-/** The first of our home nodes that answers: it orders later changes. @throws NotAsked */
+/**
+ * Picks the sequencer of a new group: the first of our home nodes that is online, or else the first one listed.
+ * @throws LookupNeeded
+ */
 function sequencerOf({ nameCache, name, homes }: MessengerParts): Uint8Array | undefined {
   const listed = nameCache.known(name)?.homeNodes ?? []
   const live = homes().flatMap(({ node, state }) => (state === 'live' ? [node] : []))
@@ -171,9 +180,11 @@ function sequencerOf({ nameCache, name, homes }: MessengerParts): Uint8Array | u
 }
 
 /**
- * Makes the group. Nobody else knows it yet, so that its first commit needs no place in an order.
- * @throws ClientError `no-mailbox` when our own name has no home to order later commits, `invalid-input` when a device
- *   cannot be added; NotAsked
+ * Creates an MLS group and queues its Welcomes. The first commit needs no slot at the sequencer, because no other
+ * device knows the group yet.
+ * @throws ClientError `no-mailbox` if our own name has no home node to order later commits, `invalid-input` if a device
+ *   cannot be added
+ * @throws LookupNeeded
  */
 export async function foundGroup(
   parts: MessengerParts,

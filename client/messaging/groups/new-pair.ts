@@ -1,4 +1,7 @@
-/** Pairs: a first text makes one, and waits until it is made or cannot be. */
+/**
+ * Creates direct conversations, whose stored kind is `pair`. The first message triggers that, and waits as a draft
+ * until the MLS group exists or cannot be created.
+ */
 
 import { expectTrusted } from '../contacts/contacts.js'
 import { putDelivery } from '../conversations/history.js'
@@ -35,7 +38,9 @@ export function dueDrafts(parts: MessengerParts): WorkQueue[] {
   })
 }
 
-/** Makes the pair, unless it is there by now, and says what waited for it. */
+/**
+ * Encrypts the drafts of a conversation. For a direct conversation without an MLS group, it creates the group first.
+ */
 export async function runDrafts(parts: MessengerParts, key: string): Promise<void> {
   if (!key.startsWith('@')) return runGroupDrafts(parts, key)
   const peer = key.slice(1)
@@ -79,7 +84,7 @@ export async function foundPair(
   for (const one of others.slice(0, -pairGroupsMax)) dropGroup(transaction, one)
 }
 
-/** A conversation of two that the user begins, or takes up again after deleting it. */
+/** Returns the row for a direct conversation that the user starts, or resumes after deleting it. */
 export function newPair({ name }: MessengerParts, reading: Reading, peer: string): ConversationRow {
   const key = pairKey(peer)
   return {
@@ -93,7 +98,10 @@ export function newPair({ name }: MessengerParts, reading: Reading, peer: string
   }
 }
 
-/** Tries again when waiting can help. Otherwise the texts have failed, and say why. */
+/**
+ * Schedules a retry of the drafts if waiting can help. Otherwise marks their messages as failed or expired, with the
+ * reason.
+ */
 async function putOff(parts: MessengerParts, key: string, error: unknown): Promise<void> {
   const peer = key.slice(1)
   const reason = sentenceOf(error)

@@ -1,4 +1,7 @@
-/** What groups should become: rows that are worked off, one commit after the other, by `./commits/own-commits.ts`. */
+/**
+ * Queues changes to groups in the table `wishes`. `./commits/own-commits.ts` turns them into commits, one after the
+ * other.
+ */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
@@ -14,18 +17,24 @@ export interface Wanted {
   readonly name: string
   readonly deviceKey?: Uint8Array
   readonly request?: Uint8Array
-  /** Others may see to it before. */
+  /** The time to wait before committing the change, so that another member can make it first. */
   readonly delayMs?: number
 }
 
-/** Of a contact whose registration nobody here has seen: another device of ours has told of it. The first one has the number 0. */
+/**
+ * The sequence number of a contact that we know only from another of our devices, without having seen its registration.
+ * Real sequence numbers start at 0.
+ */
 export const unseenSequence = -1
 
 export function changeKey(group: string, { want, name, deviceKey }: Wanted): string {
   return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
 }
 
-/** The same change twice is one. @throws ClientError `refused` when too many wait */
+/**
+ * Queues a change to a group, unless the same change is queued already.
+ * @throws ClientError `refused` if too many changes are waiting
+ */
 export function putChange(
   parts: MessengerParts,
   transaction: Transaction,
@@ -59,12 +68,18 @@ export function isRemovalQueued(reading: Reading, group: string, name: string): 
   return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
 }
 
-/** Whether no change but a leaf update waits in the group. The user has not asked for that, and nothing else depends on it. */
+/**
+ * Whether nothing but a leaf update is pending in the group. The user has not asked for that update, and nothing else
+ * depends on it.
+ */
 export function isOnlyUpdating(reading: Reading, key: string): boolean {
   return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
 }
 
-/** Removes a change that cannot be made, and says so. @param reason a sentence */
+/**
+ * Drops a change that cannot be made, and warns the user.
+ * @param reason The explanation for the warning, as a full sentence.
+ */
 export function giveUpChange(
   parts: MessengerParts,
   transaction: Transaction,
@@ -73,7 +88,8 @@ export function giveUpChange(
 ): void {
   const { key, group, want, name, deviceKey } = change
   transaction.remove('wishes', key)
-  // Nobody asked for it: a device that others list and do not use.
+  // The user did not ask for these changes, so they fail silently. A typical cause is a device that is listed but never
+  // used.
   if (want === 'renew') return
   if (want === 'add' && deviceKey !== undefined && name !== parts.name) return
   const conversation = transaction.find('groups', group)?.conversation
@@ -90,7 +106,7 @@ export function giveUpChange(
   })
 }
 
-/** Groups that we are in and write in. */
+/** Returns the groups that we are a member of and that no other group has replaced. */
 export function livingGroups(reading: Reading): GroupRow[] {
   return reading.list('groups').filter(({ conversation, isSuperseded }) => {
     const { standing, continuedIn } = reading.find('conversations', conversation) ?? {}
@@ -100,9 +116,9 @@ export function livingGroups(reading: Reading): GroupRow[] {
 }
 
 /**
- * Lets every group follow a registration: removes devices that it no longer lists, and adds new ones if the key of the
- * name is trusted. Every member sees the registration. The name's own devices act first, the others one after the
- * other, so that few commits are made in vain.
+ * Queues the changes that bring every group in line with a registration: removes devices that it no longer lists, and
+ * adds new ones if the name's key is trusted. Every member sees the registration, so they take turns to avoid wasted
+ * commits. The name's own devices go first, then the other members one after the other.
  */
 export function followRegistration(
   parts: MessengerParts,
@@ -148,7 +164,10 @@ export function forgetAdditionsOf(transaction: Transaction, group: string, name:
   }
 }
 
-/** How many other members act before us. */
+/**
+ * Returns this device's turn: the number of devices that act before it. Devices of `name` go first, and those in `gone`
+ * do not count.
+ */
 export function othersBefore(group: GroupRow, name: string, gone: readonly Uint8Array[]): number {
   const staying = group.members.filter(({ deviceKey }) => !hasKey(gone, deviceKey))
   const own = staying.filter((leaf) => leaf.name === name)

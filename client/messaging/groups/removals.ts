@@ -1,6 +1,6 @@
 /**
- * We are out of a group: a commit has removed us, or a member says so after an absence in which that commit expired. The
- * word of one member is enough, if that member may remove others.
+ * Handles our own removal from a group. We learn of it from a commit, or from a member's removal notice if that commit
+ * expired while we were away. One member's notice is enough, if that member may remove others.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -20,20 +20,24 @@ import type { Transaction } from '../store/transactions.js'
 import { dropGroup } from './group-states.js'
 import { isUnansweredAfterAbsence, may } from './roles/permissions.js'
 
-/** @param by the member who removed us, or undefined if this device was removed only because our name no longer lists it */
+/**
+ * Drops the MLS group and marks its conversation as removed.
+ * @param by The member who removed us, or undefined if this device was removed only because our name no longer lists
+ *   it.
+ */
 export async function beRemoved(
   parts: MessengerParts,
   transaction: Transaction,
   group: GroupRow,
   by: string | undefined,
 ): Promise<void> {
-  // Others still read what is encrypted for the state before.
+  // Pending receipts are sent first. The members can still decrypt messages of the epoch before the removal.
   await answerAll(parts, transaction, group.conversation)
   dropGroup(transaction, group.key)
   transaction.remove('doubts', group.key)
   const now = transaction.find('conversations', group.conversation)
   if (now === undefined || now.groups.length > 0) return
-  // The user has deleted it, and it was kept for this alone.
+  // The user has deleted the conversation, which was kept only until this removal.
   if (now.isDeleted) return transaction.remove('conversations', now.key)
   const standing = now.standing === 'left' ? 'left' : 'removed'
   const removed = { ...now, standing } as const
@@ -51,7 +55,7 @@ export async function beRemoved(
   })
 }
 
-/** Answers a device that asks whether it still follows a group, in which its name is no longer. */
+/** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group. */
 export function queueRemovalNotice(
   parts: MessengerParts,
   transaction: Transaction,

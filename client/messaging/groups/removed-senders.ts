@@ -13,10 +13,15 @@ import { unseenSequence } from './pending-changes.js'
 
 type Device = Pick<Member, 'deviceKey'>
 
-/** A text that arrives up to this long after its sender's removal may have been sent before it. */
+/**
+ * The grace period after a removal. A message that arrives within it may have been sent before its sender was removed.
+ */
 export const removalGraceMs = 15 * 60_000
 
-/** No mailbox keeps a message this long. A removed sender without a record counts as removed long ago. */
+/**
+ * The time for which a removal is recorded. No mailbox keeps a message this long, so a removed sender without a record
+ * counts as removed long ago.
+ */
 const recordMs = 30 * 86_400_000
 const longAgo = Number.NEGATIVE_INFINITY
 
@@ -39,7 +44,9 @@ export function recordRemoval(
   }
 }
 
-/** Updates the records after a commit. */
+/**
+ * Records the devices that a commit removed, clears the records of those that it added, and deletes expired records.
+ */
 export function recordCommit(
   parts: MessengerParts,
   transaction: Transaction,
@@ -65,7 +72,10 @@ export function recordCommit(
   }
 }
 
-/** A Welcome replaces a group state that has missed commits. Its members may have been removed and added again meanwhile. */
+/**
+ * Clears the removal records of a group's members after a Welcome has replaced a stale state. They may have been
+ * removed and added again meanwhile.
+ */
 export function forgetRemovals(transaction: Transaction, { key, members }: GroupRow): void {
   for (const member of members) {
     if (transaction.find('returns', keyOf(key, member)))
@@ -108,7 +118,7 @@ export function withLostEarlier(
 
 /**
  * Returns the time at which the name's registration stopped listing the device, if it has.
- * @throws NotAsked
+ * @throws LookupNeeded
  */
 export function unlistedAtMs(
   parts: MessengerParts,

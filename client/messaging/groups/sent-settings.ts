@@ -4,7 +4,10 @@ import type { MessengerParts } from '../runtime/messenger-parts.js'
 import type { GroupRow, ReturnRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 
-/** These changes of a group get no receipts, so the last one of each kind is kept in the table `returns`. */
+/**
+ * The kinds of content that are group settings. They get no receipts, so the last one of each kind is kept in the table
+ * `returns`.
+ */
 const settings = ['renamed', 'group-link'] as const
 const keyOf = (group: string, setting: string): string => `${group}/sent/${setting}`
 

@@ -1,6 +1,7 @@
 /**
- * Members whom nobody here has heard of. To look them all up when a group is joined would cost as many questions, and
- * show nodes who is in it. So each is looked up when she first speaks, or is written to.
+ * Verifies group members whose registrations this device has not seen. Looking them all up on joining would cost a
+ * request each, and would show nodes who is in the group. So a member is looked up when it first sends a message, or
+ * when we first write to it.
  */
 
 import { followAddressee, pinContact } from '../contacts/contacts.js'
@@ -21,7 +22,7 @@ function isUnchecked(reading: Reading, name: string): boolean {
   return reading.list('groups').some((group) => uncheckedOf(group, name).length > 0)
 }
 
-/** What a registration means for contacts, and for members who were none yet. */
+/** Applies the result of a name lookup to the contact, and to group members that were still unchecked. */
 export async function followAnswer(parts: MessengerParts, addressee: Addressee): Promise<void> {
   await takeOverTexts(parts, addressee)
   await followAddressee(parts, addressee)
@@ -31,8 +32,9 @@ export async function followAnswer(parts: MessengerParts, addressee: Addressee):
 }
 
 /**
- * Pins a name that was unknown, and takes devices that it does not list out of its groups.
- * @throws NotAsked
+ * Pins a name that was unknown, marks its listed devices as checked, and queues the removal of the others from its
+ * groups.
+ * @throws LookupNeeded
  */
 function checkMember(parts: MessengerParts, transaction: Transaction, name: string): void {
   pinContact(parts, transaction, name)
@@ -47,7 +49,10 @@ function checkMember(parts: MessengerParts, transaction: Transaction, name: stri
   followRegistration(parts, transaction, contact)
 }
 
-/** Whether what a member says is by the name that it speaks for. @throws NotAsked */
+/**
+ * Whether the sender's device really belongs to the name in its credential. An unchecked device is verified now.
+ * @throws LookupNeeded
+ */
 export function isOfItsName(
   parts: MessengerParts,
   transaction: Transaction,

@@ -11,7 +11,10 @@ import { hasKey, leavesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'
 import { isAdmin, isLongInDoubt, isUnansweredAfterAbsence, may } from './roles/permissions.js'
 
-/** `renewal`: the Welcome is followed because it keeps the roles. Its sender may not send a second one that changes them. */
+/**
+ * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not
+ * send a second one that changes them.
+ */
 export type WelcomeTrust = 'full' | 'renewal' | 'none'
 
 export function trustInWelcome(
@@ -21,22 +24,26 @@ export function trustInWelcome(
   welcome: GroupDescription,
   sender: string,
 ): WelcomeTrust {
-  // The keys of an epoch that we know would encrypt twice.
+  // Rejoining an epoch that we already had would reuse its encryption keys.
   if (welcome.epoch <= known.epoch || !isMember(parts, reading, known, sender)) return 'none'
   const doubt = reading.find('doubts', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)
-  // While no member has written, the commit of our first Welcome may have lost its place, so that we are invited again.
+  // Until another member has written, a second Welcome is plausible: the commit of our first one may have lost its
+  // slot.
   if (doubt === undefined && known.isConfirmed && !bringsRoles) return 'none'
   if (may(known, sender, 'manage') || sender === parts.name) return 'full'
-  // Any member can make us doubt our state. Only a real absence shows that the roles may have changed without us.
+  // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
   if (doubt?.isAfterAbsence || known.inviter === sender) return 'full'
   const isExpected =
     doubt?.renewedBy === sender || (doubt?.isForgotten && isLongInDoubt(parts, reading, known.key))
   return isExpected && keepsRoles(known, welcome) ? 'renewal' : 'none'
 }
 
-/** An admin must also keep a device in the group. Otherwise a member would succeed her. */
+/**
+ * Whether the Welcome keeps the roles and at least one device of an admin. Without such a device, another member would
+ * take over as admin.
+ */
 function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): boolean {
   if (!known.roles || !roles || !areSameSettings(roles, known.roles)) return false
   return members.some(
@@ -44,7 +51,10 @@ function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): bool
   )
 }
 
-/** A sender whom we do not know as a member may have joined while we were away, or may be a former member. */
+/**
+ * Whether the sender of a Welcome counts as a member. One that we do not know may have joined while we were away, or
+ * may be a former member, so it counts only if no known member has answered.
+ */
 function isMember(parts: MessengerParts, reading: Reading, known: GroupRow, name: string): boolean {
   const leaves = known.members.filter((leaf) => leaf.name === name)
   if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true

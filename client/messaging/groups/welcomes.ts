@@ -1,4 +1,4 @@
-/** Welcomes: whether we follow them, and what we are in then. */
+/** Handles MLS Welcomes: decides whether to join the group, and creates or updates its conversation. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
@@ -35,9 +35,10 @@ import { may, recordNewAdmins } from './roles/permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
 
 /**
- * Joins a group. The secrets of the key package go in the same step, unless it is the last resort.
- * @returns false: there is no room for a further conversation now, and nothing has changed
- * @throws NotAsked
+ * Handles a Welcome. The secrets of its key package are deleted in the same transaction, unless it is a last-resort
+ * package.
+ * @returns False if the limit of conversations is reached. Nothing has changed then.
+ * @throws LookupNeeded
  */
 export async function takeWelcome(
   parts: MessengerParts,
@@ -49,7 +50,7 @@ export async function takeWelcome(
   const own = keyPackageRefs
     .map((ref) => transaction.find('packages', bytesToHex(ref)))
     .find((row) => row !== undefined)
-  // For other devices of ours, or a repeat: its key package was used.
+  // The Welcome is for our other devices, or it is a duplicate whose key package is used up.
   if (own === undefined) return true
   const joined = await tryJoin(parts, transaction, welcome, own)
   const facts = typeof joined === 'string' ? undefined : describe(joined.group)
@@ -75,7 +76,7 @@ async function follow(
     ? trustInWelcome(parts, transaction, known, facts, joined.inviter.name)
     : 'full'
   if (known !== undefined && trust === 'none') {
-    // Somebody believes that we do not follow the group any more. Other members know whether that is so.
+    // The sender believes that our state is stale. A resync asks the other members whether that is true.
     if (facts.epoch > known.epoch && !isInDoubt) putDoubt(parts, transaction, key, parts.timeMs())
     return
   }
@@ -106,11 +107,12 @@ async function follow(
       await supersede(parts, transaction, { groups }, key, facts.creatorName)
     }
     keepGroup(transaction, joined.group, { ...fresh, conversation })
-    // What it says to us alone is answered when it says something. A new text of a deleted stranger is a new request.
+    // A direct conversation gets no answer until a message arrives. A new message from a stranger whose request was
+    // deleted is a new request.
     return facts.kind === 'pair' ? wake(transaction, key) : decline(parts, transaction, key)
   }
   if (before?.standing === 'left' && isInDoubt && !isAsked) {
-    // This answers our request to be added again. The others have not read that we have left.
+    // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
     dropCommits(transaction, key)
     settleDoubt(parts, transaction, key)
     const group = keepGroup(transaction, joined.group, { ...fresh, conversation: before.key })
@@ -138,7 +140,8 @@ async function follow(
   pruneUpdates(transaction, key, 0)
   if (before !== undefined && inviter !== parts.name)
     recordNewAdmins(transaction, known, group, arrivedAtMs)
-  // A device that comes to a group that its name is in already has not seen what was said before.
+  // A device that joins a group that its name is already in has missed the earlier messages, and gets a note that says
+  // so.
   const isOfName = facts.kind === 'pair' || hasOtherDevices(parts, facts)
   const isLater = facts.epoch > 1 && (inviter === parts.name || (isOfName && !isAsked))
   if (isAsked) {
@@ -167,7 +170,7 @@ async function follow(
   }
   wake(transaction, key)
   retryDraftsNow(parts, transaction, conversation.key)
-  // Also devices that their names have lost since the Welcome was made.
+  // This also removes devices that their names have unlisted since the Welcome was made.
   const unsure = facts.members.filter(({ deviceKey }) => hasKey(unchecked, deviceKey))
   for (const name of new Set([parts.name, ...unsure.map((member) => member.name)])) {
     const contact = transaction.find('contacts', name)
@@ -179,7 +182,7 @@ async function follow(
   })
 }
 
-/** Whether another device of ours has brought along what was said before. */
+/** Whether the conversation has recent messages that were transferred from another of our devices. */
 async function hasBrought(transaction: Transaction, conversation: string): Promise<boolean> {
   const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   return last.some(({ isBrought }) => isBrought)
@@ -190,11 +193,18 @@ function hasOtherDevices({ name, engine }: MessengerParts, { members }: GroupDes
 }
 
 interface JoinedWith extends Joined {
-  /** Keys of devices that have to be checked when they speak, or are written to; see `unknown-members.ts`. */
+  /**
+   * The keys of devices that must be verified when they first send a message or are written to. See
+   * `unchecked-members.ts`.
+   */
   readonly unchecked: readonly Uint8Array[]
 }
 
-/** @returns why the Welcome is not followed, if so @throws NotAsked */
+/**
+ * Joins the MLS group of a Welcome and verifies the inviter.
+ * @returns The joined group, or the reason why the Welcome is refused.
+ * @throws LookupNeeded
+ */
 async function tryJoin(
   parts: MessengerParts,
   transaction: Transaction,
@@ -203,7 +213,8 @@ async function tryJoin(
 ): Promise<JoinedWith | string> {
   const { nameCache, engine, name: ownName } = parts
   try {
-    // Names may have lost devices since the Welcome was made, so that members are looked at here.
+    // `joinGroup` accepts every member, because names may have unlisted devices since the Welcome was made. The members
+    // are checked below.
     const joined = await join(engine, welcome, own, () => true)
     const { inviter } = joined
     if (!nameCache.isListed(inviter.name, inviter.deviceKey)) {
@@ -216,7 +227,7 @@ async function tryJoin(
       if (kind !== 'pair' && name !== inviter.name && name !== ownName) {
         const contact = transaction.find('contacts', name)
         if (contact === undefined || contact.sequence === unseenSequence) return true
-        // Contacts are looked at from time to time.
+        // The stored devices of a contact are trusted, because its registration is refreshed periodically.
         if (hasKey(contact.devices, deviceKey)) return false
       }
       return !nameCache.isListed(name, deviceKey)
@@ -237,7 +248,7 @@ function conversationKey({ name }: MessengerParts, facts: GroupDescription): str
   return pairKey(facts.members.find((member) => member.name !== name)?.name ?? '')
 }
 
-/** Why nobody should be in such a group. */
+/** Returns the reason why the group is invalid and must not be joined, if any. */
 function faultOf({ name, engine }: MessengerParts, facts: GroupDescription): string | undefined {
   const names = new Set(facts.members.map((member) => member.name))
   if (facts.members.length > groupDevicesMax) return 'A group has too many devices.'
@@ -249,7 +260,10 @@ function faultOf({ name, engine }: MessengerParts, facts: GroupDescription): str
   return isIn ? undefined : 'This device is not in the group.'
 }
 
-/** Whether the user has blocked the inviter, has deleted his request, or has not answered several groups of his. */
+/**
+ * Whether an invitation is unwanted: the user has blocked the inviter, deleted its message request, or left too many of
+ * its invitations unanswered.
+ */
 function isUnwanted(
   reading: Reading,
   { kind }: GroupDescription,
@@ -258,7 +272,7 @@ function isUnwanted(
 ): boolean {
   if (reading.find('contacts', inviter)?.isBlocked) return true
   if (isWelcome) return false
-  // He may only have begun anew to say again what the user has deleted.
+  // The inviter may have recreated the conversation only to resend messages that the user has deleted.
   if (kind === 'pair') return groupsOf(reading, pairKey(inviter)).length > 0
   const open = reading.list('conversations').filter((row) => {
     return row.standing === 'request' && row.inviter === inviter
@@ -266,7 +280,7 @@ function isUnwanted(
   return open.length >= requestsOfInviterMax
 }
 
-/** Somebody whom the user has written to, or accepted. */
+/** Whether the user shares an open conversation with the name, either a direct one or a group. */
 function isKnown(transaction: Transaction, name: string): boolean {
   const pair = transaction.find('conversations', pairKey(name))
   if (pair?.standing === 'open') return true
@@ -287,7 +301,7 @@ function joinedConversation(
   const group = bytesToHex(facts.groupId)
   const key = conversationKey(parts, facts)
   const before = transaction.find('conversations', key)
-  // Also those of a pair that the user has deleted.
+  // This includes the MLS groups of a direct conversation that the user has deleted.
   const others = facts.kind === 'pair' ? groupsOf(transaction, key) : (before?.groups ?? [])
   const groups = [...others.filter((one) => one !== group), group]
   const again = isWelcome ? 'open' : 'request'
@@ -299,7 +313,7 @@ function joinedConversation(
     const { isDeleted, isAwaited: _, ...known } = before
     return {
       ...known,
-      // Whoever is let into a group again sees that.
+      // A deleted group becomes visible again when we are added to it again.
       ...(isDeleted && !isBack && { isDeleted }),
       standing: isBack ? again : standing,
       groups,
@@ -320,9 +334,9 @@ function joinedConversation(
 }
 
 /**
- * A second group of a pair came to us: both sides made one at once, or its creator has lost everything and begins anew.
- * It is a new beginning when the other side has written in the former group, or when the same creator has made one
- * before. Then the former groups are only read from now on.
+ * Handles a further MLS group for a direct conversation. Either both sides created one at the same time, or its creator
+ * has lost its state and starts over. A former group counts as replaced if the peer has written in it, or if the same
+ * creator has made one before. A replaced group is only read from then on.
  */
 async function supersede(
   parts: MessengerParts,
@@ -335,7 +349,8 @@ async function supersede(
   const groups = before.flatMap((key) => transaction.find('groups', key) ?? [])
   const isMadeAnew = groups.some((group) => group.creator === creator)
   for (const group of groups) {
-    // The other side may have begun anew because it cannot read the former one.
+    // The peer may have started over because it cannot decrypt the former group, so our unconfirmed messages are
+    // resent.
     if (group.isConfirmed || isMadeAnew) await beginAnew(parts, transaction, group)
   }
   for (const { key } of groups.slice(0, -pairGroupsMax)) dropGroup(transaction, key)

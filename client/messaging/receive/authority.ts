@@ -14,11 +14,17 @@ import type { MessengerParts } from '../runtime/messenger-parts.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Reading } from '../store/transactions.js'
 
-/** `after-removal`: a text that is shown with a mark, and changes nothing else. */
+/**
+ * The result of the check. `after-removal` is for a text that arrived shortly after its sender's removal: it is shown
+ * with a mark, and changes nothing else.
+ */
 export type Verdict = 'accepted' | 'after-removal' | 'refused'
 
 interface Rule {
-  /** `unblocked` matters in direct conversations only. Other content of a blocked sender is answered with `held` later. */
+  /**
+   * The senders that may send this content. `unblocked` matters only in direct conversations. Other content of a
+   * blocked sender passes here, and is answered with `held` later.
+   */
   readonly from: 'member' | 'unblocked' | 'own-device'
   readonly in: 'any' | 'pair' | 'group'
 }
@@ -45,11 +51,14 @@ export interface Arrival {
   readonly group: GroupRow
   readonly sender: Member
   readonly content: Content
-  /** By the clock of our home node. */
+  /** The time at which the envelope reached our mailbox, by the clock of our home node. */
   readonly arrivedAtMs: number
 }
 
-/** @throws NotAsked */
+/**
+ * Checks a content against the rules, and against the time at which its sender lost the right to send.
+ * @throws LookupNeeded
+ */
 export function checkAuthority(parts: MessengerParts, reading: Reading, arrival: Arrival): Verdict {
   if (!followsRule(parts, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
   const endMs = isOpenToFormerMembers(arrival)
@@ -62,7 +71,10 @@ export function checkAuthority(parts: MessengerParts, reading: Reading, arrival:
   return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
 }
 
-/** Checks a content that cannot be decoded. A removed sender must not be able to cause warnings. @throws NotAsked */
+/**
+ * Checks the sender of a content that cannot be decoded. A removed sender must not be able to cause warnings.
+ * @throws LookupNeeded
+ */
 export function checkUnreadable(
   parts: MessengerParts,
   reading: Reading,
@@ -114,12 +126,15 @@ function isInRange(reading: Reading, { sender, content }: Arrival): boolean {
   if (content.kind !== 'group-note') return true
   if (content.note === 'renamed') return isTitle(content.text)
   if (content.note !== 'recreated') return true
-  // Otherwise a member could close a group by naming any other group as its successor.
+  // The sender must have created the successor. Otherwise a member could close a group by naming any other group.
   const successor = reading.find('conversations', bytesToHex(content.groupId))
   return successor === undefined || successor.creator === sender.name
 }
 
-/** A former member can still report what became of messages, and repeat that it is leaving until its devices are removed. */
+/**
+ * Whether a former member may still send this content. It can report the state of messages, and repeat its leave note
+ * until its devices are removed.
+ */
 function isOpenToFormerMembers({ group, sender, content }: Arrival): boolean {
   if (content.kind === 'group-note' && content.note === 'left') {
     return hasKey(leavesOf(group, sender.name), sender.deviceKey)

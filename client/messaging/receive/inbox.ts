@@ -1,6 +1,7 @@
 /**
- * What comes in. One step opens an envelope, applies its message and notes the letter as seen. When that is durable, the
- * mailbox may forget the letter. A message that cannot be read yet is kept here, and holds up no others.
+ * Processes incoming envelopes. One transaction applies an envelope's message and records the envelope as seen. Once
+ * that is stored, the mailbox may delete the envelope. A message that cannot be decrypted yet is kept in the table
+ * `waiting`, and blocks no others.
  */
 import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
@@ -45,16 +46,19 @@ import type { GroupRow, WaitingRow } from '../store/message-store.js'
 import { seenShelf, type Transaction } from '../store/transactions.js'
 import { takeApplication } from './incoming-messages.js'
 
-/** A message out of its envelope. */
+/** An MLS message from an opened envelope. */
 interface Post {
-  /** Of its letter, as `keyOf` says. */
+  /** The key of its envelope, from `envelopeKeyOf`. */
   readonly key: string
   readonly message: Uint8Array
   readonly facts: MessageFacts
   readonly arrivedAtMs: number
 }
 
-/** @throws ClientError `memory`: then it was not taken, and comes again */
+/**
+ * Opens an envelope from our mailbox and handles its message. Duplicates are ignored.
+ * @throws ClientError `memory`, in which case nothing was stored and the envelope is delivered again
+ */
 export async function takeEnvelope(parts: MessengerParts, arrived: Arrived): Promise<void> {
   const key = keyOf(arrived)
   const post = await opened(parts, key, arrived)
@@ -70,7 +74,7 @@ export async function takeEnvelope(parts: MessengerParts, arrived: Arrived): Pro
     })
   } catch (error) {
     if (!(error instanceof NotAsked)) throw error
-    // A queue of its own asks who is in it: what came after it need not wait for that.
+    // The message needs a name lookup. A work queue does that, so that later envelopes need not wait for it.
     await parts.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
       putSeen(transaction, key)
@@ -79,14 +83,17 @@ export async function takeEnvelope(parts: MessengerParts, arrived: Arrived): Pro
   }
 }
 
-/** Whether earlier messages of its group are about to be read. */
+/** Whether earlier messages of the same group are about to be decrypted, so that this one must queue behind them. */
 function isBehindOthers(transaction: Transaction, { facts }: Post): boolean {
   if (facts.kind !== 'private') return false
   const group = bytesToHex(facts.groupId)
   return transaction.list('waiting').some((row) => row.group === group && row.dueAtMs === 0)
 }
 
-/** Of both: a node that learns the id of a letter could have something else taken in its place. */
+/**
+ * Returns the key by which duplicates are detected. It covers both id and content: otherwise a node that learns the id
+ * of an envelope could suppress it by delivering something else under that id.
+ */
 function keyOf({ messageId, envelope }: Arrived): string {
   return bytesToHex(sha256(concatBytes(messageId, envelope)))
 }
@@ -98,7 +105,8 @@ async function opened(
 ): Promise<Post | undefined> {
   const { federationId, name, opener, transactions } = parts
   const bytes = await open(arrived.envelope, { federationId, name }, [opener])
-  // For other devices of our name, which get all of its letters; or nobody's.
+  // The envelope is invalid, or is sealed only for our other devices. Every device of a name receives all of its
+  // envelopes.
   if (bytes === undefined) return undefined
   const inner = decodeInner(bytes)
   if (inner?.kind === 'rejoin') {
@@ -132,19 +140,23 @@ async function opened(
 function putSeen(transaction: Transaction, key: string): void {
   const place = transaction.nextNumber()
   transaction.put('seen', { key, shelf: seenShelf, place })
-  // A letter and its text take two numbers: those of letters may all be odd.
+  // Old rows are pruned about every 256 numbers. Two remainders count, because an envelope and its message use a number
+  // each, so those of envelopes may all be odd.
   if (place % 256 < 2 && place > seenMax) {
     transaction.removeBelow('seen', seenShelf, place - seenMax)
   }
 }
 
-/** Whether a step failed because nobody could be asked; that will be possible again. */
+/** Whether a transaction failed only because a name lookup did, so that a retry can succeed. */
 function isUnasked(error: unknown): boolean {
   if (error instanceof NotAsked) return true
   return error instanceof ClientError && error.code !== 'memory' && canRepeat(error)
 }
 
-/** @throws NotAsked */
+/**
+ * Handles a Welcome or a private MLS message, or stores it for later if it cannot be processed yet.
+ * @throws LookupNeeded
+ */
 async function takePost(
   parts: MessengerParts,
   transaction: Transaction,
@@ -190,7 +202,7 @@ async function takePrivate(
     case 'future-epoch':
       return keepWaiting(parts, transaction, post, 'future-epoch')
     case 'undecryptable': {
-      // It may be of the commit that has the place of ours.
+      // The message may be encrypted for a rival commit that won the slot of ours.
       doubt(transaction, row.key)
       if (transaction.find('unproven', row.key) !== undefined) {
         return keepWaiting(parts, transaction, post, 'unproven')
@@ -209,8 +221,8 @@ async function takePrivate(
 }
 
 /**
- * Takes a commit at once, since the sequencer may be away, and asks it later. A commit that removes us waits for the
- * sequencer's answer, since we could not come back by ourselves.
+ * Applies a commit at once, because the sequencer may be down, and schedules its confirmation. A commit that removes
+ * this device is applied only after the confirmation, because the device could not undo it by itself.
  */
 async function takeUnproven(
   parts: MessengerParts,
@@ -236,7 +248,7 @@ async function takeUnproven(
   await resendOutdatedTexts(parts, transaction, after, sinceMs)
 }
 
-// ---------------------------------------------------------------- what cannot be read yet
+// ---------------------------------------------------------------- Messages that cannot be decrypted yet
 
 function keepWaiting(
   parts: MessengerParts,
@@ -273,7 +285,7 @@ function keepWaiting(
   })
 }
 
-/** Gives the oldest message up when too many wait. Those of groups that we are not in go first. */
+/** Gives up the oldest waiting message if too many wait. Messages of groups that we are not in go first. */
 function makeRoom(
   parts: MessengerParts,
   transaction: Transaction,
@@ -284,14 +296,17 @@ function makeRoom(
   const ofGroup = others.filter((row) => row.group === group)
   const full = ofGroup.length >= waitingOfGroupMax ? ofGroup : others
   if (full === others && others.length < waitingMax) return
-  // Anybody can send those: otherwise they could push the others out.
+  // Anyone can send messages for unknown groups, and could otherwise push out the real ones.
   const foreign = full.filter((row) => transaction.find('groups', row.group) === undefined)
   const some = foreign.length > 0 ? foreign : full
   const [oldest] = some.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
   if (oldest !== undefined) giveUp(parts, transaction, oldest)
 }
 
-/** Of a group that we are not in, nobody here can say anything; whoever wrote a text in it says it again. */
+/**
+ * Drops a waiting message and warns the user. For an unknown group there is no conversation to warn in, and the sender
+ * will resend the message.
+ */
 function giveUp(parts: MessengerParts, transaction: Transaction, row: WaitingRow): void {
   transaction.remove('waiting', row.key)
   const conversation = transaction.find('groups', row.group)?.conversation
@@ -301,7 +316,10 @@ function giveUp(parts: MessengerParts, transaction: Transaction, row: WaitingRow
   transaction.tell({ kind: 'warning', code: 'given-up', sentence, conversation })
 }
 
-/** Messages of one group share a queue. Welcomes name no group, and each has its own. */
+/**
+ * Returns the work queue of a waiting message. Messages of one group share a queue. A Welcome names no group, so each
+ * has its own.
+ */
 function queueOf({ group, key }: WaitingRow): string {
   return group === '' ? `welcome ${key}` : group
 }
@@ -315,7 +333,10 @@ export function dueWaiting(parts: MessengerParts): WorkQueue[] {
   return soonest(rows.map((row) => ({ queue: queueOf(row), dueAtMs: waitingDueAtMs(parts, row) })))
 }
 
-/** Reads what waits in a queue, by epoch, commits first: each may make the next readable. */
+/**
+ * Retries the due messages of a queue in the order of their epochs, because each commit may make the next messages
+ * readable.
+ */
 export async function runWaiting(parts: MessengerParts, queue: string): Promise<void> {
   const { transactions, clock, signal } = parts
   const nowMs = clock.nowMs()
@@ -342,7 +363,8 @@ export async function runWaiting(parts: MessengerParts, queue: string): Promise<
   const group = transactions.find('groups', queue)
   await transactions.step(async (transaction) => {
     if (group === undefined) return askOwnDevices(parts, transaction, queue)
-    // The sequencer has the commits that did not come, and shows one to whoever claims its place.
+    // An empty commit fetches a missed one: the sequencer answers a claim for a taken slot with the commit that holds
+    // it.
     if (!group.isSuperseded)
       putChange(parts, transaction, queue, { want: 'refresh', name: parts.name })
   })
@@ -360,7 +382,7 @@ async function retry(
   transaction.remove('waiting', key)
   if (facts === undefined) return
   await takePost(parts, transaction, { key, message, facts, arrivedAtMs })
-  // It still cannot be read. It keeps its age, and is tried ever more rarely.
+  // If the message still cannot be decrypted, it keeps its original deadline and is retried less and less often.
   const again = transaction.find('waiting', key)
   if (again === undefined) return
   const attempts = row.attempts + 1

@@ -1,4 +1,4 @@
-/** What others think of texts, and which ones of theirs they take back. */
+/** Handles incoming reactions and deletions. `incoming-texts.ts` handles edits. */
 
 import { isChanged } from '../contacts/contacts.js'
 import type { DeletionContent, ReactionContent } from '../content/content.js'
@@ -32,7 +32,10 @@ export async function takeReaction(
     putAmended(transaction, { ...row, reactions })
 }
 
-/** Deletes a text of the sender, or of `writer`: `authority.ts` has checked that the sender is an admin then. */
+/**
+ * Deletes a message of the sender, or one of `writer`. In the second case `authority.ts` has checked that the sender is
+ * an admin.
+ */
 export async function takeDeletion(
   parts: MessengerParts,
   transaction: Transaction,
@@ -41,10 +44,11 @@ export async function takeDeletion(
 ): Promise<void> {
   const { conversation, sender } = scene
   const contact = transaction.find('contacts', sender.name)
-  // Perhaps it is somebody else, who must not erase anything. It comes again until it is confirmed.
+  // After a key change the sender may be a different person, who must not erase anything. No receipt is sent, so the
+  // sender repeats the deletion.
   if (contact && isChanged(contact)) return
   if (!admit(parts, transaction, scene, id, '')) return
-  // Nor does the text have to be said again.
+  // The deleted message is confirmed too, so that its author does not resend it.
   const isByWriter = writer === sender.name
   if (isByWriter && writer !== parts.name)
     owe(parts, transaction, comeOf(conversation.key, scene, of))

@@ -1,4 +1,7 @@
-/** What others say in a group: texts, receipts, notes; applied in the step that decrypted it. */
+/**
+ * Dispatches decrypted MLS application messages, such as texts, receipts and notes. Each is applied in the transaction
+ * that decrypted it.
+ */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -61,7 +64,10 @@ import { takeDecision } from './strangers.js'
 
 type Application = Extract<Received, { kind: 'application' }>
 
-/** @throws NotAsked */
+/**
+ * Decodes an application message, checks its sender's authority, and passes it to the handler for its kind.
+ * @throws LookupNeeded
+ */
 export async function takeApplication(
   parts: MessengerParts,
   transaction: Transaction,
@@ -154,7 +160,7 @@ function isAmendment(
   return ['reaction', 'deletion', 'lifetime'].includes(content.kind)
 }
 
-/** What a message shows of its sender's program. */
+/** Records that the sender's client supports message updates, if its leaf or this message shows that. */
 function learnProgram(
   transaction: Transaction,
   { group, sender }: Application,
@@ -164,7 +170,9 @@ function learnProgram(
   if (isSaid || announcesReactions(group, sender.leafIndex)) noteReacting(transaction, sender)
 }
 
-/** A text that is not shown: its sender learns that, or only that it is held when the user has blocked him. */
+/**
+ * Answers a message that cannot be shown with `refused`. A blocked sender is told only that the message is withheld.
+ */
 function takeRefused(
   parts: MessengerParts,
   transaction: Transaction,
@@ -180,7 +188,10 @@ function takeRefused(
   else refuse(parts, transaction, come)
 }
 
-/** The user has deleted the conversation. In a pair that is a new request; in a group we are on our way out. */
+/**
+ * Handles a message in a conversation that the user has deleted. In a direct conversation it starts a new message
+ * request. In a group, which we are leaving, it is withheld.
+ */
 async function takeAfterDeletion(
   parts: MessengerParts,
   transaction: Transaction,
@@ -254,7 +265,10 @@ async function apply(
   }
 }
 
-/** Nobody but the name itself can say that it has a text. */
+/**
+ * Marks our messages as delivered to the sender of a receipt. Only the recipient itself can confirm a delivery for
+ * certain.
+ */
 async function takeReceipt(
   parts: MessengerParts,
   transaction: Transaction,
@@ -271,7 +285,7 @@ async function takeReceipt(
       continue
     }
     await putDelivery(transaction, key, sender.name, { state: 'delivered' }, 'recipient')
-    // The node's answer may come later, or never.
+    // The expiry timer starts here too, because the node's acknowledgement may arrive later or never.
     await beginEnding(parts, transaction, key)
     const letter = letterKey(key, sender.name)
     if (transaction.find('outbox', letter) !== undefined) transaction.remove('outbox', letter)
@@ -279,7 +293,7 @@ async function takeReceipt(
   await resendHeldBefore(parts, transaction, conversation.key, sender.name, keys)
 }
 
-/** Whether a text of ours is not here, and another device of ours may have written it. */
+/** Whether a message of ours is not stored here, but may still arrive as a copy from another of our devices. */
 async function isStillToCome(
   { name }: MessengerParts,
   transaction: Transaction,
@@ -290,7 +304,7 @@ async function isStillToCome(
   return (await transaction.get('history', text)) === undefined
 }
 
-/** Texts of ours that are not shown there, or can be sent again. */
+/** Handles a report that our messages are withheld or refused, or a request to resend them. */
 async function takeTextState(
   parts: MessengerParts,
   transaction: Transaction,
@@ -301,7 +315,7 @@ async function takeTextState(
   const { state, ids } = content
   if (name === parts.name) {
     if (state !== 'wanted') return
-    // Somebody looks at another device of ours.
+    // Another of our devices has become active, and asks for the copies that wait for it.
     await tellOwnDevice(parts, transaction, group)
     return hurryCopies(parts, transaction, 0)
   }
@@ -329,7 +343,7 @@ async function takeAddress(
   const contact = transaction.find('contacts', sender.name)
   if (contact === undefined || sender.name === parts.name) return
   const addresses: Record<string, { address: string; untilMs: number }> = {}
-  // Of devices that are members: what is kept does not grow.
+  // Only the addresses of member devices are kept, so that the row does not grow.
   for (const deviceKey of leavesOf(group, sender.name)) {
     const known = contact.addresses[bytesToHex(deviceKey)]
     if (known !== undefined) addresses[bytesToHex(deviceKey)] = known
@@ -340,7 +354,7 @@ async function takeAddress(
   transaction.put('contacts', { ...contact, addresses })
 }
 
-/** What a member says of himself, or of the group. */
+/** Adds the note that a member has sent about itself or about the group to the history. */
 function putNoteOf(
   parts: MessengerParts,
   transaction: Transaction,
@@ -372,7 +386,7 @@ async function takeGroupNote(
     conversation: conversationOf(transaction, changed, parts.name),
   })
   if (content.note !== 'left' || sender.name === parts.name) return
-  // MLS lets only others remove a member: each of us would, one after the other, until one has.
+  // In MLS a member cannot commit its own removal, so the remaining devices take turns until one has done it.
   const gone = leavesOf(group, sender.name)
   const devices = gone.map((deviceKey) => ({ deviceKey }))
   recordRemoval(transaction, group.key, devices, scene.arrivedAtMs)
@@ -395,7 +409,7 @@ function afterNote(
     case 'removed':
       return conversation
     case 'left':
-      // Another device of ours said so: it is for all of them.
+      // If another of our devices has left, that applies to all of them.
       return sender === parts.name ? { ...conversation, standing: 'left' } : conversation
   }
 }

@@ -1,4 +1,4 @@
-/** A text that comes in, as it was written or as its writer has edited it since. */
+/** Handles an incoming text message or an edit of one. */
 
 import { isChanged } from '../contacts/contacts.js'
 import type { EditContent, TextContent } from '../content/content.js'
@@ -27,7 +27,8 @@ export async function takeText(
 ): Promise<void> {
   const { conversation, sender } = scene
   const isOwn = sender.name === parts.name
-  // The user has left: it could soon not be answered any more, and its sender learns that it was not read.
+  // After the user has left, no receipt is sent. That could soon be impossible anyway, and the sender learns that the
+  // message was not read.
   if (conversation.standing === 'left' && !isOwn) return
   const isEdit = content.kind === 'edit'
   const { id, text } = content
@@ -40,7 +41,7 @@ export async function takeText(
   if (amended && !isEditable(before.text, text)) {
     return takeEditedPoll(parts, transaction, scene, before, content)
   }
-  // Whoever has the edit needs no text any more.
+  // The receipt for an edit also confirms the original, which is no longer needed.
   const comes = (isEdit ? [textId, id] : [id]).map((one) => comeOf(conversation.key, scene, one))
   const isDeleted = before === undefined && (await earlyAmendments(transaction, key)).isDeleted
   const isNew = before === undefined ? !isDeleted : amended !== undefined
@@ -63,7 +64,7 @@ export async function takeText(
     return checked && putAmended(transaction, marked(transaction, scene, checked))
   }
   if (isDeleted) return
-  // A copy that was still on its way when the user deleted the conversation.
+  // This copy of our own message was still in transit when the user deleted the conversation.
   if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)
   // The sender may be an impostor, who must not make messages of others disappear.
@@ -71,7 +72,7 @@ export async function takeText(
   if (isTrusted && may(scene.group, sender.name, 'timer')) {
     await learnLifetime(parts, transaction, scene, content.lifetime, 'reported')
   }
-  // The user has answered on another device, and so accepted whoever began this.
+  // The user has replied on another device, which accepts the message request.
   if (isOwn && !scene.isAfterRemoval) takeUp(parts, transaction, conversation.key)
   await putNewText(parts, transaction, scene, content, isEdit ? version : undefined)
 }
@@ -90,7 +91,10 @@ function takeEditedPoll(
   answer(parts, transaction, comeOf(scene.conversation.key, scene, content.id))
 }
 
-/** Until now only another device of ours has said what was written. @returns undefined: that is not so, or more was said since */
+/**
+ * Returns the row with the authenticated content in place of the one that a history transfer supplied.
+ * @returns Undefined if the row was not transferred, or has been edited or deleted since.
+ */
 function asItCame(before: HistoryRow, { text, replyTo, file }: TextContent | EditContent) {
   const { isBrought, replyTo: _, file: __, ...others } = before
   if (!isBrought || others.isDeleted || others.versions !== undefined) return undefined
@@ -102,7 +106,10 @@ function asItCame(before: HistoryRow, { text, replyTo, file }: TextContent | Edi
   }
 }
 
-/** An earlier program of ours was told the edit as a text of its own. */
+/**
+ * Whether this edit is already stored as a separate message, which is how it was sent to us while we ran an older
+ * client.
+ */
 async function isKnownAsText(
   transaction: Transaction,
   { conversation, sender }: Scene,
@@ -126,10 +133,10 @@ async function putNewText(
   edit: TextVersion | undefined,
 ): Promise<void> {
   const { text, sentAtMs, replyTo, file } = content
-  // Whoever has an earlier program, or has just come in, says nothing of it.
+  // The conversation's lifetime is the fallback, because older clients and new members state none.
   const { lifetime: known, isLifetimeUnconfirmed } =
     transaction.find('conversations', conversation.key) ?? {}
-  // Until an admin has told us the lifetime, each member is believed about its own messages.
+  // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
   const isBelieved = isLifetimeUnconfirmed || may(group, sender.name, 'timer')
   const stated = isBelieved ? content.lifetime : known
   const lifetime = stated ?? lifetimeSince(known, sentAtMs)
@@ -138,7 +145,7 @@ async function putNewText(
   const contact = transaction.find('contacts', sender.name)
   const isOwn = sender.name === parts.name
   const endsAtMs = isOwn ? copyEndMs(parts, { lifetime, sentAtMs, arrivedAtMs }) : undefined
-  // It is gone where it was written.
+  // The message has already expired on the device that wrote it.
   if (endsAtMs !== undefined && endsAtMs <= parts.timeMs()) {
     const place = placeOf(sentAtMs, arrivedAtMs, 0)
     const answer = { conversation: conversation.key, place, sentAtMs }

@@ -1,7 +1,10 @@
 /**
- * Answers tell a sender what became of texts: that we have them, or that they are held, since the user has not accepted whoever
- * wrote them, or cannot be shown. Each letter is for several texts, and waits a while, so that nodes do not see one mailbox answer another. There
- * are none for answers.
+ * Schedules and sends receipts, which tell a sender what became of its messages: they arrived, they are withheld
+ * (`held`) because the user has not accepted the sender, or they cannot be shown (`refused`). Pending receipts are
+ * stored in the table `owed`.
+ *
+ * A receipt covers several messages and is delayed, so that nodes do not see one mailbox answer another. Receipts
+ * themselves get no receipts.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
@@ -18,7 +21,7 @@ import { queueContent } from '../send/outgoing-messages.js'
 import type { GroupRow, OwedRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 
-/** A text that came. */
+/** A received message that needs a receipt. */
 export interface Come {
   readonly conversation: string
   readonly sender: string
@@ -26,7 +29,10 @@ export interface Come {
   readonly isByEarlierVersion: boolean
 }
 
-/** Notes that we have a text; durable with the text, so that no crash forgets the receipt. */
+/**
+ * Schedules the delivery receipt for a message. It is stored in the same transaction as the message, so a crash cannot
+ * lose it.
+ */
 export function owe(parts: MessengerParts, transaction: Transaction, come: Come): void {
   const { conversation, sender, isByEarlierVersion } = come
   const { clock, random, timings } = parts
@@ -37,14 +43,17 @@ export function owe(parts: MessengerParts, transaction: Transaction, come: Come)
     : timings.receiptDelayMs
   const drawnAtMs = clock.nowMs() + randomDelayMs(averageMs, random)
   const before = transaction.find('owed', `${conversation}/${sender}`)
-  // Those that are owed already take this one along, unless somebody waits for it.
+  // The id joins a pending receipt and keeps its due time, unless the sender needs a quick answer.
   const earlierAtMs = before?.dueAtMs ?? drawnAtMs
   const dueAtMs = isAwaited ? Math.min(earlierAtMs, drawnAtMs) : earlierAtMs
   transaction.put('owed', withId(before, come, { key: `${conversation}/${sender}`, dueAtMs }))
   noteCome(transaction, come)
 }
 
-/** A text that was held has come again. When all have, nobody is asked for them any more. */
+/**
+ * Removes a message from those that we ask its sender to resend. The requests stop once all withheld messages have
+ * arrived.
+ */
 export function noteCome(
   transaction: Transaction,
   { conversation, sender, id }: Omit<Come, 'isByEarlierVersion'>,
@@ -56,7 +65,10 @@ export function noteCome(
   else transaction.remove('owed', row.key)
 }
 
-/** Notes that a text was not kept, and that its sender is to be told when the user wants it after all. */
+/**
+ * Schedules a `held` receipt for a message that was not stored, and remembers its id so that it can be requested if the
+ * user accepts the sender.
+ */
 export function hold(parts: MessengerParts, transaction: Transaction, come: Come): void {
   const { conversation, sender: name } = come
   const { clock, random, timings } = parts
@@ -72,7 +84,10 @@ export function hold(parts: MessengerParts, transaction: Transaction, come: Come
   transaction.put('owed', { ...row, ids: row.ids.slice(-heldIdsMax), about })
 }
 
-/** Notes that something was removed here, and is to come again should the user want to hear of its sender after all. */
+/**
+ * Remembers the id of content that was deleted here, so that it is requested again if the user accepts its sender
+ * later.
+ */
 export function want(transaction: Transaction, come: Omit<Come, 'isByEarlierVersion'>): void {
   const key = wantedKey(come.conversation, come.sender)
   const before = transaction.find('owed', key)
@@ -80,7 +95,7 @@ export function want(transaction: Transaction, come: Omit<Come, 'isByEarlierVers
   transaction.put('owed', { ...before, ...withId(before, come, { key, dueAtMs: 0 }), about })
 }
 
-/** Notes that a text cannot be shown here, which its sender is to be told. */
+/** Schedules a `refused` receipt for a message that this client cannot show. */
 export function refuse(parts: MessengerParts, transaction: Transaction, come: Come): void {
   const { clock, random, timings } = parts
   const key = `${come.conversation}/${come.sender}/refused`
@@ -107,14 +122,17 @@ function wantedKey(conversation: string, name: string): string {
   return `${conversation}/${name}/wanted`
 }
 
-/** Whether texts of a name are held there already: later ones are, too, so that none overtakes them. */
+/**
+ * Whether messages of a name are already withheld in a conversation. Later ones are then withheld too, so that none
+ * overtakes them.
+ */
 export function isHolding(reading: Reading, conversation: string, name: string): boolean {
   return reading.find('owed', wantedKey(conversation, name))?.about === 'wanted-later'
 }
 
 /**
- * The user has accepted a conversation: whoever wrote texts that were held may send them again. That they are held need not
- * be said any more, and must not: it would come after this.
+ * Asks the senders to resend their withheld messages, after the user has accepted the conversation. Pending `held`
+ * receipts are dropped, because they could arrive after the request and undo it.
  */
 export function wantHeld(
   parts: MessengerParts,
@@ -130,17 +148,23 @@ export function wantHeld(
   }
 }
 
-/** Whether the user has not said yet that he wants the texts that were held. */
+/** Whether the row lists withheld messages that the user has not accepted yet. */
 function isUndecided({ about }: OwedRow): boolean {
   return about === 'wanted-later' || about === 'deleted'
 }
 
-/** The user has blocked a name: what is asked for would be held again. */
+/**
+ * Stops requesting withheld messages after the user has blocked their sender, because they would only be withheld
+ * again.
+ */
 export function wantLater(transaction: Transaction, conversation: string): void {
   markWanted(transaction, conversation, 'wanted-later')
 }
 
-/** The user has deleted a conversation: texts that were held stay so, until he accepts a later one. */
+/**
+ * Stops requesting withheld messages after the user has deleted their conversation, until the user accepts a later
+ * request.
+ */
 export function forgetHeld(transaction: Transaction, conversation: string): void {
   markWanted(transaction, conversation, 'deleted')
 }
@@ -166,17 +190,17 @@ export function dueReceipts(parts: MessengerParts): WorkQueue[] {
     const dueSoonestMs = isFull
       ? 0
       : dueWithin(parts, dueAtMs, isWanted ? Math.max(delayMsMax, wantedMaxMs) : delayMsMax)
-    // Read receipts leave when copies do, also from a command that logs in only briefly.
+    // Read receipts are sent when message copies are, even from a command that logs in only briefly.
     return { queue: key, dueAtMs: dueSoonestMs + (about === 'read' ? 0 : loginPatienceMs) }
   })
 }
 
-/** Puts the answers for one sender into the outbox; they go to its name only. */
+/** Queues the pending receipt for one sender. It goes only to that name, not to the whole group. */
 export async function runReceipts(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step((transaction) => answer(parts, transaction, key))
 }
 
-/** Tells at once all that is owed in a conversation, while we can still say something there. */
+/** Queues all pending receipts of a conversation at once, while this device can still write in it. */
 export async function answerAll(
   parts: MessengerParts,
   transaction: Transaction,
@@ -209,8 +233,8 @@ async function answer(parts: MessengerParts, transaction: Transaction, key: stri
 }
 
 /**
- * Asks a sender for the texts that were held. It may be away for longer than its mailbox keeps a letter, or its program may
- * not know yet what this means: so it is asked again until they have come.
+ * Asks a sender to resend the withheld messages. The request is repeated until they have arrived, because the sender
+ * may be offline for longer than its mailbox keeps an envelope, or its client may not support the request yet.
  */
 async function askForHeld(
   parts: MessengerParts,
@@ -238,7 +262,7 @@ function answerOf({ about, ids: all }: OwedRow): Content {
   return { kind: 'receipt', ids, knowsReactions: true }
 }
 
-/** Whether the name is still there, with a program that knows such an answer. */
+/** Whether the name is still in the group, with a client that supports this kind of receipt. */
 async function isUnderstood(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,4 +1,4 @@
-/** What is known of something that was said, and whether it is kept. */
+/** Defines the context of an incoming message, and decides whether the message is stored or withheld. */
 import type { Member } from '../mls/group.js'
 import type { MessengerParts } from '../runtime/messenger-parts.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
@@ -6,17 +6,17 @@ import type { Reading, Transaction } from '../store/transactions.js'
 import { type Come, hold, owe } from './receipts.js'
 import { withText } from './strangers.js'
 
-/** Where and when something was said. */
+/** The group, conversation, sender and arrival time of an incoming message. */
 export interface Scene {
   readonly group: GroupRow
   readonly conversation: ConversationRow
   readonly sender: Member
-  /** The sender's program. */
+  /** Whether the sender runs an older client, which relies on quick receipts. */
   readonly isByEarlierVersion: boolean
-  /** Names that can read it, in order. */
+  /** The sorted names that can decrypt the message. */
   readonly audience: readonly string[]
   readonly arrivedAtMs: number
-  /** The sender's device has just been removed (`authority.ts`). */
+  /** True if the message arrived shortly after the sender's device was removed (`authority.ts`). */
   readonly isAfterRemoval?: boolean
 }
 
@@ -28,7 +28,10 @@ export function comeOf(
   return { conversation, sender: sender.name, id, isByEarlierVersion }
 }
 
-/** The conversation with one text more. @returns undefined: the text is held */
+/**
+ * Returns the conversation with one more message counted, or undefined if the message must be withheld because its
+ * sender is blocked or over the quota.
+ */
 export function keeping(
   reading: Reading,
   conversation: ConversationRow,
@@ -42,8 +45,7 @@ export function keeping(
 }
 
 /**
- * Whether an amendment of a text is taken. Whoever sent it learns what became of it, as of a text: it is held where a text
- * would be.
+ * Returns whether a message update is accepted, and schedules its receipt. It is withheld wherever a message would be.
  */
 export function admit(
   parts: MessengerParts,

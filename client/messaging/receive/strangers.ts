@@ -1,6 +1,7 @@
 /**
- * People whom the user has not accepted: how much of what they write is kept, and what the user says of them. They learn one
- * thing only, that a text is held, whether they write too much or are blocked. Our other devices learn what the user decides.
+ * Handles message requests and blocking: how much of a stranger's messages is stored, and the user's decisions to
+ * accept, dismiss or block. A sender learns only that a message is withheld, whether it is over the quota or blocked.
+ * Decisions are sent to our other devices.
  */
 import { ClientError } from '../../core/errors.js'
 import { contactOf, pinContact } from '../contacts/contacts.js'
@@ -26,7 +27,10 @@ import type { ConversationRow, HistoryRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 import { forgetHeld, isHolding, wantHeld, wantLater } from './receipts.js'
 
-/** Counts a text of a conversation that the user has not accepted. @returns undefined: there is no room for it */
+/**
+ * Counts a message against the quota of a message request.
+ * @returns The updated conversation, or undefined if the message must be withheld.
+ */
 export function withText(
   reading: Reading,
   conversation: ConversationRow,
@@ -46,7 +50,7 @@ export function withText(
   return { ...conversation, requestTexts, requestCharacters }
 }
 
-/** Takes up what a stranger began. */
+/** Accepts a message request, and tells our other devices. */
 export async function openRequest(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     if (!takeUp(parts, transaction, key)) return
@@ -55,7 +59,10 @@ export async function openRequest(parts: MessengerParts, key: string): Promise<v
   })
 }
 
-/** @returns false: there was nothing to accept */
+/**
+ * Opens a message request on this device.
+ * @returns False if the conversation is not a request.
+ */
 export function takeUp(parts: MessengerParts, transaction: Transaction, key: string): boolean {
   const before = transaction.find('conversations', key)
   if (before?.standing !== 'request') return false
@@ -78,7 +85,7 @@ function tell(
   return tellOwnDevices(parts, transaction, conversation, content)
 }
 
-/** The conversation once the user has accepted it; texts that were held are asked for. */
+/** Returns the row of a conversation that the user has accepted, and requests its withheld messages. */
 export function opened(
   parts: MessengerParts,
   transaction: Transaction,
@@ -86,14 +93,14 @@ export function opened(
 ): ConversationRow {
   wantHeld(parts, transaction, before.key)
   const name = before.key.slice(1)
-  // What a stranger calls himself is shown from now on.
+  // The stranger's profile becomes visible with the acceptance.
   if (transaction.find('profiles', name)?.said) transaction.tell({ kind: 'profile-changed', name })
   return { ...before, standing: 'open', requestTexts: 0 }
 }
 
 /**
- * Forgets what was said, and not the keys: whoever writes again can be read, and is a new request. Whoever brought us into a
- * group is told that we do not come.
+ * Deletes a message request and its messages, but keeps its keys, so a later message can be decrypted and starts a new
+ * request. An invitation to a group is declined.
  */
 export async function dismiss(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
@@ -110,7 +117,7 @@ async function forget(parts: MessengerParts, transaction: Transaction, key: stri
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
   if (row.kind === 'group') {
-    // The note that we leave does not tell our other devices whether the user wants to keep the messages.
+    // The leave note alone does not tell our other devices whether the user wants to keep the messages.
     const content = {
       kind: 'decision',
       decision: 'cleared',
@@ -136,7 +143,10 @@ async function removeRequest(transaction: Transaction, key: string): Promise<voi
   forgetHeld(transaction, key)
 }
 
-/** Removes the messages that arrived until `untilMs`. @param rows all of the request, the oldest first */
+/**
+ * Removes the messages of a request that arrived until `untilMs`.
+ * @param rows All rows of the request, oldest first.
+ */
 async function clearRequest(
   transaction: Transaction,
   key: string,
@@ -153,9 +163,9 @@ async function clearRequest(
 }
 
 /**
- * Nothing that the name writes to us alone is shown from now on, and no group that it brings us into. What we share with it
- * already stays.
- * @throws ClientError `unknown-name` for who is no contact
+ * Blocks a name. Its direct messages and its invitations to groups are no longer shown. Groups that we already share
+ * with it stay.
+ * @throws ClientError `unknown-name` if the name is not a contact
  */
 export function block(parts: MessengerParts, name: string): Promise<Contact> {
   return stepAsking(parts, async (transaction) => {
@@ -179,7 +189,10 @@ function isInOurGroups(reading: Reading, name: string): boolean {
   return [...members, ...requesters].some((one) => one.name === name)
 }
 
-/** What was held is asked for. @throws ClientError as `block` */
+/**
+ * Unblocks a name, and requests the messages that were withheld.
+ * @throws ClientError as `blockName`
+ */
 export function unblock(parts: MessengerParts, name: string): Promise<Contact> {
   return parts.transactions.step(async (transaction) => {
     const atMs = parts.timeMs()
@@ -190,7 +203,10 @@ export function unblock(parts: MessengerParts, name: string): Promise<Contact> {
   })
 }
 
-/** What the user has decided on another device of ours. @throws NotAsked */
+/**
+ * Applies a decision that the user has made on another of our devices.
+ * @throws LookupNeeded
+ */
 export async function takeDecision(
   parts: MessengerParts,
   transaction: Transaction,
@@ -206,7 +222,7 @@ export async function takeDecision(
   if (decision === 'deleted') return forgetUntil(parts, transaction, key, atMs)
   pinContact(parts, transaction, name)
   const contact = transaction.find('contacts', name)
-  // The last word counts, in whichever order they come.
+  // The latest decision wins, regardless of the order of arrival.
   if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return
   const isBlocked = decision === 'blocked'
   setBlocked(transaction, name, { isBlocked, blockedAtMs: atMs })
@@ -215,7 +231,10 @@ export async function takeDecision(
   await forget(parts, transaction, key)
 }
 
-/** The user has not answered anywhere: this device asks, too. */
+/**
+ * Turns a conversation that this device assumed to be accepted back into a request, because the user has not answered
+ * it on any device.
+ */
 async function ask(parts: MessengerParts, transaction: Transaction, key: string): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'open' || !row.isAssumed) return
@@ -231,7 +250,10 @@ async function ask(parts: MessengerParts, transaction: Transaction, key: string)
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-/** Forgets the texts that the other device had, and not what has come since: that is a new request. */
+/**
+ * Deletes the messages of a request that the user has dismissed on another device. Messages after `untilMs` stay, as a
+ * new request.
+ */
 async function forgetUntil(
   parts: MessengerParts,
   transaction: Transaction,
@@ -272,7 +294,10 @@ function setBlocked(
   return shown
 }
 
-/** @throws ClientError `refused` */
+/**
+ * Asserts that the user has not blocked the name.
+ * @throws ClientError `refused`
+ */
 export function expectNotBlocked(reading: Reading, name: string): void {
   if (!reading.find('contacts', name)?.isBlocked) return
   throw new ClientError(

@@ -1,4 +1,4 @@
-/** What the user does with a text that was said: he reacts to it, edits it, or deletes it for all. */
+/** Implements the user's updates to a message: reacting to it, editing it, and deleting it for everyone. */
 
 import { ClientError } from '../../core/errors.js'
 import { expectTrusted } from '../contacts/contacts.js'
@@ -19,7 +19,10 @@ import { expectText } from '../user-input.js'
 import { owe, queueAmendment } from './outgoing-amendments.js'
 import { retryNow } from './retry-now.js'
 
-/** @throws ClientError `unknown-name`: there is no such text; `refused`: nothing can be said in its conversation */
+/**
+ * Returns a message that can be updated.
+ * @throws ClientError `unknown-name` if there is no such message, `refused` if its conversation is not open
+ */
 async function expectSaid(transaction: Transaction, key: string): Promise<HistoryRow> {
   const row = await transaction.get('history', key)
   if (row?.kind !== 'text' || row.amends !== undefined || row.isDeleted) {
@@ -32,7 +35,10 @@ async function expectSaid(transaction: Transaction, key: string): Promise<Histor
   return row
 }
 
-/** Everybody else in a conversation. @throws ClientError `key-changed`, `refused` */
+/**
+ * Returns the other members of a conversation, after checking that we may send to them.
+ * @throws ClientError `key-changed`, `refused`
+ */
 export function expectOthers(
   { name }: MessengerParts,
   transaction: Transaction,
@@ -47,7 +53,10 @@ export function expectOthers(
   return names
 }
 
-/** @param emoji empty: the user takes his reaction back */
+/**
+ * Sets the user's reaction to a message.
+ * @param emoji An empty string removes the reaction.
+ */
 export function react(parts: MessengerParts, key: string, emoji: string): Promise<HistoryRow> {
   return parts.transactions.step(async (transaction) => {
     const row = await expectSaid(transaction, key)
@@ -66,7 +75,10 @@ export function react(parts: MessengerParts, key: string, emoji: string): Promis
   })
 }
 
-/** @throws ClientError as `expectSaid`; `refused`: somebody else wrote it */
+/**
+ * Returns a message that the user wrote.
+ * @throws ClientError as `requireMessage`, and `refused` if another member wrote it
+ */
 async function expectOwnText(
   { name }: MessengerParts,
   transaction: Transaction,
@@ -77,7 +89,7 @@ async function expectOwnText(
   throw new ClientError('refused', 'You can only edit your own messages.')
 }
 
-/** Those who were to get a text, and are still there. */
+/** Returns the original recipients of a message that are still in its conversation. */
 function readersOf(
   parts: MessengerParts,
   transaction: Transaction,
@@ -96,7 +108,7 @@ export function edit(parts: MessengerParts, key: string, text: string): Promise<
     }
     const { conversation, sender: writer, id, sentAtMs, replyTo, file, lifetime, endsAtMs } = row
     const names = readersOf(parts, transaction, row)
-    // Later than all that is known here, whatever the clocks say.
+    // The edit must be dated after the latest version, even if the clocks disagree.
     const atMs = Math.max(parts.timeMs(), (versionsOf(row).at(-1)?.atMs ?? 0) + 1)
     const amends = { what: 'edit', writer, id, sentAtMs } as const
     const words = { text, replyTo, file, atMs, lifetime, endsAtMs }
@@ -125,7 +137,7 @@ export function deleteForAll(parts: MessengerParts, key: string): Promise<Histor
     const after = { ...withoutText(row), ...(!isOwn && { names: [parts.name] }) }
     await eraseContent(parts, transaction, row)
     putAmended(transaction, after)
-    // Where nobody was ever reached, nobody has it.
+    // Without an MLS group the message was never sent, so no deletion needs to be.
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after
     const amends = { what: 'deletion', writer, id, sentAtMs } as const
     const amendment = { conversation, names, amends, text: '', atMs: parts.timeMs() }

@@ -1,7 +1,7 @@
 /**
- * Direct mode: two people tell each other, inside their conversation, at which mixnet address they are, and
- * texts go there without a node between. Nobody says that one arrived but its receipt, so the same letter is
- * posted when none comes; it is known by its id, and told once.
+ * Implements direct mode: two contacts exchange their mixnet addresses inside their conversation, and send messages
+ * there without a node in between. Only the receipt confirms such a message, so the same envelope goes to the home node
+ * if none arrives. The recipient recognizes the duplicate by its id.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { expectTrusted } from '../contacts/contacts.js'
@@ -12,7 +12,10 @@ import type { ConversationRow, OutboxRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 
-/** Undefined: post it. Direct is for two people with one device each, since a mailbox copies for all devices. */
+/**
+ * Returns the recipient's mixnet address, or undefined if the envelope must go to a home node. Direct mode needs a
+ * direct conversation with a recipient that has one device, because only a mailbox delivers to several.
+ */
 export function directAddressOf(parts: MessengerParts, row: OutboxRow): string | undefined {
   const { transactions, clock, isDirect } = parts
   const group = transactions.find('groups', row.group)
@@ -25,7 +28,10 @@ export function directAddressOf(parts: MessengerParts, row: OutboxRow): string |
   return told.address
 }
 
-/** Contacts who should hear our address: those who have written to us in an open conversation. */
+/**
+ * Returns when each contact is due to be sent our address. Only contacts who have written in an open direct
+ * conversation get it.
+ */
 export function dueAddresses(parts: MessengerParts): WorkQueue[] {
   if (!parts.isDirect) return []
   return pairs(parts.transactions).flatMap(({ key }) => {

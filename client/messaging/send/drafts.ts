@@ -1,6 +1,7 @@
 /**
- * Texts that are written and not encrypted yet: the pair they are for is still to be made, or many letters of their group
- * wait to leave. A draft is small, a letter for each of a hundred people is not.
+ * Manages drafts: messages that the user has sent but that are not encrypted yet. Either their direct conversation has
+ * no MLS group yet, or too many envelopes of their group are waiting. A draft is small, unlike an envelope for each of
+ * a hundred members.
  */
 
 import { tellProfile } from '../contacts/tell-profile.js'
@@ -14,7 +15,10 @@ import type { Reading, Transaction } from '../store/transactions.js'
 import { queueText } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
-/** @param timesAgain how often the text was said before, and not confirmed */
+/**
+ * Queues a stored message to be encrypted later.
+ * @param timesAgain How often the message has been resent for lack of a receipt.
+ */
 export function putDraft(
   parts: MessengerParts,
   transaction: Transaction,
@@ -34,18 +38,18 @@ export function putDraft(
   })
 }
 
-/** In the order in which they were written. */
+/** Returns the drafts of a conversation in the order in which they were queued. */
 export function draftsOf(reading: Reading, conversation: string): DraftRow[] {
   const own = reading.list('drafts').filter((draft) => draft.conversation === conversation)
   return own.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
 }
 
-/** Whether what is written now has to wait for what was written before. */
+/** Whether a new message must become a draft, because earlier messages of its conversation are still waiting. */
 export function isBehindDrafts(reading: Reading, group: GroupRow): boolean {
   return draftsOf(reading, group.conversation).length > 0 || isCrowded(reading, group.key)
 }
 
-/** Whether so many letters of a group wait that its next texts stay drafts. */
+/** Whether so many envelopes of a group are waiting that its next messages stay drafts. */
 export function isCrowded(reading: Reading, group: string): boolean {
   let count = 0
   for (const row of reading.list('outbox')) {
@@ -54,7 +58,7 @@ export function isCrowded(reading: Reading, group: string): boolean {
   return count >= lettersOfGroupMax
 }
 
-/** Texts that no node has yet, each counted once however many people it is for. */
+/** Counts the messages that no node has accepted yet. Each counts once, however many recipients it has. */
 export function countUnsent(reading: Reading): number {
   const texts = new Set(reading.list('drafts').map(({ key }) => key))
   for (const row of reading.list('outbox')) {
@@ -65,8 +69,8 @@ export function countUnsent(reading: Reading): number {
 }
 
 /**
- * Encrypts the first drafts of a conversation, as many as one step should and the outbox has room for.
- * @returns false: there is no group to say them in
+ * Encrypts the oldest drafts of a conversation, up to the limits per transaction and of the outbox.
+ * @returns False if the conversation has no MLS group to send them in.
  */
 export async function queueDrafts(
   parts: MessengerParts,
@@ -87,7 +91,7 @@ export async function queueDrafts(
   return true
 }
 
-/** Who does not have it and is still there. */
+/** Returns the recipients that still need a message and are still in the group. */
 export function recipientsOf(
   { conversation, deliveries = {} }: HistoryRow,
   group: GroupRow,
@@ -100,7 +104,7 @@ export function recipientsOf(
   })
 }
 
-/** The drafts of a group; whoever is no longer in it cannot say them. */
+/** Encrypts the drafts of a group. If we are no longer a member, their messages are marked as failed. */
 export async function runGroupDrafts(parts: MessengerParts, conversation: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const isOpen = transaction.find('conversations', conversation)?.standing === 'open'

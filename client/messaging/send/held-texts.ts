@@ -1,6 +1,6 @@
 /**
- * Texts of ours that a recipient's program holds back, since its user has not accepted us. They are said again once it asks for
- * them, or shows otherwise that it holds nothing back any more.
+ * Handles our messages that a recipient withholds (`held`) because its user has not accepted us. They are resent once
+ * the recipient asks for them, or otherwise shows that it no longer withholds messages.
  */
 
 import { deliveryBy } from '../conversations/early-answers.js'
@@ -14,7 +14,10 @@ import { putDraft } from './drafts.js'
 import { letterKey } from './letters.js'
 import { queueRow } from './outgoing-messages.js'
 
-/** Its program says that it does not show a text. @returns false: the text has not left yet, or anew, so that it cannot be meant */
+/**
+ * Handles a recipient's report that it has withheld or refused a message.
+ * @returns False if the message is waiting to be sent or resent, so that the report cannot refer to this attempt.
+ */
 export async function takeNotShown(
   transaction: Transaction,
   conversation: string,
@@ -30,22 +33,25 @@ export async function takeNotShown(
   return true
 }
 
-/** Notes that a name holds texts of ours, so that nobody has to look for them each time it says something. */
+/**
+ * Records that a name withholds messages of ours. Without this record, the history would have to be searched for them
+ * on each of its receipts.
+ */
 export function markHeld(transaction: Transaction, conversation: string, name: string): void {
   const row = transaction.find('conversations', conversation)
   if (row === undefined || row.heldBy?.includes(name)) return
   transaction.put('conversations', { ...row, heldBy: [...(row.heldBy ?? []), name] })
 }
 
-/** Whether a text is about to be said to a name. */
+/** Whether a message is waiting to be sent to a name. */
 function isLeaving(reading: Reading, text: string, name: string): boolean {
   const isDraft = reading.find('drafts', text) !== undefined
   return isDraft || reading.find('outbox', letterKey(text, name))?.stage === 'waiting'
 }
 
 /**
- * A name asks for the texts that it held.
- * @param ids of texts that the device which asks does not have, although another one may have confirmed them
+ * Handles a recipient's request to resend the messages that it withheld.
+ * @param ids The messages that the requesting device lacks, even if another device of the name has confirmed them.
  */
 export async function resendWanted(
   parts: MessengerParts,
@@ -57,7 +63,7 @@ export async function resendWanted(
   await resendHeld(parts, transaction, conversation, name)
   for (const id of ids) {
     const text = await transaction.get('history', textKey(conversation, parts.name, id))
-    // Nobody gets what was said before he came.
+    // Only an original recipient gets the message, so a member cannot request messages from before it joined.
     const before = text?.deliveries?.[name]
     const group = answeringGroup(transaction, conversation)
     if (text === undefined || before === undefined || group === undefined) continue
@@ -67,8 +73,9 @@ export async function resendWanted(
 }
 
 /**
- * A name has confirmed texts. Whoever holds one holds the later ones as well: so those before them are no longer held, and the
- * request for them has not reached us, or its device is gone.
+ * Resends the withheld messages that precede those that a name has just confirmed. A client that withholds one message
+ * withholds all later ones, so the confirmation shows that it has stopped. Its resend request was lost, or the
+ * withholding device is gone.
  */
 export async function resendHeldBefore(
   parts: MessengerParts,
@@ -84,7 +91,10 @@ export async function resendHeldBefore(
   await resendHeld(parts, transaction, conversation, name, last)
 }
 
-/** @param before only texts with a lower place */
+/**
+ * Queues the messages that a name has withheld as drafts again.
+ * @param before Only messages before this history position are resent.
+ */
 async function resendHeld(
   parts: MessengerParts,
   transaction: Transaction,

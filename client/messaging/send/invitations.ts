@@ -1,6 +1,7 @@
 /**
- * Invitations to groups, after they have left. Home nodes keep a Welcome for 14 days. If nobody fetched it, the device is taken
- * out and comes in again by one commit, with a fresh key package: whoever is back after months is in the group by himself.
+ * Tracks Welcomes after they were sent. Home nodes keep a Welcome for 14 days. If it expires unfetched, one commit
+ * removes the device and adds it again with a fresh key package. A member who returns after months is therefore in the
+ * group without having to ask.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { isChanged } from '../contacts/contacts.js'
@@ -15,7 +16,10 @@ import type { GroupRow, OutboxRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { settleUnread } from './repeats.js'
 
-/** Nobody has fetched an invitation in time. It stays in the outbox until another one has taken its place. */
+/**
+ * Re-invites the devices whose Welcome has expired unfetched. The old row stays in the outbox until a new Welcome
+ * replaces it.
+ */
 export async function repeatInvitation(
   parts: MessengerParts,
   transaction: Transaction,
@@ -33,13 +37,13 @@ export async function repeatInvitation(
   const dueAtMs = clock.nowMs() + timings.inviteAgainMs
   transaction.put('outbox', { ...row, stage: 'unfetched', envelope: new Uint8Array(), dueAtMs })
   const contact = transaction.find('contacts', name)
-  // Its key may be somebody else's: the user has to accept it first.
+  // After a key change the name may belong to a different person, so the user has to accept the key first.
   if (contact !== undefined && isChanged(contact)) return
   for (const deviceKey of lost)
     putChange(parts, transaction, group.key, { want: 'renew', name, deviceKey })
 }
 
-/** Takes devices out again that cannot be invited, and says so. */
+/** Removes devices that cannot be invited from the group. Warns the user if that leaves the name without a device. */
 export async function takeBack(
   parts: MessengerParts,
   transaction: Transaction,
@@ -69,8 +73,8 @@ export async function takeBack(
 }
 
 /**
- * A member has fetched a text long ago and confirms nothing. If we have never heard of her in this group, she has probably never
- * been in it: her invitation expired, and whoever made it is no longer there to repeat it.
+ * Re-invites a member who fetched a message long ago but confirms nothing. If we have never heard from the member in
+ * this group, it has probably never joined: its Welcome expired, and the inviter is no longer there to repeat it.
  */
 export async function inviteUnheard(
   parts: MessengerParts,
@@ -83,14 +87,14 @@ export async function inviteUnheard(
   const group = await openGroup(parts, transaction, key)
   const delayMs = othersBefore(row, '', leavesOf(row, name)) * parts.timings.turnMs
   for (const leaf of row.members) {
-    // Earlier versions could not tell us that they were there all the time.
+    // Older clients are skipped, because they cannot report that they were in the group all along.
     if (leaf.name !== name || !knowsTextStates(group, leaf.leafIndex)) continue
     const { deviceKey } = leaf
     putChange(parts, transaction, key, { want: 'renew', name, deviceKey, delayMs })
   }
 }
 
-/** Whether a name has lately said or confirmed anything in a conversation. */
+/** Whether a name has recently sent or confirmed a message in a conversation. */
 export async function isHeard(
   transaction: Transaction,
   conversation: string,
@@ -104,7 +108,10 @@ export async function isHeard(
   })
 }
 
-/** A device that speaks in a group has had its invitation, whatever nodes say. */
+/**
+ * Stops tracking the Welcome of a device that has sent a message in the group. It has evidently joined, whatever the
+ * nodes report.
+ */
 export function settleInvitations(
   transaction: Transaction,
   group: string,
@@ -117,8 +124,8 @@ export function settleInvitations(
 }
 
 /**
- * A commit has added devices: earlier invitations of theirs serve no more.
- * @returns since when names have been invited in vain
+ * Drops the earlier Welcomes of the devices that a commit has added, because they are obsolete.
+ * @returns For each name with an expired Welcome, the time of its first invitation.
  */
 export function replaceInvitations(
   transaction: Transaction,

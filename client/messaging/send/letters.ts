@@ -1,4 +1,7 @@
-/** From an MLS message to letters: one for each name, sealed for its devices that are members. */
+/**
+ * Seals an MLS message into envelopes and queues them. Each name gets one envelope, sealed for its devices in the
+ * group.
+ */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { devicesMax, receiptKeyBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
@@ -14,7 +17,10 @@ import type { LetterPart, OutboxRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { copyDueAtMs, copyLane } from './own-copies.js'
 
-/** @throws ClientError `invalid-input` for a message that fits no envelope */
+/**
+ * Seals a message for the given devices of one name.
+ * @throws ClientError `invalid-input` if the message is too large for an envelope
+ */
 export async function sealLetter(
   parts: MessengerParts,
   recipient: string,
@@ -44,29 +50,35 @@ export interface Mailing {
   readonly conversation: string
   readonly group: string
   readonly message: Uint8Array
-  /** An MLS message when absent. */
+  /** The kind of the inner message. Defaults to an MLS message. */
   readonly messageKind?: InnerKind
-  /** Who gets it, by name. Our own device is left out, and names without devices. */
+  /** The device keys of the recipients, by name. This device and names without devices are skipped. */
   readonly recipients: ReadonlyMap<string, readonly Uint8Array[]>
-  /** Key of the history row whose text it is. */
+  /** The key of the history row that this message carries. */
   readonly text?: string
   readonly isExpendable?: boolean
   readonly timesAgain?: number
-  /** Before the first leaves; at most ten minutes (`repeatMaxMs`). */
+  /** The delay before the first envelope is sent. It is at most ten minutes (`repeatMaxMs`). */
   readonly delayMs?: number
-  /** It waits like copies of texts. */
+  /** If true, the envelope is delayed and batched like a message copy for our other devices. */
   readonly isCopy?: boolean
-  /** Nothing waits until it has left: it is large, and a mailbox may have no room for it. */
+  /**
+   * If true, the envelope gets a separate queue, so that no message waits for it. It may be too large for a nearly full
+   * mailbox.
+   */
   readonly isAside?: boolean
-  /** It is a commit or a Welcome; see `putSpare`. */
+  /** True for a commit or a Welcome, which also goes to a second home node. See `queueRedundantCopy`. */
   readonly isChange?: boolean
-  /** It is a Welcome for the recipients. */
+  /** True for a Welcome, whose delivery to the recipients is tracked. */
   readonly isInvitation?: boolean
-  /** Since when names have been invited in vain. */
+  /** For each name whose earlier Welcomes have expired, the time of its first invitation. */
   readonly invitedAtMs?: ReadonlyMap<string, number>
 }
 
-/** Puts letters into the outbox. They leave once the step is durable. */
+/**
+ * Seals a message for each recipient and puts the envelopes into the outbox. They are sent once the transaction is
+ * stored.
+ */
 export async function putLetters(
   parts: MessengerParts,
   transaction: Transaction,
@@ -102,15 +114,16 @@ export async function putLetters(
       dueAtMs: isCopy ? copyDueAtMs(parts, transaction) : dueAtMs,
       madeAtMs: nowMs,
     })
-    // The first leaves at once, the others by and by.
+    // The first envelope is due at once, and the others at random times within `spreadMs`.
     if (!isCopy) dueAtMs = nowMs + delayMs + drawnBelow(parts.timings.spreadMs, parts.random)
   }
 }
 
 /**
- * Sends a change of a group to a second home node. Texts go to whichever one answers, and whoever lacks a change can read none of
- * them: so it must not lie only at a node that may be off when its recipient comes back.
- * @param alreadyAt the home node that has it
+ * Queues a commit or a Welcome for a second home node of its recipient. Messages go to whichever home node answers, and
+ * a member who lacks a commit can decrypt none of them. So the commit must not be stored only at a node that may be
+ * down when the recipient returns.
+ * @param alreadyAt The home node that already has the envelope.
  */
 export function putSpare(
   { mail, clock }: MessengerParts,
@@ -144,12 +157,15 @@ export function putSpare(
   })
 }
 
-/** The letter that carries a text to a name. */
+/** Returns the outbox key of the envelope that carries a message to one name. */
 export function letterKey(text: string, recipient: string): string {
   return `${text}>${recipient}`
 }
 
-/** An envelope is for eight devices at most; the listed ones come first. */
+/**
+ * Returns the device keys to seal an envelope for, without this device. If there are more than the eight that fit, only
+ * listed devices are kept.
+ */
 function sealedFor(
   { name, engine }: MessengerParts,
   transaction: Transaction,

@@ -1,7 +1,8 @@
 /**
- * Letters on their way. Each queue (a conversation and a name) sends its first letter until a node has it, then the
- * next. Texts are watched until their recipient's own program says what became of them, or a node says that nobody
- * fetched them; `repeats.ts` has what happens when neither comes.
+ * Sends the envelopes in the outbox and tracks their delivery. There is one queue (`lane`) per conversation and
+ * recipient, which sends its next envelope only when a node has accepted the previous one. A message is tracked until
+ * the recipient's client sends a receipt, or a node reports that it expired unfetched. `resend.ts` handles the case in
+ * which neither happens.
  */
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { expectTrusted } from '../contacts/contacts.js'
@@ -43,10 +44,13 @@ import {
 } from './repeats.js'
 import { askLater, dueAtOf, expectMailbox, isForLater, isUnreachable } from './unreachable-names.js'
 
-/** Rows that a node has are watched in queues of their own, apart from their conversation's. */
+/**
+ * The prefix of the work queue that tracks one sent envelope. Each has its own, apart from the queue of its
+ * conversation.
+ */
 const rowQueue = 'row '
 
-/** When a letter is still queued after so many checks, it is sent again. */
+/** The number of status checks after which an envelope that is still queued at a relay is sent again. */
 const queuedChecksMax = 2
 
 export function dueLetters(parts: MessengerParts): WorkQueue[] {
@@ -62,7 +66,8 @@ export function dueLetters(parts: MessengerParts): WorkQueue[] {
   for (const row of parts.transactions.list('outbox')) {
     if (row.stage !== 'waiting') {
       const dueAtMs = dueWithin(parts, row.dueAtMs, delayMsMax[row.stage])
-      // What a home node has can wait. Of the rest it may turn out that it has to be sent again.
+      // The check of an envelope that a home node has stored can be delayed. Any other envelope may turn out to need
+      // resending.
       const patienceMs = row.envelope.length === 0 ? timings.loginPatienceMs : 0
       queues.push({ queue: rowQueue + row.key, dueAtMs: dueAtMs + patienceMs })
       continue
@@ -101,7 +106,10 @@ export async function runLetters(parts: MessengerParts, queue: string): Promise<
   }
 }
 
-/** Nobody has confirmed it. Perhaps the name has other devices now, for which it has to be sealed. */
+/**
+ * Resends a message that was fetched but never confirmed. The name is looked up first, because it may have new devices
+ * to encrypt for.
+ */
 async function resendUnconfirmed(parts: MessengerParts, row: OutboxRow): Promise<void> {
   await askIfHeld(parts, row.recipient, callDeadline(parts), { isFresh: true })
   await withRow(parts, row, async (transaction, current) => {
@@ -110,7 +118,10 @@ async function resendUnconfirmed(parts: MessengerParts, row: OutboxRow): Promise
   })
 }
 
-/** Changes a row that may have gone in the meantime: a receipt can be faster than the answer of a node. */
+/**
+ * Runs `work` on the current version of an outbox row, if it still exists. A receipt can remove the row before the node
+ * has answered.
+ */
 function withRow(
   parts: MessengerParts,
   row: OutboxRow,
@@ -122,7 +133,10 @@ function withRow(
   })
 }
 
-/** Nobody answers letters to our own name, nor those that carry neither a text nor an invitation. */
+/**
+ * Whether the delivery of an envelope is tracked. Only messages and Welcomes to other names are, because nothing else
+ * is confirmed.
+ */
 function isWatched({ name }: MessengerParts, { text, invited, recipient }: OutboxRow): boolean {
   return (text !== undefined || invited !== undefined) && recipient !== name
 }
@@ -146,12 +160,12 @@ async function send(parts: MessengerParts, row: OutboxRow): Promise<void> {
         await deliver(transaction, current, { state: 'sent' })
         await beginEnding(parts, transaction, current.text)
       })
-      // A failure does not matter: the letter is posted when no receipt comes.
+      // A failure is ignored, because the envelope goes to the home node if no receipt arrives.
       return mail.sendDirect(address, letterOf(row.recipient, row)).catch(() => undefined)
     }
   }
   if (row.text !== undefined) {
-    // Nothing leaves for somebody who has no mailbox.
+    // No message is sent to a name that has no mailbox or an unaccepted key.
     expectMailbox(await nameCache.ask(row.recipient, callDeadline(parts)))
     expectTrusted(parts.transactions, [row.recipient])
   }
@@ -175,12 +189,12 @@ async function takePosted(
   { outcome, node, untilMs }: Posted,
 ): Promise<void> {
   await deliver(transaction, row, { state: outcome })
-  // A copy for our other devices may leave before the text itself.
+  // A copy for our other devices does not start the expiry timer, because it may be sent before the message itself.
   if (row.recipient !== parts.name) await beginEnding(parts, transaction, row.text)
   const isStored = outcome === 'stored'
   if (isStored && row.needsSpare) putSpare(parts, transaction, row, node)
   const isSettled = isStored ? !isWatched(parts, row) : row.isExpendable
-  // A node that hands it on may promise any time.
+  // A relay can promise any time, so its promise is capped.
   const keptUntilMs = isStored ? untilMs : Math.min(untilMs, row.madeAtMs + parts.timings.outboxMs)
   if (isSettled) return transaction.remove('outbox', row.key)
   transaction.put('outbox', {
@@ -190,16 +204,16 @@ async function takePosted(
     takenBy: node,
     postedAtMs: parts.timeMs(),
     untilMs: keptUntilMs,
-    // What lies in a mailbox need not be sent again.
+    // The bytes of an envelope that a mailbox has stored are dropped, because it need not be posted again.
     envelope: isStored ? new Uint8Array() : row.envelope,
     dueAtMs: isStored && isOfPair(transaction, row) ? soonAtMs(parts) : checkAtMs(parts, 0),
   })
 }
 
 /**
- * A letter will not arrive. If the other side of a pair has said nothing yet, it may not have got the Welcome either: then
- * the pair is made anew, with the texts that nobody has confirmed. An invitation to a group is repeated.
- * @param isForGood no later one will arrive either
+ * Gives up an envelope that will not arrive. If the peer of a direct conversation has never written, it may lack the
+ * Welcome too, so the conversation is recreated with the unconfirmed messages. A Welcome to a group is repeated.
+ * @param isForGood True if later envelopes will fail too, in which case the invitation is withdrawn instead.
  */
 async function giveUp(
   parts: MessengerParts,
@@ -220,7 +234,10 @@ function isOfPair(reading: Reading, { group, recipient }: OutboxRow): boolean {
   return reading.find('groups', group)?.conversation === pairKey(recipient)
 }
 
-/** So soon that the Nym client that posted the letter is still open, and can ask. */
+/**
+ * Returns the time of the first status check in a direct conversation. It is so soon that the Nym client that posted
+ * the envelope is still open and can be reused.
+ */
 function soonAtMs({ clock, timings, random }: MessengerParts): number {
   return clock.nowMs() + backoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
 }
@@ -229,7 +246,10 @@ function checkAtMs({ clock, timings, random }: MessengerParts, attempts: number)
   return clock.nowMs() + backoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
 }
 
-/** Asks nodes about the texts of a conversation that have no receipt yet, since a user looks at them now. */
+/**
+ * Asks the nodes now about the messages of a conversation that have no receipt yet, because the user is looking at
+ * them.
+ */
 export async function checkDeliveries(parts: MessengerParts, conversation: string): Promise<void> {
   const { transactions, signal } = parts
   const rows = transactions
@@ -238,14 +258,17 @@ export async function checkDeliveries(parts: MessengerParts, conversation: strin
     .filter(({ group }) => transactions.find('groups', group)?.conversation === conversation)
   const asked = rows.map((row) =>
     askAfter(parts, row, { isExtra: true }).catch((error: unknown) => {
-      // It is asked again when its time comes.
+      // The check is repeated at its regular time.
       if (!signal.aborted) canRepeat(error)
     }),
   )
   await Promise.all(asked)
 }
 
-/** Asks nodes about a letter without a receipt. @param isExtra does not change when they are asked next */
+/**
+ * Asks the nodes for the status of an envelope that has no receipt.
+ * @param isExtra True for an additional check, which leaves the time of the next regular one unchanged.
+ */
 async function askAfter(
   parts: MessengerParts,
   row: OutboxRow,
@@ -254,7 +277,7 @@ async function askAfter(
   const { recipient, messageId, receiptKey, takenBy } = row
   const deadline = callDeadline(parts)
   const state = await parts.mail.stateOf({ recipient, messageId }, receiptKey, takenBy, deadline)
-  // Its devices may be others by now, for which it is to be said again.
+  // The name is looked up again, because it may have new devices that the message must be resent to.
   if (state === 'expired') await askIfHeld(parts, recipient, deadline, { isFresh: true })
   await withRow(parts, row, (transaction, current) =>
     takeState(parts, transaction, current, state, isExtra),
@@ -283,8 +306,8 @@ async function takeState(
 }
 
 /**
- * Whether a text is not said again any more, and may still lie in a mailbox. Other home nodes know nothing of it while the one that
- * has it is off.
+ * Whether a message has no resends left but may still be in a mailbox. While the home node that stored it is down, the
+ * other home nodes report it as unknown.
  */
 function isLastHope(parts: MessengerParts, row: OutboxRow): boolean {
   const isStored = row.text !== undefined && row.envelope.length === 0
@@ -296,14 +319,17 @@ async function takeExpired(
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<void> {
-  // Before its time: the devices that it waited for are no longer those of the name.
+  // An envelope expires early when the name has replaced the devices that it waited for, so the message is resent.
   if (!isExpiring(parts, row) && isToResend(row)) return resend(parts, transaction, row)
   const reason = undeliveredReasons.away(row.recipient)
   await putEnd(parts, transaction, row, { state: 'expired', reason })
   await giveUp(parts, transaction, row)
 }
 
-/** By the word of the home node. What the program of the recipient does with it, only that program can say. */
+/**
+ * Handles a home node's report that the envelope was fetched. Only the recipient's client can confirm that it could
+ * read the message.
+ */
 async function takeFetched(
   parts: MessengerParts,
   transaction: Transaction,
@@ -315,7 +341,7 @@ async function takeFetched(
   const text = await transaction.get('history', row.text)
   const isOfGroup = text !== undefined && !text.conversation.startsWith('@')
   if (members === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
-  // Whoever is out of the group may never have been in it, and then has no keys for the text.
+  // A name that is out of the group may never have joined it, and then has no keys for the message.
   const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
   if (isOut && (await wasFetched(transaction, row))) return settleUnread(transaction, row)
   if (await isFetchedInVain(parts, transaction, row)) await putUnconfirmed(transaction, row)
@@ -325,7 +351,7 @@ async function takeFetched(
   transaction.put('outbox', { ...row, stage: 'fetched', envelope: new Uint8Array(), dueAtMs })
 }
 
-/** We have left the group, where nobody can confirm anything to us any more. */
+/** Settles a fetched message in a group that we have left, where no receipt can reach us any more. */
 async function settleAfterLeaving(
   transaction: Transaction,
   row: OutboxRow,
@@ -343,8 +369,8 @@ async function settleAfterLeaving(
 }
 
 /**
- * No node knows the letter any more. That says nothing of whether somebody has fetched it: nodes forget letters some time
- * after they were sent, and we may have been away for longer.
+ * Handles an envelope that no node knows any more. It may or may not have been fetched: nodes forget envelopes after a
+ * while, and this device may have been offline for longer.
  */
 async function takeForgotten(
   parts: MessengerParts,
@@ -352,17 +378,18 @@ async function takeForgotten(
   row: OutboxRow,
 ): Promise<void> {
   if (row.envelope.length > 0 && !isOverdue(parts, row)) {
-    // The node that was to hand it on has lost it.
+    // The relay that was to forward the envelope has lost it.
     return postAgain(parts, transaction, row)
   }
   if (row.text !== undefined) return resendOrStop(parts)(transaction, row)
-  // An invitation to a pair that nobody has answered is repeated. Members of a group show by speaking that they are in it.
+  // An unanswered Welcome to a direct conversation is repeated. A group member is re-invited only if we have never
+  // heard from it.
   if (isOfPair(transaction, row)) return giveUp(parts, transaction, row)
   if (row.invited !== undefined) await inviteUnheard(parts, transaction, row)
   transaction.remove('outbox', row.key)
 }
 
-/** The very same letter, which whoever has it already knows. */
+/** Queues the identical envelope again. A recipient that has it already recognizes the duplicate. */
 function postAgain({ clock }: MessengerParts, transaction: Transaction, row: OutboxRow): void {
   transaction.put('outbox', { ...row, stage: 'waiting', attempts: 0, dueAtMs: clock.nowMs() })
 }
@@ -374,7 +401,7 @@ function resendOrStop(parts: MessengerParts) {
   }
 }
 
-/** Whether the node that has it promised to keep it for less long. */
+/** Whether the time has passed until which the node promised to keep the envelope. */
 function isOverdue({ earliestTimeMs }: MessengerParts, { untilMs }: OutboxRow): boolean {
   return untilMs !== undefined && untilMs < earliestTimeMs()
 }
@@ -390,7 +417,7 @@ async function checkLater(
   if (isKept && !isWatched(parts, row)) return transaction.remove('outbox', row.key)
   if (!isKept && isOverdue(parts, row)) return takeExpired(parts, transaction, row)
   if (!isKept && row.attempts >= queuedChecksMax && row.envelope.length > 0) {
-    // The node that was to hand it on does not do so.
+    // The relay is not forwarding the envelope.
     return postAgain(parts, transaction, row)
   }
   if (isKept) await deliver(transaction, row, { state: 'stored' })
@@ -408,7 +435,7 @@ async function putOff(parts: MessengerParts, row: OutboxRow, error: unknown): Pr
     const said = current.text && (await transaction.get('history', current.text))
     const isLater = isForLater(error, current, said || undefined)
     if (current.stage === 'taken' || current.stage === 'fetched') {
-      // Its home node may be gone for good, and the letter with it.
+      // The recipient's home node may be gone for good, and the envelope with it.
       if (isOverdue(parts, current) && isPast(parts, current.madeAtMs)) {
         return takeForgotten(parts, transaction, current)
       }
@@ -420,7 +447,8 @@ async function putOff(parts: MessengerParts, row: OutboxRow, error: unknown): Pr
       await putEnd(parts, transaction, current, { state: 'expired', reason })
       await giveUp(parts, transaction, current)
     } else if (isLater) {
-      // Changes of a group go on where only the user has to do something.
+      // An envelope that waits for the user to accept a key moves to a queue of its own, so that commits are not held
+      // up behind it.
       const lane = isUnreachable(error) ? current.lane : current.key
       transaction.put('outbox', { ...current, lane, ...askLater(parts, current) })
       await deliver(transaction, current, { state: 'waiting', reason })

@@ -12,12 +12,16 @@ import type { GroupRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 import { queueContent, queueRow } from './outgoing-messages.js'
 
-/** A device notices that it was away only when it has read its mailbox, and the user may have written before that. */
+/**
+ * The margin before the start of a resync. A device notices its absence only when it has read its mailbox, and the user
+ * may have written before that.
+ */
 const beforeDoubtMs = 86_400_000
 
 /**
- * Returns the time from which our messages may have been posted after a commit. After a long absence the commit may be a repeat.
- * @param arrivedAtMs when the commit reached our mailbox
+ * Returns the time from which our messages may have been posted after a commit. After a long absence that is earlier
+ * than the commit's arrival, because the commit may be a repeat.
+ * @param arrivedAtMs When the commit reached our mailbox.
  */
 export function behindSinceMs(reading: Reading, group: string, arrivedAtMs: number): number {
   const doubt = reading.find('doubts', group)

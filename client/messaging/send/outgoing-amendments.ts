@@ -1,4 +1,7 @@
-/** Amendments of texts leave as texts do, but reactions wait a while first: beside the text they would show nodes who answers whom. */
+/**
+ * Sends message updates in the same way as messages. Reactions are delayed first, because a prompt one would show nodes
+ * who answers whom.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { writingGroup } from '../groups/group-states.js'
 import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
@@ -8,7 +11,7 @@ import type { Transaction } from '../store/transactions.js'
 import { isBehindDrafts, putDraft, recipientsOf } from './drafts.js'
 import { queueText } from './outgoing-messages.js'
 
-/** Says it now, or as soon as there is a group to say it in. */
+/** Encrypts and queues a message update, or stores it as a draft if it cannot be sent yet. */
 export async function queueAmendment(
   parts: MessengerParts,
   transaction: Transaction,
@@ -23,7 +26,10 @@ export async function queueAmendment(
   await queueText(parts, transaction, group, row, recipientsOf(row, group))
 }
 
-/** Those that wait already take it along. One that it takes the place of does not leave any more. */
+/**
+ * Schedules a reaction to be sent with those that are already pending. A pending reaction to the same message is
+ * replaced and never sent.
+ */
 export async function owe(
   parts: MessengerParts,
   transaction: Transaction,
@@ -60,7 +66,7 @@ export async function queueReactions(
   }
 }
 
-/** The program ends: they leave now. */
+/** Queues all pending reactions at once, because the client is about to exit. */
 export async function hurryReactions(
   parts: MessengerParts,
   transaction: Transaction,

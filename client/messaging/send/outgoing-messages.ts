@@ -1,4 +1,7 @@
-/** What we say: encrypted for a group, written into the history, and put into the outbox, in one step. */
+/**
+ * Encrypts outgoing content for a group and puts its envelopes into the outbox, in the same transaction as the new MLS
+ * state.
+ */
 
 import { ClientError } from '../../core/errors.js'
 import { isReacting, reactingNames } from '../contacts/reacting-devices.js'
@@ -32,11 +35,11 @@ import type { Transaction } from '../store/transactions.js'
 import { type Mailing, putLetters } from './letters.js'
 
 export interface Addressing {
-  /** Names that get it; all of the group when absent. */
+  /** The recipients. Defaults to all members of the group. */
   readonly names?: readonly string[]
-  /** Only these devices of the names. */
+  /** Restricts the recipients to these devices. */
   readonly devices?: readonly Uint8Array[]
-  /** Also names whose removal is announced get it. */
+  /** If true, names whose removal has been announced get the message too. */
   readonly includesRemoved?: boolean
   readonly isCopy?: boolean
   readonly isAside?: boolean
@@ -46,7 +49,7 @@ export interface Addressing {
   readonly delayMs?: number
 }
 
-/** Encrypts for the group and puts the letters. */
+/** Encrypts a content for the group and queues an envelope for each recipient. */
 export async function queueContent(
   parts: MessengerParts,
   transaction: Transaction,
@@ -104,7 +107,7 @@ async function withoutRemoved(
   return names.filter((name) => !removed.includes(name))
 }
 
-/** Whoever gets a text of ours also gets the word for letters to us, if all programs there know it. */
+/** Attaches our contact token to a message, if every recipient's client supports it. */
 function withOwnWord(
   { name }: MessengerParts,
   transaction: Transaction,
@@ -117,7 +120,7 @@ function withOwnWord(
   return areKnowing ? { ...content, contactWord } : content
 }
 
-/** A row of the history, as it is said. */
+/** Converts a history row to the content that is sent for it. */
 function contentOf(row: HistoryRow): Content {
   const { id, text, sentAtMs, replyTo, file, amends, lifetime } = row
   const said = {
@@ -142,17 +145,18 @@ function contentOf(row: HistoryRow): Content {
   return { kind: 'edit', id, of, sentAtMs: amends.sentAtMs, editedAtMs: sentAtMs, ...said }
 }
 
-/** The same for programs that know only texts. @returns undefined: nothing */
+/** Returns the plain text that older clients get instead of a content, or undefined if they get nothing. */
 function plainTextOf(row: HistoryRow, content: Content): TextContent | undefined {
   if (content.kind !== 'text' && content.kind !== 'edit') return undefined
   if (row.amends !== undefined || content.kind === 'text') return textInstead(content)
-  // Whoever has the text already knows its id; the others get it as it is now.
+  // The edited message is sent under its original id. Recipients that have it ignore it, and the others get the current
+  // text.
   return textInstead({ ...content, kind: 'text', id: row.id })
 }
 
 /**
- * Says a row of the history, each time under its own id. Names with a program that does not know such a content get what it
- * can show, if there is anything.
+ * Encrypts and queues a history row, always under the row's own id. Names whose clients do not support its content get
+ * a plain text instead, if there is one.
  */
 export async function queueRow(
   parts: MessengerParts,
@@ -161,7 +165,7 @@ export async function queueRow(
   row: HistoryRow,
   addressing: Addressing & Required<Pick<Addressing, 'names'>>,
 ): Promise<void> {
-  // A lost device of our name has written it. Sent from here, it would arrive without its mark.
+  // A lost device of our name wrote this message. Resent from here, it would arrive without its after-removal mark.
   if (row.isAfterRemoval) return
   if (row.isDeleted) return
   const content = contentOf(row)
@@ -184,9 +188,9 @@ export async function queueRow(
 }
 
 /**
- * Says a text that is in the history.
- * @param names whom it has not reached
- * @param timesAgain how often it was said before; our own other devices have it since the first time
+ * Encrypts and queues a stored message, and tracks its delivery.
+ * @param names The recipients that do not have it yet.
+ * @param timesAgain How often it has been resent. Our other devices get a copy only the first time.
  */
 export async function queueText(
   parts: MessengerParts,
@@ -200,9 +204,12 @@ export async function queueText(
   await queueRow(parts, transaction, group, row, { names: all, text: row.key, timesAgain })
 }
 
-/** The group in which a conversation is written, once that is possible. */
+/**
+ * Returns the MLS group in which to write in a conversation.
+ * @throws ClientError `refused` if we are not a member, or the group has been replaced
+ */
 export function expectWriting(transaction: Transaction, conversation: ConversationRow): GroupRow {
-  // Any member can say so of a group that nobody is in: then this one goes on.
+  // Only a successor that we have joined closes this group, because any member can name one that does not exist.
   const { successor } = conversation
   if (successor !== undefined && transaction.find('conversations', successor) !== undefined) {
     throw new ClientError('refused', 'This group was replaced by another one.')

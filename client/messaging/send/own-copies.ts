@@ -1,7 +1,7 @@
 /**
- * Copies of what we say, for our own other devices. Beside the letter to its recipient, a copy would show nodes who writes to
- * whom. So copies wait like receipts, and all that wait leave together. Whoever looks at another device of ours need not
- * wait: it asks for them.
+ * Delays the copies of our messages for our other devices. A copy sent together with the recipient's envelope would
+ * show nodes who writes to whom. So copies are delayed like receipts, and all waiting copies are sent together. A
+ * device that the user is looking at asks for them, and gets them at once.
  */
 import { flushReadReceipts } from '../conversations/read-receipts.js'
 import { dueWithin, type MessengerParts } from '../runtime/messenger-parts.js'
@@ -9,19 +9,22 @@ import { drawnBelow, longestDelayMs, randomDelayMs } from '../runtime/timings.js
 import type { OutboxRow } from '../store/message-store.js'
 import type { Reading, Transaction } from '../store/transactions.js'
 
-/** Copies have lanes of their own: changes of groups do not wait for them. */
+/** The suffix of the queues for copies. They are separate so that commits do not wait behind copies. */
 const laneEnd = '>copies'
 
 export function copyLane(conversation: string): string {
   return `${conversation}${laneEnd}`
 }
 
-/** Whether a letter is a copy that still waits here. */
+/** Whether an outbox row is a copy for our other devices that has not been sent yet. */
 export function isWaitingCopy({ lane, stage }: Pick<OutboxRow, 'lane' | 'stage'>): boolean {
   return stage === 'waiting' && lane.endsWith(laneEnd)
 }
 
-/** Those that wait already take the next one along: nothing tells then how many there were, or when they were written. */
+/**
+ * Returns when to send a new copy. It joins the copies that are already waiting, so that the timing does not reveal how
+ * many messages were written or when.
+ */
 export function copyDueAtMs(parts: MessengerParts, reading: Reading): number {
   const { clock, timings, random } = parts
   const before = waitingCopies(reading).map((row) => copyDueAtOf(parts, row))
@@ -29,13 +32,16 @@ export function copyDueAtMs(parts: MessengerParts, reading: Reading): number {
   return clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
 }
 
-/** When it leaves, even if the clock was set meanwhile. */
+/** Returns when a waiting copy is due, correcting for a clock that was changed meanwhile. */
 export function copyDueAtOf(parts: MessengerParts, { dueAtMs }: OutboxRow): number {
   const { receiptDelayMs, repeatMaxMs } = parts.timings
   return dueWithin(parts, dueAtMs, Math.max(longestDelayMs(receiptDelayMs), repeatMaxMs))
 }
 
-/** Lets them leave within so long, since the program ends or another device asks. Read receipts leave at once. */
+/**
+ * Makes the waiting copies due within `withinMs`, because the client is about to exit or another device asks for them.
+ * Read receipts become due at once.
+ */
 export async function hurryCopies(
   parts: MessengerParts,
   transaction: Transaction,

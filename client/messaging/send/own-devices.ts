@@ -1,4 +1,7 @@
-/** What only our own other devices are to know: it waits and leaves with the copies of texts. */
+/**
+ * Sends control messages that only our other devices may see, such as the user's decisions. Most of them are delayed
+ * and sent with the copies of messages.
+ */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { tellOwnDevice } from '../contacts/tell-profile.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
@@ -11,8 +14,8 @@ import type { Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 
 /**
- * A device of ours that one of ours brings in takes a conversation for accepted, and none knows whom the user has blocked.
- * It learns that at once.
+ * Tells our newly added devices at once if the conversation is still a request or its peer is blocked. A device that
+ * another of ours adds assumes that the conversation is accepted, and knows of no blocked names.
  */
 export async function tellNewOwnDevices(
   parts: MessengerParts,
@@ -47,13 +50,14 @@ export async function tellNewOwnDevices(
   }
 }
 
-/** Groups that are looked at for devices which are not in the conversation itself. */
+/** The number of other groups that are searched for devices which are not in the conversation itself. */
 const groupsAskedMax = 3
 
 /**
- * Tells each device whose program knows this: where it is in the conversation there, otherwise in another group.
- * @param conversation whom or what the user has decided about
- * @param options `isUrgent`: it does not wait for copies, since we are about to leave the group
+ * Sends a decision of the user to each of our other devices that supports decisions. It uses the conversation's own
+ * group if the device is in it, and otherwise another shared group.
+ * @param conversation The conversation that the decision is about.
+ * @param options With `isUrgent`, the decision does not wait for the copies, because we are about to leave the group.
  */
 export async function tellOwnDevices(
   parts: MessengerParts,
@@ -69,7 +73,7 @@ export async function tellOwnDevices(
   const itself = answeringGroup(transaction, conversation)
   const isShared = ({ key, members, isSuperseded }: GroupRow) =>
     key !== itself?.key && !isSuperseded && members.some((leaf) => hasKey(others, leaf.deviceKey))
-  // Elsewhere nothing would say which group is meant.
+  // A decision about a group names no conversation, so it can only be sent in that group.
   const elsewhere = content.name === '' ? [] : transaction.list('groups').filter(isShared)
   for (const group of [...(itself ? [itself] : []), ...elsewhere.slice(-groupsAskedMax)]) {
     const devices = await knowingOf(parts, transaction, group, others)
@@ -84,8 +88,9 @@ export async function tellOwnDevices(
 }
 
 /**
- * Another device of ours has written a text, and no receipt of ours goes to it. Where our leaf does not say what our program
- * knows, a receipt for it alone does, now and then: it may be lost.
+ * Tells another of our devices that this client supports message updates, if our leaf does not show that. Copies
+ * normally get no receipts, so this sends one to that device alone. It is repeated now and then, because it may be
+ * lost.
  */
 export async function tellProgram(
   parts: MessengerParts,
@@ -106,12 +111,17 @@ export async function tellProgram(
   await queueContent(parts, transaction, group, content, addressing)
 }
 
-/** absent: it is in no conversation with this one yet; earlier: its program does not know such a content. */
+/**
+ * Whether a control message can be sent to another of our devices.
+ * - `told`: it can, or it has been queued.
+ * - `absent`: the device shares no usable group with this one yet.
+ * - `earlier`: the device runs an older client that does not support it.
+ */
 export type Reached = 'told' | 'absent' | 'earlier'
 
 /**
- * Tells one other device of ours something about old messages, in any conversation that both are in.
- * @param attempt each goes by another conversation, if there are several: one may be broken
+ * Sends a control message of a history transfer to another of our devices, in any group that both are in.
+ * @param attempt The number of the attempt. Each uses another group if there are several, because one may be broken.
  */
 export async function tellDevice(
   parts: MessengerParts,
@@ -128,7 +138,7 @@ export async function tellDevice(
   return 'told'
 }
 
-/** Whether that is possible now. */
+/** Checks whether `sendTransferMessage` could reach a device now. */
 export async function reachDevice(
   parts: MessengerParts,
   transaction: Transaction,
@@ -138,7 +148,7 @@ export async function reachDevice(
   return typeof groups === 'string' ? groups : 'told'
 }
 
-/** @returns at least one, or why there is none */
+/** Returns at least one group in which a device can be sent transfer messages, or the reason why there is none. */
 async function groupsToTellIn(
   parts: MessengerParts,
   transaction: Transaction,
@@ -163,7 +173,7 @@ async function groupsToTellIn(
   return knowing.length === 0 ? 'earlier' : knowing
 }
 
-/** Those of the devices that are in a group with a program that knows decisions. */
+/** Returns the given devices that are in the group and whose clients support decisions. */
 async function knowingOf(
   parts: MessengerParts,
   transaction: Transaction,

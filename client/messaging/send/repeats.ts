@@ -1,7 +1,7 @@
 /**
- * Only the recipient's own program can say that it has a text. When no receipt comes, the text is said again: under the same
- * id, so that whoever has it shows it once and answers. In a pair whose other side may never have had our Welcome, or does
- * not understand us any more, that happens in a pair made anew.
+ * Resends messages that get no receipt. Only the recipient's client can confirm a message. A resent message keeps its
+ * id, so a recipient that has it shows it once and confirms it again. If the peer of a direct conversation may have
+ * missed our Welcome, or can no longer decrypt our messages, the conversation is recreated first.
  */
 
 import type { Reporter } from '../conversations/delivery-states.js'
@@ -19,12 +19,12 @@ import { putDraft } from './drafts.js'
 import { queueRow, queueText } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
-/** Whether the letter's text can be said again, after so many times. */
+/** Whether the envelope carries a message that has resends left. */
 export function isToResend({ text, timesAgain = 0 }: OutboxRow): boolean {
   return text !== undefined && timesAgain < timesAgainMax
 }
 
-/** Says the text of a letter again that nobody has confirmed. */
+/** Resends the message of an envelope that got no receipt. */
 export async function resend(
   parts: MessengerParts,
   transaction: Transaction,
@@ -39,13 +39,14 @@ export async function resend(
     if (conversation.kind === 'pair') return
     const reason = undeliveredReasons['own-leave-unconfirmed'](row.recipient)
     const unsure = { state: 'stored', reason } as const
-    // Its home node has said that it was fetched. Whoever had not come into the group by then could not read it.
+    // This overrides the home node's report that the message was fetched, because a recipient that had not joined yet
+    // could not decrypt it.
     const reporter = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
     return putDelivery(transaction, text.key, row.recipient, unsure, reporter)
   }
   const timesAgain = (row.timesAgain ?? 0) + 1
   if (conversation.kind === 'pair') {
-    // The second time it may be that what we say there cannot be read.
+    // If the peer has never written, or this is the second resend, it may be unable to decrypt messages of this group.
     const isDoubtful = group?.key === row.group && (!group.isConfirmed || timesAgain > 1)
     if (isDoubtful) await beginAnew(parts, transaction, group)
     return putDraft(parts, transaction, text, timesAgain)
@@ -59,8 +60,8 @@ export async function resend(
 }
 
 /**
- * Whether a device has fetched a text once more that it has never confirmed. Its program has run since, and would have said so if
- * it could read it: it may lack a change of the group, or its invitation.
+ * Whether a device has fetched a message again without ever confirming it. Its client has run in between, and would
+ * have sent a receipt if it could decrypt the message. It may lack a commit or its Welcome.
  */
 export async function isFetchedInVain(
   parts: MessengerParts,
@@ -72,14 +73,17 @@ export async function isFetchedInVain(
   return isAgain && isAnswering(parts, transaction, row)
 }
 
-/** Whether a home node has said that this letter was fetched, or an earlier one with the same text. */
+/** Whether a home node has reported that this envelope, or an earlier one with the same message, was fetched. */
 export async function wasFetched(transaction: Transaction, row: OutboxRow): Promise<boolean> {
   if (row.stage === 'fetched') return true
   const text = await transaction.get('history', row.text ?? '')
   return text?.deliveries?.[row.recipient]?.state === 'delivered'
 }
 
-/** Notes that a letter will not arrive. If only a home node has called its text delivered, nothing can confirm that any more. */
+/**
+ * Records that an envelope will not arrive. A message that only a home node had reported as delivered becomes
+ * `expired`, because it can no longer be confirmed.
+ */
 export async function putEnd(
   parts: MessengerParts,
   transaction: Transaction,
@@ -95,7 +99,7 @@ export async function putEnd(
   await putDelivery(transaction, text, recipient, { state: 'expired', reason }, 'recipient')
 }
 
-/** Takes back what its home node has said. A receipt can still come. */
+/** Moves a message that only the home node reported as delivered back to `stored`. A receipt can still arrive. */
 export function putUnconfirmed(
   transaction: Transaction,
   { text = '', recipient }: OutboxRow,
@@ -104,7 +108,9 @@ export function putUnconfirmed(
   return putDelivery(transaction, text, recipient, { state: 'stored', reason }, 'recipient')
 }
 
-/** Nobody has confirmed a text, though it was said as often as any. Its sender can send it once more. */
+/**
+ * Sets the final state of a message that is still unconfirmed after its last resend. The user can retry an expired one.
+ */
 export async function settleUnconfirmed(
   parts: MessengerParts,
   transaction: Transaction,
@@ -124,14 +130,14 @@ export async function settleUnconfirmed(
     await tell({ state: 'expired', reason }, 'recipient')
     const group = transaction.find('groups', row.group)
     const isInVain = group?.conversation === pairKey(recipient) && !group.isConfirmed
-    // Perhaps nobody there knows this pair: the next text makes another one.
+    // The peer may not know this MLS group, so the next message creates another one.
     return isInVain && !group.isSuperseded ? beginAnew(parts, transaction, group) : undefined
   }
   const reason = `Confirmed by the home node of '${recipient}', but never by '${recipient}'.`
   return tell({ state: 'delivered', reason })
 }
 
-/** Whether the program of the recipient says of every text what becomes of it. Earlier ones drop some in silence. */
+/** Whether the recipient's client reports the outcome of every message. Older clients drop some silently. */
 async function isAnswering(
   parts: MessengerParts,
   transaction: Transaction,
@@ -145,8 +151,8 @@ async function isAnswering(
 }
 
 /**
- * Whoever is out of a group and has not confirmed a text of it for so long could not read it, whatever nodes say: whoever can
- * does so within minutes, and before leaving.
+ * Marks a message as failed because its recipient is out of the group and never confirmed it. Whatever the nodes
+ * report, the recipient could not decrypt it: a client that can sends its receipt within minutes, and before it leaves.
  */
 export async function settleUnread(transaction: Transaction, row: OutboxRow): Promise<void> {
   transaction.remove('outbox', row.key)
@@ -156,13 +162,16 @@ export async function settleUnread(transaction: Transaction, row: OutboxRow): Pr
   await putDelivery(transaction, row.text, recipient, { state: 'failed', reason }, 'recipient')
 }
 
-/** As long as a letter can be on its way: at its sender, and then in a mailbox. */
+/**
+ * The age beyond which a message is not resent. It is the longest time that an envelope can wait in its sender's outbox
+ * and then in a mailbox.
+ */
 export const saidAgeMsMax = 28 * 86_400_000
 
 /**
- * Devices or names that were in a group have come in again, and cannot read what was said to them before: it is said again.
- * Only what nobody has confirmed, so that a text for somebody who stays away is not repeated for ever.
- * @param before the group before they were added
+ * Resends messages to devices or names that a commit has re-added, because they cannot decrypt what was sent before.
+ * Only unconfirmed, recent messages are resent, so that a message for a member who stays away is not repeated for ever.
+ * @param before The group before the commit.
  */
 export async function resendToReturned(
   parts: MessengerParts,
@@ -185,7 +194,7 @@ export async function resendToReturned(
     if (text === undefined || group === undefined || row.recipient === parts.name) continue
     const isOld = text.sentAtMs < parts.earliestTimeMs() - saidAgeMsMax
     if (row.stage === 'taken' && isExpiring(parts, row)) {
-      // Its time is over, and we may have been away: only nodes can say whether somebody fetched it before.
+      // The envelope is expiring and we may have been away, so the nodes are asked first whether it was fetched.
       transaction.put('outbox', { ...row, dueAtMs: parts.clock.nowMs() })
     } else if (row.stage === 'taken' && isOld) {
       transaction.remove('outbox', row.key)
@@ -202,15 +211,21 @@ export async function resendToReturned(
   }
 }
 
-/** Clocks differ, and what expires so soon need not be said again. */
+/**
+ * The margin within which an envelope counts as expiring. Clocks differ, and a message that expires this soon need not
+ * be resent.
+ */
 const expiringMs = 3_600_000
 
-/** Whether the time of a letter is over, or nearly: then `expired` is what becomes of it. */
+/** Whether an envelope's retention has ended or is about to, so that its message is left to expire. */
 export function isExpiring({ earliestTimeMs }: MessengerParts, { untilMs }: OutboxRow): boolean {
   return untilMs !== undefined && untilMs <= earliestTimeMs() + expiringMs
 }
 
-/** The next text makes the pair anew; those that nobody has confirmed are said in it again, in their order. */
+/**
+ * Marks the MLS group of a direct conversation as superseded, so that the next message creates a new one. Unconfirmed
+ * messages become drafts, and are resent there in their order.
+ */
 export async function beginAnew(
   parts: MessengerParts,
   transaction: Transaction,
@@ -219,19 +234,20 @@ export async function beginAnew(
   transaction.put('groups', { ...group, isSuperseded: true })
   const rows = transaction
     .list('outbox')
-    // Our other devices go on reading the group, and get what waits for them there.
+    // Copies stay queued, because our other devices keep reading the old group.
     .filter((row) => row.group === group.key && !isWaitingCopy(row))
-    // What is in a mailbox, and expires now, is not said again.
+    // A message that is about to expire in a mailbox is not resent.
     .filter((row) => row.stage === 'fetched' || !isExpiring(parts, row))
     .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
   const isPeer = ({ recipient }: OutboxRow) => pairKey(recipient) === group.conversation
   const isLeaving = ({ invited, stage }: OutboxRow) => invited !== undefined && stage === 'waiting'
   const isKnownToPeer = !rows.some((row) => isPeer(row) && isLeaving(row))
   for (const row of rows) {
-    // Whoever knows the group may still write in it: all of our own devices have to be able to read that.
+    // Unsent Welcomes for our own devices stay queued. A peer who knows the old group may still write in it, and all
+    // our devices must be able to read that.
     if (isKnownToPeer && isLeaving(row)) continue
     const isText = isPeer(row) && row.text !== undefined
-    // What was said as often as any is followed to its end.
+    // A message without resends left stays in the outbox, and is tracked to its final state.
     if (isText && row.stage !== 'waiting' && !isToResend(row)) continue
     transaction.remove('outbox', row.key)
     if (!isText) continue

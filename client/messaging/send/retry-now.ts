@@ -1,6 +1,6 @@
 /**
- * Retries at once. After failures the pauses grow up to ten minutes: too long when somebody can probably be reached
- * again, or while a user waits.
+ * Cuts the backoff of failed sends short. It grows to ten minutes, which is too long when a recipient is probably
+ * reachable again or the user is waiting.
  */
 
 import { isOnlyUpdating } from '../groups/pending-changes.js'
@@ -10,9 +10,9 @@ import type { Transaction } from '../store/transactions.js'
 import { retryNowAtMs } from './unreachable-names.js'
 
 /**
- * Makes what was put off due now, and counts its attempts anew: when the one under way fails, the next follows soon.
- * Leaves out what was refused for good, which is tried again much later.
- * @param conversation whose texts and changes are meant; those of all when absent
+ * Makes postponed drafts, envelopes and commits due now, and resets their attempts, so that the next retry follows soon
+ * even if the current one fails. Rows that were refused permanently are skipped, and keep their much later retry.
+ * @param conversation Limits the retries to one conversation. Defaults to all.
  */
 export function retryNow(
   parts: MessengerParts,
@@ -38,13 +38,15 @@ export function retryNow(
     transaction.put('outbox', { ...row, ...anew(row) })
   }
   for (const row of transaction.list('pendings')) {
-    // A command would wait for it before it ends, each time, while the sequencer is down.
+    // A leaf update is not retried early. While the sequencer is down, every command would wait for it before exiting.
     if (isOnlyUpdating(transaction, row.key)) continue
     if (isMeant(row, conversationOf(row.key))) transaction.put('pendings', { ...row, ...anew(row) })
   }
 }
 
-/** Somebody else has begun the conversation: the texts that waited for it can leave now. */
+/**
+ * Makes the drafts of a conversation due at once, because a Welcome has supplied the MLS group that they waited for.
+ */
 export function retryDraftsNow(
   { clock }: MessengerParts,
   transaction: Transaction,

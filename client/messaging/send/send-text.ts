@@ -1,4 +1,4 @@
-/** A user's texts. */
+/** Sends the messages that the user writes, and retries failed ones. */
 
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
@@ -24,13 +24,13 @@ export interface Written {
   readonly replyTo?: Uint8Array | undefined
   readonly file?: AttachedFile | undefined
   readonly upload?: Upload | undefined
-  /** Drawn when absent. */
+  /** The id of the message. Defaults to a random one. */
   readonly id?: Uint8Array | undefined
 }
 
 /**
- * A text of ours, before it is known in which group it leaves.
- * @throws ClientError `refused` when too many have not left yet
+ * Stores a new message of ours in the history, before its MLS group is chosen.
+ * @throws ClientError `refused` if too many messages are unsent
  */
 async function putOwnText(
   parts: MessengerParts,
@@ -62,7 +62,10 @@ async function putOwnText(
   })
 }
 
-/** To one name: at once where the pair is there, otherwise as a draft (`./drafts.ts`). */
+/**
+ * Sends a message to one name. It is encrypted at once if the direct conversation has an MLS group, and otherwise
+ * becomes a draft (`./drafts.ts`).
+ */
 export function writePair(
   parts: MessengerParts,
   peer: string,
@@ -73,7 +76,7 @@ export function writePair(
     expectNotBlocked(transaction, peer)
     const key = pairKey(peer)
     const known = transaction.find('conversations', key)
-    // Whoever answers a stranger takes the conversation up, also one that he has deleted.
+    // Replying to a stranger accepts the message request, even one that the user has deleted.
     const conversation =
       known?.standing === 'open'
         ? known
@@ -81,7 +84,7 @@ export function writePair(
     transaction.put('conversations', conversation)
     const row = await putOwnText(parts, transaction, key, [peer], written)
     const group = writingGroup(transaction, conversation)
-    // What was written first leaves first.
+    // A message must not overtake earlier drafts.
     const isFree = group !== undefined && !isBehindDrafts(transaction, group)
     if (isFree) {
       await queueText(parts, transaction, group, row, [peer])
@@ -116,7 +119,11 @@ export function writeGroup(
   })
 }
 
-/** @throws ClientError `unknown-name`: no such text of ours; `refused`: it needs no retry */
+/**
+ * Sends a failed or expired message, or its latest edit, again to the recipients that it did not reach.
+ * @throws ClientError `unknown-name` if there is no such message of ours, `refused` if it needs no retry or cannot be
+ *   retried
+ */
 export async function retryText(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const text = await transaction.get('history', key)
@@ -148,14 +155,14 @@ export async function retryText(parts: MessengerParts, key: string): Promise<voi
   })
 }
 
-/** Whom it has not reached. */
+/** Returns the recipients for which a message has failed or expired. */
 function lostOf(row: HistoryRow | undefined): string[] {
   return Object.entries(row?.deliveries ?? {})
     .filter(([, { state }]) => state === 'failed' || state === 'expired')
     .map(([name]) => name)
 }
 
-/** The amendment, where it was made here. */
+/** Returns the row of a message's latest edit, if that edit was made on this device. */
 async function lastEditOf(
   transaction: Transaction,
   text: HistoryRow,

@@ -1,6 +1,7 @@
 /**
- * A device of ours is no longer listed. Whom its texts have not reached would not read them any more: nobody says them again, and
- * nobody follows its invitations. So our other devices, which have copies, say them.
+ * Takes over the undelivered messages of one of our devices that is no longer listed. That device resends nothing, and
+ * recipients refuse its Welcomes, so those messages would never arrive. Our remaining devices resend them from their
+ * copies.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { hasKey, writingGroup } from '../groups/group-states.js'
@@ -14,12 +15,15 @@ import { letterKey } from './letters.js'
 import { queueText } from './outgoing-messages.js'
 import { beginAnew, saidAgeMsMax } from './repeats.js'
 
-/** Of a conversation, the last ones: somebody in it may have been away for weeks, and finds most of them in her mailbox. */
+/**
+ * The maximum number of recent messages that are taken over per conversation. A member who was away for weeks finds
+ * most of the messages in the mailbox anyway.
+ */
 const textsMax = 200
 
 /**
- * Our devices that a newer registration leaves out; none when this one is left out, too, or when the owner key is another one: then
- * they are lost, and a thief may have written.
+ * Returns our devices that a newer registration no longer lists. Returns none if this device is unlisted too, or if the
+ * owner key has changed: then the devices were lost, and a thief may have written their messages.
  */
 function goneOf(
   { name, engine, transactions }: MessengerParts,
@@ -32,7 +36,10 @@ function goneOf(
   return known.devices.filter((key) => !hasKey(addressee.devices, key))
 }
 
-/** Before the registration is followed: whatever ends the program in between, it is done the next time. */
+/**
+ * Resends the unconfirmed messages of our devices that a registration unlists. Call it before the registration is
+ * stored, so that it runs again after a crash in between.
+ */
 export async function takeOverTexts(parts: MessengerParts, addressee: Addressee): Promise<void> {
   const gone = goneOf(parts, addressee)
   if (gone.length === 0) return
@@ -49,7 +56,10 @@ export async function takeOverTexts(parts: MessengerParts, addressee: Addressee)
   })
 }
 
-/** Whether a device that is gone has made this pair, and the other side was never heard there: it does not take such a Welcome. */
+/**
+ * Whether an unlisted device created this direct conversation and the peer has never written in it. The peer refuses a
+ * Welcome from such a device.
+ */
 function isUnheardOf(
   { conversation, members, isConfirmed }: GroupRow,
   gone: readonly Uint8Array[],
@@ -58,7 +68,7 @@ function isUnheardOf(
   return conversation.startsWith('@') && !isConfirmed && !!maker && hasKey(gone, maker.deviceKey)
 }
 
-/** The oldest first. */
+/** Returns the recent messages of our other devices that may not have arrived, oldest first. */
 async function unconfirmedCopies(
   parts: MessengerParts,
   transaction: Transaction,
@@ -79,7 +89,10 @@ async function unconfirmedCopies(
   return found.slice(0, textsMax).reverse()
 }
 
-/** Who may not have a text of another device of ours. What was written here has letters or an end. */
+/**
+ * Returns the recipients that may lack a message of another of our devices. Messages written on this device are
+ * skipped, because they are in the outbox or in a final state.
+ */
 function missingOf(
   reading: Reading,
   { key, isDeleted, isBrought = false, deliveries = {} }: HistoryRow,
@@ -91,7 +104,10 @@ function missingOf(
   })
 }
 
-/** Whether something has to become of it. With an old text came how far it was. */
+/**
+ * Whether a delivery still needs a resend. A transferred message carries the state that it had on the other device, so
+ * more states count for it.
+ */
 function isOpen({ state, reason }: Delivery, isBrought: boolean): boolean {
   if (state === 'delivered') return isBrought && reason !== undefined
   return (

@@ -1,6 +1,6 @@
 /**
- * Names that somebody holds and nobody can write to yet: they list no home node, or no device of theirs has logged in.
- * Texts for them wait, and ask ever more rarely whether that has changed.
+ * Handles names that are registered but cannot receive messages yet, because they list no home node or none of their
+ * devices has logged in. Messages for them wait, and are retried less and less often.
  */
 import { ClientError } from '../../core/errors.js'
 import type { Addressee } from '../mail/mail.js'
@@ -13,7 +13,10 @@ interface Tried extends ForUnready {
   readonly dueAtMs: number
 }
 
-/** @throws ClientError `no-mailbox` */
+/**
+ * Asserts that a name has a home node.
+ * @throws ClientError `no-mailbox`
+ */
 export function expectMailbox({ name, homeNodes }: Addressee): void {
   if (homeNodes.length > 0) return
   throw new ClientError('no-mailbox', `'${name}' has no home node and cannot receive messages.`)
@@ -24,9 +27,10 @@ export function isUnreachable(error: unknown): boolean {
 }
 
 /**
- * Whether it can be done once somebody has done something. Some of it waits until the user has accepted a new key: a text that was
- * said before may be there already, and has not failed; and of a reaction or a deletion nobody would see that it has.
- * @param said the row of the history that could not be sent
+ * Whether a send that failed should wait for a person to act instead of failing. That holds if the recipient is
+ * unreachable. After a key change it holds in two cases: a message that was sent before may have arrived and has not
+ * failed, and the user would never see that a reaction or a deletion has failed.
+ * @param message The history row that could not be sent.
  */
 export function isForLater(
   error: unknown,
@@ -40,7 +44,10 @@ export function isForLater(
   return isUnreachable(error) || (isForNewKey && (wasSent || !isSeen))
 }
 
-/** When to try a row again whose name is unreachable. Failures for other reasons do not count. */
+/**
+ * Returns the retry state of a row whose recipient is unreachable. Earlier failures for other reasons do not count
+ * towards the backoff.
+ */
 export function askLater(
   { clock, timings, random }: MessengerParts,
   { attempts: before, unreadyAtMs }: Tried,
@@ -51,13 +58,16 @@ export function askLater(
   return { attempts, unreadyAtMs: nowMs, dueAtMs: nowMs + delayMs }
 }
 
-/** When a row that was put off is due, even if the clock was set meanwhile. */
+/** Returns when a postponed row is due, correcting for a clock that was changed meanwhile. */
 export function dueAtOf(parts: MessengerParts, { dueAtMs, unreadyAtMs }: Tried): number {
   const { repeatMaxMs, unreadyMaxMs } = parts.timings
   return dueWithin(parts, dueAtMs, unreadyAtMs === undefined ? repeatMaxMs : unreadyMaxMs)
 }
 
-/** When a row is due once a user is there: sooner, but not again for each of several commands in a row. */
+/**
+ * Returns when to retry an unreachable recipient while the user is active: sooner than planned, but not again for each
+ * of several commands in a row.
+ */
 export function retryNowAtMs(
   { clock, timings }: MessengerParts,
   { dueAtMs, unreadyAtMs = 0 }: Tried,

@@ -1,4 +1,7 @@
-/** Whoever looks at a device wants to see there what was written on the others. */
+/**
+ * Requests the delayed message copies from our other devices, so that the device in use shows what the user wrote
+ * elsewhere.
+ */
 
 import { hasKey, openGroup, writingGroup } from '../groups/group-states.js'
 import { knowsTextStates } from '../mls/versions.js'
@@ -7,7 +10,7 @@ import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 
-/** Has our other devices send at once what they have kept back. Earlier versions keep nothing. */
+/** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
 export async function askForCopies(parts: MessengerParts, transaction: Transaction): Promise<void> {
   const group = await sharedGroup(parts, transaction)
   if (group === undefined) return
@@ -18,10 +21,10 @@ export async function askForCopies(parts: MessengerParts, transaction: Transacti
   })
 }
 
-/** Groups that are looked at to learn what the program of another device can do. */
+/** The number of shared groups that are checked for the capabilities of our other devices. */
 const groupsAskedMax = 3
 
-/** One that other devices of ours are in, if their programs understand this. */
+/** Returns a group that contains other devices of ours, all of which support the request, if there is one. */
 async function sharedGroup(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,6 +1,7 @@
 /**
- * The order of a group's commits, which its sequencer keeps: what is asked of it, what it shows, and which commit has
- * been taken without its word. docs/protocol/messages.md, "Order of commits".
+ * Shared helpers for the order of a group's commits. The sequencer gives the slot of each epoch to the first commit
+ * that asks for it. These functions seal commits for the sequencer, open the ones that it returns, and track commits
+ * that were applied before it confirmed them (the table `unproven`). See docs/protocol/messages.md, "Order of commits".
  */
 import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../../proto/limits.js'
@@ -19,9 +20,9 @@ import type { Transaction } from '../../store/transactions.js'
 import { dropCommits } from '../group-states.js'
 
 /**
- * The letter for the sequencer goes to the creator's name. It is sealed for the creator's devices, which get it
- * that way, and for the epoch's key, so that any member can open it that loses the place to it.
- * @param group before the commit
+ * Seals a commit for the sequencer. The envelope is addressed to the group's creator, whose devices receive the commit
+ * that way. It is also sealed for the epoch key, so that any member who loses the slot to this commit can open it.
+ * @param group The state before the commit.
  */
 export async function sealForOrder(
   parts: MessengerParts,
@@ -39,17 +40,21 @@ export async function sealForOrder(
   return { ...letter, order: await orderOf(parts.engine, group) }
 }
 
-/** By which the sequencer knows the place of a commit. */
+/** Returns the identifier by which the sequencer knows the slot of a commit. */
 export function placeOf({ key, epoch, order }: PendingRow | UnprovenRow): CommitOrder {
   return order ?? { group: hexToBytes(key), epoch }
 }
 
-/** The place is taken, so long ago that nobody can say by which commit. */
+/** Whether the sequencer reports that the slot is taken by a commit that it no longer has. */
 export function isForgotten(error: unknown): boolean {
   return error instanceof ClientError && error.details.refusal?.code === 'superseded'
 }
 
-/** @param group in the epoch of the place @returns the commit that has it; undefined when it is none that we can open */
+/**
+ * Opens the envelope that the sequencer returns for a slot that is taken.
+ * @param group The state in the epoch of that slot.
+ * @returns The winning commit, or undefined if this device cannot open it.
+ */
 export async function openOrdered(
   parts: MessengerParts,
   group: Group,
@@ -64,9 +69,10 @@ export async function openOrdered(
 }
 
 /**
- * A commit that came from its maker: whether it has its place, only the sequencer can say.
- * @param row of the group before the commit, whose state is still the one in the rows
- * @param isHeld it is not taken before that is known
+ * Returns the record of a commit that came directly from its committer. Only the sequencer can confirm that it won its
+ * slot.
+ * @param row The group before the commit. The stored MLS state must still be that of this epoch.
+ * @param isHeld True if the commit is not applied until it is confirmed.
  */
 export async function unprovenOf(
   parts: MessengerParts,
@@ -99,7 +105,10 @@ export async function unprovenOf(
   }
 }
 
-/** Our own commit, which the sequencer has placed. It is asked once more, in case it told others something else. */
+/**
+ * Returns the record of our own commit, which the sequencer has accepted. The sequencer is asked once more later, in
+ * case it gave other members a different answer.
+ */
 export async function ownUnprovenOf(
   parts: MessengerParts,
   transaction: Transaction,
@@ -130,27 +139,33 @@ async function stateOf(transaction: Transaction, key: string): Promise<Uint8Arra
   return row.state
 }
 
-/** Removes all changes of a group that goes on in another one. */
+/** Removes the pending changes and commits of a group that another group has replaced. */
 export function dropChanges(transaction: Transaction, key: string): void {
   dropCommits(transaction, key)
   for (const change of transaction.list('wishes'))
     if (change.group === key) transaction.remove('wishes', change.key)
 }
 
-/** Something does not fit the commit that was taken last: the sequencer is asked at once. */
+/**
+ * Makes the check of our last commit at the sequencer due at once, because a received message does not fit that commit.
+ */
 export function doubt(transaction: Transaction, key: string): void {
   const row = transaction.find('unproven', key)
   if (row?.isOwn && row.attempts === 0) transaction.put('unproven', { ...row, dueAtMs: 0 })
 }
 
-/** Whether the group's last commit is by another, and may have no place: nothing is built on it. */
+/**
+ * Whether the group's last commit is by another member and not yet confirmed. This device makes no commit on top of
+ * such a commit.
+ */
 export function isUnproven(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   return transaction.find('unproven', key)?.isOwn === false
 }
 
 /**
- * Whether the next commit of another member has to wait for the word of the sequencer. It does not once the sequencer has failed
- * to answer: that may last for weeks, and nothing that members write could be read meanwhile.
+ * Whether the next commit of another member must wait until the sequencer has confirmed the previous one. It need not
+ * wait once the sequencer has failed to answer: an outage may last for weeks, and no new message could be read
+ * meanwhile.
  */
 export function holdsNextCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   const row = transaction.find('unproven', key)
@@ -159,7 +174,10 @@ export function holdsNextCommit(transaction: Pick<Transaction, 'find'>, key: str
   return row.attempts === 0 || all.length >= unprovenMax || all.some(({ isHeld }) => isHeld)
 }
 
-/** @param earlier what was unproven when `next` came */
+/**
+ * Appends a commit to the chain of unconfirmed commits.
+ * @param earlier The commit that was unconfirmed when `next` arrived, if any.
+ */
 export function withLater(earlier: UnprovenRow | undefined, next: UnprovenRow): UnprovenRow {
   if (earlier === undefined || earlier.isOwn) return next
   return { ...earlier, later: [...(earlier.later ?? []), next] }

@@ -1,7 +1,7 @@
 /**
- * Whether a commit that was taken has its place in the order. A member can make one that the sequencer never saw, and
- * send it to some: they would be alone with it. So the very same commit is offered to the sequencer, which shows
- * the one that has the place. If that is another, the group goes back to where it was and takes that one.
+ * Confirms that an applied commit has won its slot. A member could send a commit to some members without the sequencer
+ * seeing it, which would leave them on a branch of their own. So the receiver offers the same commit to the sequencer,
+ * which returns the one that holds the slot. If that is a different commit, the receiver rolls back and applies it.
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
@@ -54,7 +54,8 @@ export async function runProofs(parts: MessengerParts, key: string): Promise<voi
     if (isForgotten(error))
       return parts.transactions.step((transaction) => takeProof(parts, transaction, row))
     const sinceMs = silentSinceMs(parts, error, row.silentSinceMs)
-    // Our own changes wait for this answer, and so never find out themselves that the sequencer is gone.
+    // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
+    // gone.
     const isBlocking =
       !row.isOwn && parts.transactions.list('wishes').some((one) => one.group === key)
     if ((isBlocking && (await goOnElsewhere(parts, group, error, sinceMs))) || signal.aborted)
@@ -72,7 +73,8 @@ async function takeAnswer(
   const group = currentOf(transaction, row)
   if (group === undefined) return
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, row.messageId)) {
-    // The place was free: its maker has not told the sequencer, and maybe not the others.
+    // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
+    // members.
     if (!row.isOwn) await tell(parts, transaction, row, group)
     return takeProof(parts, transaction, row)
   }
@@ -83,11 +85,14 @@ async function takeAnswer(
   const received = winner && (await receive(parts.engine, before, winner))
   if (received?.kind === 'commit') return goBack(parts, transaction, row, group, received)
   transaction.remove('unproven', row.key)
-  // It is of another branch than ours: a member who follows that one can add us again.
+  // The winning commit belongs to another branch. A member on that branch can add this device again.
   fallBehind(parts, transaction, row.key)
 }
 
-/** @param received the commit that has the place, from where the group was before */
+/**
+ * Replaces a commit that lost its slot with the winner, and resends the messages that were encrypted since.
+ * @param received The winning commit, processed in the state before the losing one.
+ */
 async function goBack(
   parts: MessengerParts,
   transaction: Transaction,
@@ -108,7 +113,7 @@ async function goBack(
   for (const letter of lost) await resend(parts, transaction, letter)
 }
 
-/** The row as it was asked about, and its group. */
+/** Returns the group, if the commit that the sequencer was asked about is still its first unconfirmed one. */
 function currentOf(
   transaction: Transaction,
   { key, messageId }: UnprovenRow,
@@ -118,7 +123,7 @@ function currentOf(
   return isSame ? transaction.find('groups', key) : undefined
 }
 
-/** It has its place; what waited for that goes on. */
+/** Marks a commit as confirmed, applies it if it was deferred, and retries the messages that waited for it. */
 async function takeProof(
   parts: MessengerParts,
   transaction: Transaction,
@@ -139,7 +144,7 @@ async function takeProof(
   if (received.kind === 'commit') await takeCommit(parts, transaction, group, received)
 }
 
-/** Everybody but the creator, whose mailbox has it now. */
+/** Forwards a commit to all members but the creator, whose mailbox got it through the sequencer. */
 async function tell(
   parts: MessengerParts,
   transaction: Transaction,
@@ -152,12 +157,17 @@ async function tell(
   await putLetters(parts, transaction, { conversation, group, message, recipients })
 }
 
-/** Letters that only those can read who took the same commit. */
+/**
+ * Returns the envelopes queued since the commit was applied. Only members who applied the same commit can decrypt them.
+ */
 function lettersSince(transaction: Transaction, { key, takenAtMs }: UnprovenRow): OutboxRow[] {
   return transaction.list('outbox').filter((row) => row.group === key && row.madeAtMs >= takenAtMs)
 }
 
-/** Puts the changes again that our commit had made, and the one in its place has not. */
+/**
+ * Queues the additions and removals of our rolled-back commit again. Those that the winning commit has made too are
+ * skipped later.
+ */
 function putChangesAgain(
   parts: MessengerParts,
   transaction: Transaction,
@@ -170,7 +180,7 @@ function putChangesAgain(
       const { name, deviceKey } = leaf
       const others = leavesOf(to, name)
       if (others.some((one) => equalBytes(one, deviceKey))) continue
-      // A name that came or went as a whole does so again, with the devices that it has by now.
+      // A name that was added or removed as a whole is queued as a whole, so the change covers its current devices.
       const isOfDevice =
         others.length > 0 || (want === 'remove' && isOnlyUnlisted(transaction, group, leaf))
       putChange(parts, transaction, key, { want, name, ...(isOfDevice && { deviceKey }) })
@@ -181,8 +191,9 @@ function putChangesAgain(
 }
 
 /**
- * Sends a text again whose letter could not be read, to the same name only: the group may have other members than it
- * seemed when the text was written. A device that has it already knows its id.
+ * Resends a message whose envelope was encrypted on the losing branch. It goes only to that envelope's recipient,
+ * because the group may have other members than it seemed to have when the message was written. A device that has the
+ * message already recognizes its id.
  */
 async function resend(
   parts: MessengerParts,
@@ -214,7 +225,7 @@ async function putOff(
       ? repeatAtMs(parts, attempts)
       : parts.clock.nowMs() + parts.timings.checkMaxMs
     transaction.put('unproven', { ...current, attempts, dueAtMs, silentSinceMs: row.silentSinceMs })
-    // The next commit need not wait any more.
+    // After the first failure, the next commit no longer waits for this confirmation.
     if (attempts === 1) wake(transaction, row.key)
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
     transaction.tell({

@@ -16,16 +16,26 @@ import { isCommitAllowed } from '../roles/permissions.js'
 import { openOrdered, placeOf } from './commit-order.js'
 import { askForPlace } from './left-sequencer.js'
 
-/** Each slot costs a request. A member who fills more of them stops all changes, until an admin recreates the group. */
+/**
+ * The maximum number of slots that are tried per epoch, at one request each. A member who fills them all blocks every
+ * change, until an admin recreates the group.
+ */
 const slotsMax = 16
 const slotDomain = new TextEncoder().encode('rookery next slot\n')
 
 export type Slot = Ordered & {
-  /** Earlier slots of the epoch hold forbidden commits. That shows that the sequencer has not forgotten the epoch. */
+  /**
+   * True if earlier slots of the epoch hold forbidden commits, which shows that the sequencer has not forgotten the
+   * epoch.
+   */
   readonly isLater: boolean
 }
 
-/** Asks for a slot for the commit, or for the commit that counts instead. @throws ClientError as `askForPlace` */
+/**
+ * Claims a slot for the commit, skipping slots that hold forbidden commits. On a conflict, the result holds the commit
+ * that wins instead.
+ * @throws ClientError as `postToSequencer`
+ */
 export async function askForSlot(
   parts: MessengerParts,
   group: GroupRow,
@@ -48,7 +58,10 @@ function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
   return { group: sha256OfParts(slotDomain, group), epoch }
 }
 
-/** Judges the commit in a slot by a copy of the state that our commit was made for. */
+/**
+ * Whether the commit in a slot breaks the group's roles. It is judged on a copy of the state that our commit was made
+ * for.
+ */
 function isForbidden(
   parts: MessengerParts,
   group: GroupRow,

@@ -1,4 +1,7 @@
-/** Commits of others: taken as they come, or shown by the sequencer in place of ours. */
+/**
+ * Applies the commits of other members, whether they arrive in the mailbox or the sequencer returns them because they
+ * won against ours.
+ */
 
 import { pinContact } from '../../contacts/contacts.js'
 import { putNote } from '../../conversations/history.js'
@@ -31,8 +34,9 @@ import { followRoles, sendMissedRoles } from '../roles/role-effects.js'
 import { openOrdered } from './commit-order.js'
 
 /**
- * @param message the commit's bytes, which are kept for absent members if it changes no membership
- * @throws NotAsked
+ * Applies another member's commit, and updates everything that depends on the membership.
+ * @param message The commit's bytes, which are kept for absent members if it changes no membership.
+ * @throws LookupNeeded
  */
 export async function takeCommit(
   parts: MessengerParts,
@@ -63,7 +67,7 @@ export async function takeCommit(
     unchecked,
   })
   if (conversation?.kind === 'pair' && namesOf(after).length > 2) {
-    // Its maker breaks what a pair is; nothing of it is read or written any more.
+    // A direct conversation must not have a third name, so this MLS group is no longer read or written.
     dropGroup(transaction, after.key)
     const sentence = `'${received.committer.name}' added people to a one-to-one conversation.`
     transaction.tell({
@@ -102,9 +106,10 @@ export async function takeCommit(
 }
 
 /**
- * Any member can add a device under the creator's name, so a commit turns admins on only if the creator lists its device. Members
- * who disagree about that still follow the same commit, and those without roles get them from an admin later.
- * @throws NotAsked
+ * Returns the state after the commit, without roles that it was not entitled to introduce. Any member can add a device
+ * under the creator's name, so a commit turns admins on only if the creator lists its device. Members who disagree
+ * about that still follow the same commit, and those without roles get them from an admin later.
+ * @throws LookupNeeded
  */
 function checkedGroup(
   parts: MessengerParts,
@@ -117,7 +122,9 @@ function checkedGroup(
   return isValid ? group : { mls: { ...group.mls, roles: undefined } }
 }
 
-/** The Welcome that belongs to a commit brings us back. If none comes, members are asked. */
+/**
+ * Waits for the Welcome of a commit that has removed and re-added this device. If none arrives, the members are asked.
+ */
 function awaitWelcome(
   parts: MessengerParts,
   transaction: Transaction,
@@ -130,7 +137,7 @@ function awaitWelcome(
   if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
 }
 
-/** What waited for this epoch can be read now. */
+/** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */
 export function wake(transaction: Transaction, group: string): void {
   for (const row of transaction.list('waiting')) {
     if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
@@ -138,8 +145,9 @@ export function wake(transaction: Transaction, group: string): void {
 }
 
 /**
- * Tells which names came and went; devices of a name that stays are not told one by one.
- * @param explained names whose departure has another cause than `sender`
+ * Records the membership changes of a commit, and adds notes for the names that joined or left. Device changes of a
+ * name that stays get no note.
+ * @param explained The names whose departure has another cause than `sender`.
  */
 export function noteMembers(
   parts: MessengerParts,
@@ -177,9 +185,9 @@ export function noteMembers(
 }
 
 /**
- * Another commit has the place that ours was for: it is taken here and now, ours is forgotten, and its changes
- * are tried again from there.
- * @throws NotAsked
+ * Handles the loss of a slot to another member's commit. Applies the winner, discards our commit, and retries its
+ * changes in the new epoch.
+ * @throws LookupNeeded
  */
 export async function takeConflict(
   parts: MessengerParts,
@@ -201,6 +209,7 @@ export async function takeConflict(
     } else transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, 0) })
   }
   if (received?.kind === 'commit') return takeCommit(parts, transaction, row, received, winner)
-  // Ours, whose outcome we no longer have; or one of another branch, which a member follows who can add us again.
+  // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
+  // cases a member must add this device again.
   fallBehind(parts, transaction, row.key)
 }

@@ -1,9 +1,9 @@
 /**
- * Replaces this device's leaf by an empty commit, as RFC 9750 recommends. The first update follows the Welcome, because the leaf
- * key came from a key package whose secret may still be on disk. Further updates follow within a month, if another name has sent
- * anything since the last one. A new leaf also announces the capabilities of this client.
+ * Replaces this device's leaf by an empty commit, as RFC 9750 recommends. The first update follows the Welcome, because
+ * the leaf key came from a key package whose secret may still be on disk. Further updates follow within a month, if
+ * another name has sent anything since the last one. A new leaf also announces the capabilities of this client.
  *
- * `../resync/missed-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
+ * `../resync/missed-leaf-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
  */
 import { announcesRemovals } from '../../mls/versions.js'
 import { dueWithin, type MessengerParts } from '../../runtime/messenger-parts.js'
@@ -19,27 +19,38 @@ type Schedule = NonNullable<GroupRow['leafUpdate']>
 
 const minuteMs = 60_000
 const dayMs = 86_400_000
-/** The first messages of a conversation arrive in this time, so that they do not cross a commit. */
+/**
+ * The minimum delay of the first update. It lets the first messages of a conversation arrive without crossing a commit.
+ */
 const firstDelayMs = 5 * minuteMs
-/** Every member fetches and confirms each commit, so the members of a new group spread theirs over this time per device. */
+/**
+ * The time per device over which the members of a new group spread their first updates, because every member fetches
+ * and confirms each commit.
+ */
 const spreadPerDeviceMs = 10 * minuteMs
-/** Together with the day that a short-lived program may wait, this stays below a month. */
+/**
+ * The range of the time between two updates. Even with the extra day that a short-lived client may wait, it stays below
+ * a month.
+ */
 const intervalMsMin = 21 * dayMs
 const intervalMsMax = 28 * dayMs
 
-/** Returns the schedule for a group of so many devices that this device has just joined. */
+/**
+ * Returns the schedule of the first update in a group that this device has just joined. `devices` is the size of the
+ * group.
+ */
 export function firstLeafUpdate({ clock, random }: MessengerParts, devices: number): Schedule {
   const delayMs = firstDelayMs + drawnBelow(devices * spreadPerDeviceMs, random)
   return { dueAtMs: clock.nowMs() + delayMs, isReady: true }
 }
 
-/** Returns the schedule for a leaf that is new. */
+/** Returns the schedule of the next update, for a leaf that has just been replaced. */
 export function nextLeafUpdate({ clock, random }: MessengerParts): Schedule {
   const delayMs = intervalMsMin + drawnBelow(intervalMsMax - intervalMsMin, random)
   return { dueAtMs: clock.nowMs() + delayMs, isReady: false }
 }
 
-/** Gives each group a schedule that has none. A leaf that an older client has made is replaced soon. */
+/** Schedules an update in each group that has none scheduled. A leaf that an older client created is replaced soon. */
 export async function scheduleLeafUpdates(
   parts: MessengerParts,
   transaction: Transaction,
@@ -96,18 +107,22 @@ export async function runLeafUpdate(parts: MessengerParts, key: string): Promise
   })
 }
 
-/** A commit shows that the device is online, so it is never made for a request or for a blocked name. */
+/**
+ * Whether this device may update its leaf now. A commit shows that the device is online, so none is made in a message
+ * request or for a blocked name.
+ */
 function mayUpdate(reading: Reading, group: GroupRow): boolean {
   const conversation = reading.find('conversations', group.conversation)
   if (conversation?.standing !== 'open' || conversation.continuedIn !== undefined) return false
-  // Any member can name a successor that does not exist, and must not stop updates by that.
+  // Only a successor that we have joined stops updates, because any member can name one that does not exist.
   if (reading.find('conversations', conversation.successor ?? '') !== undefined) return false
-  // The user may not have accepted it on the other device, and this one has not shown itself yet.
+  // The user may not have accepted the conversation on the other device, and this device has not revealed itself in it
+  // yet.
   if (conversation.isAssumed && group.encrypted === 0) return false
   const peer = conversation.kind === 'pair' ? conversation.key.slice(1) : undefined
   if (peer !== undefined && reading.find('contacts', peer)?.isBlocked) return false
   if (reading.find('doubts', group.key) !== undefined) return false
   if (writingGroup(reading, conversation)?.key !== group.key) return false
-  // Another change goes first, and may replace the leaf too.
+  // Another pending change goes first, because its commit may replace the leaf too.
   return !reading.list('wishes').some((change) => change.group === group.key)
 }

@@ -1,8 +1,8 @@
 /**
- * A home node orders the changes of a group for as long as its creator lists it. When she has left that node, another of her
- * home nodes goes on, the same for all members. If the node is gone and still listed, or the creator has retired her name, the
- * conversation moves to a new group, with all devices there are by now. Older clients know only the first node: with them, the
- * conversation moves in both cases.
+ * Handles a sequencer that is no longer available. A home node orders a group's commits for as long as the creator
+ * lists it. If the creator has left that node, all members switch to the same one of the creator's other home nodes. If
+ * the node is gone but still listed, or the creator's name is retired, the conversation moves to a new group with all
+ * current devices. Older clients know only the first node, so a conversation that includes one moves in both cases.
  */
 
 import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
@@ -20,13 +20,16 @@ import { othersBefore } from '../pending-changes.js'
 import { dropChanges, placeOf } from './commit-order.js'
 import { sequencerGoneReason } from './successors.js'
 
-/** Of several devices one makes a pair anew, and the others hear of it. */
+/**
+ * The delay between the turns of the devices in a direct conversation, so that only one recreates it and the others
+ * learn of that in time.
+ */
 const anewTurnMs = 1_800_000
 
 /**
- * Since when the sequencer has been silent, by the nodes' clocks. That counts only while one of our own home nodes answers:
- * otherwise we may be the ones who cannot be reached.
- * @param beforeMs the same after the last attempt
+ * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
+ * home nodes answers, because otherwise this device may be the one that is offline.
+ * @param beforeMs The result after the previous attempt.
  */
 export function silentSinceMs(
   parts: MessengerParts,
@@ -37,8 +40,9 @@ export function silentSinceMs(
 }
 
 /**
- * Asks for the place of a commit, or which one has it. The node that ordered the group first is asked first, also when it is
- * no home of the creator any more: it still shows the places that it has given.
+ * Posts a commit to the sequencer, which either gives it the slot or returns the commit that holds it. The group's
+ * original sequencer is always asked first, even if it is no longer a home node of the creator, because it still knows
+ * the slots that it has given out.
  */
 export async function askForPlace(
   parts: MessengerParts,
@@ -57,7 +61,7 @@ export async function askForPlace(
   }
 }
 
-/** @returns undefined: nobody has taken the place of the group's own sequencer */
+/** Returns the node that replaces the group's original sequencer after this error, or undefined if none does. */
 async function nextSequencer(
   parts: MessengerParts,
   { key, creator, sequencer, members }: GroupRow,
@@ -70,7 +74,7 @@ async function nextSequencer(
     isFresh: isRefused,
   })
   if (hasKey(homeNodes, sequencer)) return undefined
-  // Earlier versions know only the first one, and would go another way.
+  // Older clients know only the original sequencer, so switching would split the group.
   const isKnown = await transactions.step(async (transaction) => {
     const group = await openGroup(parts, transaction, key)
     return members.every(({ leafIndex }) => knowsTextStates(group, leafIndex))
@@ -78,7 +82,10 @@ async function nextSequencer(
   return isKnown ? chosenOf(homeNodes, key) : undefined
 }
 
-/** The same for all members. It changes only when the chosen one leaves the list. */
+/**
+ * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
+ * nodes leave the list.
+ */
 function chosenOf(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
   const rank = (node: Uint8Array) => bytesToHex(sha256(concatBytes(hexToBytes(group), node)))
   return [...nodes].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))[0]
@@ -88,7 +95,10 @@ function isNotHome(error: unknown): boolean {
   return error instanceof ClientError && error.details.refusal?.code === 'not-home'
 }
 
-/** Nodes are switched off for hours, and come back. */
+/**
+ * Whether the sequencer has been silent for long enough to count as gone. Nodes are often off for hours and then
+ * return.
+ */
 export function isGone(
   { timings, earliestTimeMs }: MessengerParts,
   sinceMs: number | undefined,
@@ -97,10 +107,12 @@ export function isGone(
 }
 
 /**
- * Believes the registration, and not the node that refuses or is silent.
- * @param error with which the sequencer has not taken a change
- * @param sinceMs for how long it has been silent
- * @returns whether the conversation goes on in a new group; if that cannot be made now, the change is tried again
+ * Moves the conversation to a new group if its sequencer is gone for good. The creator's registration decides whether
+ * the node is still a home node, not the node's own refusal.
+ * @param error The error with which posting a commit failed.
+ * @param sinceMs Since when the sequencer has been silent.
+ * @returns Whether the conversation continues in a new group. If that cannot be created now, the caller retries the
+ *   change later.
  */
 export async function goOnElsewhere(
   parts: MessengerParts,
@@ -117,7 +129,8 @@ export async function goOnElsewhere(
     const isOver = isPair ? isPairOver : isGroupOver
     const isReplaced = row?.continuedIn !== undefined
     if (!isReplaced && !(await isOver(parts, group, error, sinceMs))) return false
-    // Another device may have done it: then the changes of the old group are all that is left to end.
+    // Another device may have recreated the group already. Then only the old group's pending changes remain to be
+    // dropped.
     if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
       await recreate(parts, conversation, isPair ? '' : sequencerGoneReason)
   } catch (failure) {
@@ -179,7 +192,10 @@ function isUnknownName(error: unknown): boolean {
   )
 }
 
-/** A device that has missed a commit would bring removed members back, and one that is being removed has no say. */
+/**
+ * Whether this device knows the membership well enough to create a successor. One that has missed a commit would bring
+ * removed members back, and one that is being removed must not decide.
+ */
 function knowsMembers({ transactions }: MessengerParts, { key, conversation }: GroupRow): boolean {
   const unproven = transactions.find('unproven', key)
   return (

@@ -1,7 +1,7 @@
 /**
- * Our changes of groups. A change becomes a commit, durable before it leaves. The sequencer gives it its place, or
- * shows the commit that has it. Then it is sent to all members like any letter, in the step that makes it ours.
- * If we stop in between, the same commit is posted again and answered alike.
+ * Turns our pending group changes into commits. A commit is stored before it is posted. The sequencer either gives it
+ * the slot or returns the commit that holds it. The transaction that applies our commit also queues it for all members.
+ * After a crash in between, the same commit is posted again and gets the same answer.
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
@@ -53,13 +53,13 @@ import { goOnElsewhere, isGone, silentSinceMs } from './left-sequencer.js'
 
 export function dueChanges(parts: MessengerParts): WorkQueue[] {
   const { transactions, timings } = parts
-  // What has changed meanwhile may still lie in our mailbox.
+  // Changes wait until the mailbox has been read, because it may hold commits of other members.
   const readAtMs = isUpToDate(parts) ? 0 : parts.clock.nowMs() + timings.repeatFromMs
   const pendings = transactions.list('pendings').map(({ key, dueAtMs }) => {
     const delayMsMax = Math.max(timings.checkMaxMs, timings.repeatMaxMs)
     return { queue: key, dueAtMs: Math.max(readAtMs, dueWithin(parts, dueAtMs, delayMsMax)) }
   })
-  // Nothing is built on a commit that may have no place, nor on a state that may be behind.
+  // No commit is made on top of an unconfirmed commit, or on a state that may be stale.
   const isBusy = (group: string) =>
     transactions.find('pendings', group) !== undefined ||
     isUnproven(transactions, group) ||
@@ -71,7 +71,10 @@ export function dueChanges(parts: MessengerParts): WorkQueue[] {
   return soonest([...pendings, ...ofChanges])
 }
 
-/** An invitation of a name whose removal is announced waits until that removal is committed. */
+/**
+ * Returns the pending changes that can be committed. The invitation of a name whose removal is announced waits until
+ * that removal is committed.
+ */
 function possibleChanges({ transactions }: MessengerParts): GroupChangeRow[] {
   return transactions.list('wishes').filter(({ group, want, name }) => {
     const row = transactions.find('groups', group)
@@ -107,7 +110,10 @@ export async function runChanges(parts: MessengerParts, key: string): Promise<vo
   }
 }
 
-/** Gives up forbidden changes before they use up key packages. `putPending` checks a succession, which needs lookups. */
+/**
+ * Gives up forbidden changes before they use up key packages. An admin succession needs lookups, so
+ * `createPendingCommit` checks it.
+ */
 function withoutForbidden(
   parts: MessengerParts,
   key: string,
@@ -122,11 +128,11 @@ function withoutForbidden(
 
 interface Gathered {
   readonly addable: readonly Addable[]
-  /** Nothing else has to wait for them. */
+  /** The changes whose key packages could not be fetched. The other changes proceed without them. */
   readonly failed: readonly { readonly change: GroupChangeRow; readonly error: unknown }[]
 }
 
-/** Key packages for those that are wanted and not in the group. */
+/** Fetches key packages for the devices that the changes add or re-add. */
 async function gather(
   parts: MessengerParts,
   key: string,
@@ -157,7 +163,10 @@ function isMeant(
   return leaf.name === name && (deviceKey === undefined || equalBytes(leaf.deviceKey, deviceKey))
 }
 
-/** Makes the commit, or finds that the group is as it should be. */
+/**
+ * Creates and stores a commit for the changes. Changes that the group already reflects are dropped, and may leave
+ * nothing to commit.
+ */
 async function putPending(
   parts: MessengerParts,
   transaction: Transaction,
@@ -173,7 +182,7 @@ async function putPending(
   const addable = gathered.filter((one) =>
     changes.some((change) => isWanted('add', change, one) || isWanted('renew', change, one)),
   )
-  // A device that comes in again goes out in the same commit.
+  // A device that is re-added has its old leaf removed in the same commit.
   const isRenewed = (leaf: LeafRow) =>
     changes.some((change) => isWanted('renew', change, leaf)) &&
     addable.some((one) => equalBytes(one.deviceKey, leaf.deviceKey))
@@ -232,7 +241,7 @@ async function putPending(
   })
 }
 
-/** Others are added all the same. */
+/** Gives up the changes that add one device. The other devices are still added. */
 function giveUpChangesFor(
   parts: MessengerParts,
   transaction: Transaction,
@@ -253,7 +262,7 @@ function isWanted(
   return change.want === want && isMeant(leaf, change.name, change.deviceKey)
 }
 
-/** There is nothing to do for it. */
+/** Whether the change contributes nothing to the commit. */
 function isNoCommit(
   change: GroupChangeRow,
   added: readonly Addable[],
@@ -280,7 +289,8 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
     return putOffPending(parts, silent, canRepeat(error), sentenceOf(error))
   }
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
-    // The others may have gone on from this place so long ago that the node has forgotten it. Then nobody follows our commit.
+    // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
+    // member would follow our commit.
     const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
     await parts.transactions.step(async (transaction) => {
       if (!isSuspect || isHarmless(transaction, row.key))
@@ -294,14 +304,15 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
 }
 
 /**
- * Whether we keep our commit although the group seems to have gone on. Without an absence, the messages that say so are probably
- * forged, and the others will follow the commit. If they do not, an empty one has shown the user no change that did not happen.
+ * Whether to apply our commit although the group seems to be in a later epoch. Unless this device was away, the
+ * messages that suggest so are probably forged, and the members will follow the commit. If they do not, an empty commit
+ * has at least not shown the user a change that never happened.
  */
 function isHarmless(reading: Reading, key: string): boolean {
   return !reading.find('doubts', key)?.isAfterAbsence && isOnlyUpdating(reading, key)
 }
 
-/** Our commit has its place: the group is the next one, and all others are told. */
+/** Applies our commit after it has won its slot, and sends it to the other members. */
 async function takeOwnCommit(
   parts: MessengerParts,
   transaction: Transaction,
@@ -355,7 +366,10 @@ function isFulfilled(
   return want === 'add' ? isIn : !isIn
 }
 
-/** To all that were members, but the creator, who has it from the sequencer; and to the new ones their Welcome. */
+/**
+ * Queues the commit for all previous members except the creator, who gets it from the sequencer, and the Welcome for
+ * the new members.
+ */
 async function distribute(
   parts: MessengerParts,
   transaction: Transaction,
@@ -365,7 +379,7 @@ async function distribute(
   const { commit: message, welcome, added } = pending
   const { conversation, key: group, creator } = before
   const invitedAtMs = replaceInvitations(transaction, group, added)
-  // Whoever comes in again cannot follow this change, and need not.
+  // A re-added device cannot apply this commit and does not need to, because it gets the Welcome.
   const isRenewed = ({ deviceKey }: LeafRow) =>
     added.some((one) => equalBytes(one.deviceKey, deviceKey))
   const recipients = byName(before.members.filter((leaf) => !isRenewed(leaf)))
@@ -392,11 +406,11 @@ async function putOffPending(
   await parts.transactions.step(async (transaction) => {
     const current = transaction.find('pendings', pending.key)
     if (current === undefined || !equalBytes(current.messageId, pending.messageId)) return
-    // The warning is kept for the time when a change of the user waits.
+    // While only a leaf update waits, the warning is held back until a change that the user asked for waits too.
     const isQuiet = isOnlyUpdating(transaction, pending.key)
     const tried = current.attempts + 1
     const attempts = isQuiet ? Math.min(tried, commitTriesMax - 1) : tried
-    // A sequencer that refuses for good is still asked now and then: it may have been wrong.
+    // A sequencer that has refused permanently is still asked now and then, because it may have been wrong.
     const dueAtMs = isWorthRepeating
       ? repeatAtMs(parts, attempts)
       : parts.clock.nowMs() + parts.timings.checkMaxMs
@@ -426,7 +440,8 @@ async function putOffChanges(
       const change = transaction.find('wishes', key)
       if (change === undefined) continue
       const attempts = change.attempts + 1
-      // A new device may publish its key packages later than its registration. One that was there has done so.
+      // A new device may publish its key packages after its registration, so it is retried. A re-added device has
+      // published them already.
       const isNew = change.deviceKey !== undefined && change.want !== 'renew'
       const isPatient = isWorthRepeating || isNew
       if (isPatient && attempts < commitTriesMax) {

@@ -32,13 +32,16 @@ export function remainingNames(reading: Reading, group: GroupRow): string[] {
 
 export interface SuccessorMembers {
   readonly members: readonly Addable[]
-  /** Names that cannot be added now: their home node may be the one that is gone, or their key is not accepted. */
+  /**
+   * The names that cannot be added now, for example because their home node is the one that is gone or their key is not
+   * accepted.
+   */
   readonly absent: readonly string[]
 }
 
 /**
  * Fetches key packages for a successor. Retired names are left out.
- * @throws ClientError if no member can be reached, and those of `gatherPackages`
+ * @throws ClientError if no member can be reached, and as `gatherKeyPackages`
  */
 export async function gatherSuccessorMembers(
   parts: MessengerParts,
@@ -110,7 +113,7 @@ export async function acceptSuccessor(
   if (old === undefined || offered?.creator !== by || offered.conversation !== offeredKey) return
   if (![old, offered].every((group) => activeNames(group).includes(by))) return
   const currentKey = currentGroupOf(transaction, key)
-  // The two would continue in each other.
+  // Accepting the offer would make the two groups each other's successor.
   if (currentGroupOf(transaction, offeredKey) === currentKey) return
   if (currentKey === key) return continueIn(parts, transaction, old, offered)
   const rival = transaction.find('groups', currentKey)
@@ -151,7 +154,7 @@ async function continueIn(
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-/** Makes the changes that waited for the old sequencer in the successor. */
+/** Moves the changes that waited for the old sequencer to the successor. */
 async function moveChanges(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,6 +1,6 @@
 /**
- * Why somebody was let in who had the group's link. Only the member who added the name knows, and tells the others once its commit
- * has its place. Their note names that member with or without the reason.
+ * Shares the rule by which a join request was approved. Only the member who added the name knows it, and tells the
+ * others once its commit has won. The others' `added` note names that member, with or without the rule.
  */
 
 import { reactingNames } from '../../contacts/reacting-devices.js'
@@ -13,12 +13,15 @@ import type { GroupRow, KnockPart } from '../../store/message-store.js'
 import type { Reading, Transaction } from '../../store/transactions.js'
 import { namesOf } from '../group-states.js'
 
-/** The reason follows its commit at once, so the note is among the last rows. */
+/**
+ * The number of rows that are searched for the `added` note. The rule follows its commit at once, so the note is among
+ * the latest rows.
+ */
 const rowsSearched = 50
 
 export type Admission = KnockPart & { readonly admitted: GroupEntry }
 
-/** Those whom our own commit has let in. To be asked before their requests are settled. */
+/** Returns the join requests that our own commit has fulfilled. Call it before `settleJoinRequests` removes them. */
 export function admissionsOf(reading: Reading, after: GroupRow): readonly Admission[] {
   const knocks = reading.find('conversations', after.conversation)?.door?.knocks ?? []
   const members = namesOf(after)
@@ -41,7 +44,7 @@ export async function tellAdmissions(
   }
 }
 
-/** A member can only give the reason of its own note. */
+/** Adds the rule of an admission to its `added` note. Only the member who added the name can supply it. */
 export async function takeAdmission(
   transaction: Transaction,
   { conversation, sender }: Pick<Scene, 'conversation' | 'sender'>,

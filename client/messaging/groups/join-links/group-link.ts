@@ -1,4 +1,7 @@
-/** The link of a group: who has it can ask members to be let in. Admins manage it; without admins, any member does. */
+/**
+ * Manages a group's join link, whose holders can ask members to add them. Admins manage the link, or any member if the
+ * group has no admins. `door` is the stored name of the link's state.
+ */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { formatGroupLink, linkNamesMax, markOf } from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
@@ -16,11 +19,14 @@ import type { Transaction } from '../../store/transactions.js'
 import { expectGroup, hasKey, namesOf } from '../group-states.js'
 import { expectAllowed, may } from '../roles/permissions.js'
 
-/** What is to become of a group's link. */
+/** A change to the join link of a group. */
 export interface LinkChange {
-  /** nobody: there is no link any more. When absent: as before; of a new link, `known`. */
+  /**
+   * The rule for approving join requests, or `'nobody'` to revoke the link. If omitted, the current rule stays, or
+   * `'known'` applies if the group has no link.
+   */
   readonly entry?: GroupEntry | 'nobody'
-  /** Another link takes the place of the present one. */
+  /** If true, a new link replaces the current one, which stops working. */
   readonly isNew?: boolean
 }
 
@@ -45,7 +51,7 @@ export async function changeLink(
       kind: 'group-link',
       id: random(messageIdBytes),
       link,
-      // Whoever changes what he has seen has the last word, whatever his clock says.
+      // The change is dated after the one that it replaces, so that it wins even if the clocks disagree.
       setAtMs: Math.max(timeMs(), isFromFuture(parts, seenAtMs) ? 0 : seenAtMs + 1),
       former: row.formerMembers ?? [],
     }
@@ -55,7 +61,7 @@ export async function changeLink(
   })
 }
 
-/** @returns undefined: the group has none */
+/** Returns the join link of a group as text, or undefined if the group has none. */
 export function linkOf(parts: MessengerParts, key: string): Promise<string | undefined> {
   return parts.transactions.step(async (transaction) => {
     const row = expectGroup(transaction, key)
@@ -67,7 +73,7 @@ export function linkOf(parts: MessengerParts, key: string): Promise<string | und
     const members = [...all].filter(
       (name) => namesOf(group).includes(name) && may(group, name, 'invite'),
     )
-    // Others would not know what is asked of them.
+    // The link names only members whose clients support join requests.
     const names = await reactingNames(parts, transaction, group, members)
     if (names.length === 0) {
       const sentence =
@@ -83,7 +89,7 @@ export function linkOf(parts: MessengerParts, key: string): Promise<string | und
   })
 }
 
-/** A member has changed it. The latest word counts, in whichever order they come. */
+/** Handles another member's change of the link. The latest change wins, regardless of the order of arrival. */
 export function takeGroupLink(
   parts: MessengerParts,
   transaction: Transaction,
@@ -91,7 +97,7 @@ export function takeGroupLink(
   content: GroupLinkContent,
 ): void {
   if (conversation.kind !== 'group') return
-  // Who was out before we came: otherwise we would let them in again.
+  // The names that were removed before we joined are recorded too. Otherwise this device would admit them again.
   const known = [...(conversation.formerMembers ?? []), ...namesOf(group)]
   const others = content.former.filter((name) => !known.includes(name))
   const formerMembers = [...others, ...(conversation.formerMembers ?? [])].slice(-formerNamesMax)
@@ -115,7 +121,7 @@ function putDoor(
     ...(isLater ? { id, setAtMs } : { id: before.id, setAtMs: before.setAtMs }),
     ...(present && { link: present }),
     former: formerOf(before, isLater ? before?.link : link, present),
-    // Whoever has come with the link of before must not come in by the rules of this one.
+    // Unchecked requests that came with the previous link must not be approved by the rule of the new one.
     knocks: isSame ? knocks : knocks.filter(({ state }) => state !== 'unchecked'),
     ...(before?.knocksOfDay && { knocksOfDay: before.knocksOfDay }),
   }
@@ -134,7 +140,7 @@ function isAfter(
   return bytesToHex(one.id) > bytesToHex(other.id)
 }
 
-/** Whoever comes with one of these hears that it serves no more. */
+/** Returns the secrets of recently revoked links. A request with one of them is told that the link was withdrawn. */
 function formerOf(
   before: DoorPart | undefined,
   ended: LinkPart | undefined,
@@ -146,7 +152,7 @@ function formerOf(
   return secrets.filter(isOther).slice(-formerLinksMax)
 }
 
-/** Devices that we have added do not know the link yet, nor who is out of the group. */
+/** Sends the join link and the list of former members to newly added devices, which know neither. */
 export async function tellLink(
   parts: MessengerParts,
   transaction: Transaction,
@@ -157,7 +163,7 @@ export async function tellLink(
   const group = transaction.find('groups', key)
   if (group === undefined || added.length === 0) return
   if (door === undefined && former.length === 0) return
-  // Any link that somebody makes is later than none.
+  // Without a link the time is 1, so that any real link is newer.
   const { id, link, setAtMs } = door ?? { id: parts.random(messageIdBytes), setAtMs: 1 }
   const names = [...new Set(added.map(({ name }) => name))]
   const knowing = await reactingNames(parts, transaction, group, names)

@@ -1,7 +1,7 @@
 /**
- * Groups that we want to come into by their links. One member is asked; the others that the link names get the same letter some
- * minutes later, unless we are in the group by then. Whoever lets us in sends a Welcome, and the mark in the link tells that it is
- * the group that we have asked for.
+ * Sends our requests to join groups by their links. The first member that the link names is asked at once. The others
+ * get the same request some minutes later, unless we have joined by then. The approving member sends a Welcome, and the
+ * mark in the link identifies its group as the one that we asked for. `knock` is the wire name of a join request.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
@@ -25,11 +25,14 @@ import { tellOwnDevices } from '../../send/own-devices.js'
 import type { ConversationRow, JoiningRow } from '../../store/message-store.js'
 import type { Reading, Transaction } from '../../store/transactions.js'
 
-/** Between the letters to the members that the link names. */
+/** The delay between the requests to the members that the link names. */
 const nextAfterMs = 3 * 60_000
 const unansweredAfterMs = 7 * 86_400_000
 
-/** @throws ClientError `invalid-input`, saying what is wrong with the link */
+/**
+ * Parses a join link.
+ * @throws ClientError `invalid-input`, whose message says what is wrong with the link
+ */
 export function readLink(parts: Pick<MessengerParts, 'federationId'>, text: string): GroupLink {
   try {
     return shownGroupLink(parts.federationId, text)
@@ -39,7 +42,7 @@ export function readLink(parts: Pick<MessengerParts, 'federationId'>, text: stri
   }
 }
 
-/** The conversation to which a link leads, if we are in it. */
+/** Returns the key of the conversation that a link leads to, if we are a member already. */
 export function conversationBy(
   { transactions }: Pick<MessengerParts, 'transactions'>,
   link: Pick<GroupLink, 'secret' | 'mark'>,
@@ -53,7 +56,10 @@ function isMarked({ secret, mark }: Pick<GroupLink, 'secret' | 'mark'>, group: s
   return equalBytes(markOf(secret, hexToBytes(group)), mark)
 }
 
-/** Asks to be let in, or asks again. @throws ClientError `unknown-name` (nobody can be asked), and those of asking nodes */
+/**
+ * Sends a join request, replacing any earlier one for the same link.
+ * @throws ClientError `unknown-name` if none of the link's members can be asked, or an error of the lookups
+ */
 export async function knock(parts: MessengerParts, link: GroupLink): Promise<Joining> {
   const { federationId, engine, random, timeMs, name, transactions } = parts
   const members = await addressees(parts, link)
@@ -146,7 +152,7 @@ export function dueUnanswered({
   }))
 }
 
-/** Tells the user that nobody has answered. A member can still let us in. */
+/** Tells the user that a join request has had no answer for a week. A member can still approve it. */
 export async function runUnanswered(parts: MessengerParts, key: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const row = transaction.find('joining', key)
@@ -157,13 +163,16 @@ export async function runUnanswered(parts: MessengerParts, key: string): Promise
   })
 }
 
-/** Asks nobody any more. Whoever was asked already can still let us in. */
+/** Drops a join request and its unsent envelopes. A member who has already received it can still add us. */
 export function forgetJoining(transaction: Transaction, key: string): void {
   dropLetters(transaction, key)
   transaction.remove('joining', key)
 }
 
-/** @returns whether we have asked to come into this group, which is over then */
+/**
+ * Ends our join request for a group that has added us.
+ * @returns Whether there was such a request.
+ */
 export function settleJoining(transaction: Transaction, group: string): boolean {
   const rows = transaction.list('joining')
   const row = rows.find(({ key, secret }) => isMarked({ secret, mark: hexToBytes(key) }, group))
@@ -176,7 +185,10 @@ export function isAskedFor(reading: Reading, group: string): boolean {
   return rows.some(({ key, secret }) => isMarked({ secret, mark: hexToBytes(key) }, group))
 }
 
-/** Our other devices do not know that we have asked: they would take the group for one of strangers. */
+/**
+ * Tells our other devices that the user has accepted the group. They do not know of the join request, and would take
+ * the Welcome for a stranger's invitation.
+ */
 export function tellAccepted(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,6 +1,9 @@
 /**
- * People who have a group's link and ask to come in. One member is asked. It looks up whether the name has the device that asks,
- * and lets it in where the link says so; otherwise it tells the others, of whom each can.
+ * Handles requests to join one of our groups by its link. The member who receives a request checks that the name lists
+ * the requesting device, and adds the name if the link's rule allows that. Otherwise it forwards the request to the
+ * other members, who can approve it too.
+ *
+ * `knock` is the wire and stored name of a join request, and `door` is the stored name of the link's state.
  */
 import { RefusedError } from '../../../../proto/errors.js'
 import { ClientError } from '../../../core/errors.js'
@@ -38,13 +41,16 @@ import { putChange } from '../pending-changes.js'
 import { expectAllowed, may } from '../roles/permissions.js'
 
 const dayMs = 86_400_000
-/** As long as a letter can be on its way. Whoever still wants to come in asks again. */
+/**
+ * The maximum age of a request, which is the longest time that an envelope can be in transit. After that, the requester
+ * has to ask again.
+ */
 const ageMsMax = 28 * dayMs
 
 type Asking = Pick<Knock, 'id' | 'name' | 'deviceKey'>
 type WithDoor = ConversationRow & { readonly door: DoorPart }
 
-/** Somebody asks us, beside MLS. */
+/** Handles a join request that was sent directly to us, outside MLS. */
 export async function takeKnock(parts: MessengerParts, message: Uint8Array): Promise<void> {
   const { transactions } = parts
   const knock = verifiedKnock(parts, message)
@@ -54,7 +60,7 @@ export async function takeKnock(parts: MessengerParts, message: Uint8Array): Pro
     const row = rows.find(({ door }) => door.link && isOfLink(knock, door.link.secret))
     const isGone = row && (row.standing === 'left' || row.standing === 'removed')
     if (isGone) return refuse(parts, transaction, row, knock, 'not-in-group')
-    // Any member can say that a group goes on in one that nobody is in.
+    // Only a successor that we have joined counts, because any member can name one that does not exist.
     const isLeft = transaction.find('conversations', row?.successor ?? '') !== undefined
     if (row !== undefined && !isLeft) {
       if (row.standing === 'open')
@@ -84,7 +90,7 @@ function hasDoor(row: ConversationRow): row is WithDoor {
   return row.door !== undefined
 }
 
-/** @returns undefined: there were too many today */
+/** Returns the group's daily request counter after one more request, or undefined if the daily limit is reached. */
 function counted(parts: MessengerParts, { knocksOfDay }: DoorPart) {
   const day = Math.floor(parts.timeMs() / dayMs)
   const count = knocksOfDay?.day === day ? knocksOfDay.count + 1 : 1
@@ -116,7 +122,10 @@ async function refuse(
   })
 }
 
-/** @returns undefined: it is there already, the user does not want it, or there is no room */
+/**
+ * Stores a join request and returns the updated conversation.
+ * @returns Undefined if the request is known already, its sender is blocked or was declined, or a limit is reached.
+ */
 function keepKnock(
   parts: MessengerParts,
   transaction: Transaction,
@@ -134,7 +143,7 @@ function keepKnock(
   const waiting = others.filter((one) => one.state !== 'declined')
   const declined = others.filter((one) => one.state === 'declined').slice(-knocksOfDayMax)
   const knocksOfDay = counted(parts, door)
-  // Strangers who try a published link keep out nobody whom we know.
+  // The limits apply only to strangers, so that a flood through a published link cannot lock out our contacts.
   if (!isAcquainted(transaction, { name, deviceKey })) {
     if (knocksOfDay === undefined || waiting.length >= knocksMax) return undefined
   }
@@ -166,7 +175,7 @@ function putRow(parts: MessengerParts, transaction: Transaction, row: Conversati
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-/** Changes what is known of somebody who asks; undefined: it is over. */
+/** Updates the stored join request of a name, or removes it if `change` is undefined. */
 function putKnock(
   parts: MessengerParts,
   transaction: Transaction,
@@ -181,7 +190,10 @@ function putKnock(
   putRow(parts, transaction, { ...row, door: { ...row.door, knocks } })
 }
 
-/** Somebody whom the user writes with, by the key and the device that we know. */
+/**
+ * Whether the requester is an unblocked contact in an open direct conversation, with the trusted key and a device that
+ * we know.
+ */
 function isAcquainted(
   reading: Reading,
   { name, deviceKey }: Pick<Asking, 'name' | 'deviceKey'>,
@@ -192,7 +204,7 @@ function isAcquainted(
   return isOpen && hasKey(contact.devices, deviceKey)
 }
 
-/** Whether the link lets somebody in without a tap. Whoever was taken out comes back only by hand. */
+/** Whether the link's rule admits the requester without the user's approval. A former member always needs approval. */
 function comesIn(reading: Reading, row: WithDoor, asking: Asking): boolean {
   const contact = reading.find('contacts', asking.name)
   if (row.formerMembers?.includes(asking.name)) return false
@@ -201,7 +213,7 @@ function comesIn(reading: Reading, row: WithDoor, asking: Asking): boolean {
   return entry === 'anybody' || (entry === 'known' && isAcquainted(reading, asking))
 }
 
-// ---------------------------------------------------------------- whether the name has the device
+// ---------------------------------------------------------------- Verifying the requester's device
 
 export function dueKnocks(parts: MessengerParts): WorkQueue[] {
   const rows = parts.transactions.list('conversations').filter(hasDoor)
@@ -238,7 +250,10 @@ function knockOf(reading: Reading, key: string, name: string) {
   return { row, knock: row.door.knocks.find((one) => one.name === name) }
 }
 
-/** @throws NotAsked */
+/**
+ * Checks that the name lists the requesting device, and then approves the request or forwards it to the other members.
+ * @throws LookupNeeded
+ */
 async function answer(
   parts: MessengerParts,
   transaction: Transaction,
@@ -308,7 +323,7 @@ export function takeKnockOf(
   if (kept === undefined || request === undefined) return
   if (!may(group, parts.name, 'invite') || !comesIn(transaction, conversation, content)) return
   if (!parts.nameCache.isListed(name, content.deviceKey)) return
-  // Several may know the name: the first change is enough.
+  // Several members may know the requester, and one commit is enough, so each waits a random time.
   const delayMs = drawnBelow(parts.timings.spreadMs, parts.random)
   putChange(parts, transaction, group.key, { want: 'add', name, delayMs })
   putKnock(parts, transaction, kept, name, admittedBy(kept))
@@ -330,9 +345,12 @@ function admittedBy({ door }: WithDoor): Pick<KnockPart, 'admitted'> {
   return door.link === undefined ? {} : { admitted: door.link.entry }
 }
 
-// ---------------------------------------------------------------- what the user does
+// ---------------------------------------------------------------- The user's decisions
 
-/** @throws ClientError `unknown-name` (it does not ask), `key-changed`, `refused` */
+/**
+ * Approves a join request by hand.
+ * @throws ClientError `unknown-name` if there is no such request, `key-changed`, `refused`
+ */
 export async function letIn(parts: MessengerParts, key: string, name: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const group = expectWriting(transaction, expectGroup(transaction, key))
@@ -345,7 +363,10 @@ export async function letIn(parts: MessengerParts, key: string, name: string): P
   })
 }
 
-/** Shows it no more on this device. Nobody is told, and other members can still let it in. */
+/**
+ * Hides a join request on this device. Neither the requester nor the members are told, and other members can still
+ * approve it.
+ */
 export async function turnAway(parts: MessengerParts, key: string, name: string): Promise<void> {
   await parts.transactions.step(async (transaction) => {
     const row = expectKnock(transaction, key, name)
@@ -359,7 +380,7 @@ function expectKnock(transaction: Transaction, key: string, name: string): WithD
   throw new ClientError('unknown-name', `There is no request from '${name}' to join this group.`)
 }
 
-/** Names have come into a group, or are out of it. */
+/** Updates the join requests and the list of former members after a commit has added or removed names. */
 export function settleKnocks(
   transaction: Transaction,
   row: ConversationRow,
@@ -369,7 +390,8 @@ export function settleKnocks(
   if (row.kind === 'pair' || added.length + removed.length === 0) return row
   for (const change of transaction.list('wishes')) {
     const { want, name, deviceKey } = change
-    // Two members have let it in at once: if it is taken out soon, it stays out.
+    // Another member approved the name at the same time. Our addition is dropped, or it would undo a removal that
+    // follows soon.
     const isOver = want === 'add' && deviceKey === undefined && added.includes(name)
     if (isOver && change.group === group) transaction.remove('wishes', change.key)
   }

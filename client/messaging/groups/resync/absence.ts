@@ -1,8 +1,8 @@
 /**
- * How long we were away. Home nodes forget who had a place in a group's order, and the changes that waited for us, when
- * these messages expire. Whoever was away for longer cannot know whether a group has gone on without it: its own next
- * change would take a place that is long taken, and begin a branch that nobody follows. So groups are in doubt then
- * (`doubts.ts`).
+ * Detects that this device was offline for a long time. Home nodes forget the slots of commits, and the commits in our
+ * mailbox, when these expire. A device that was away for longer cannot know whether a group has moved on. Its next
+ * commit could claim a slot that was taken long ago, and start a branch that no member follows. So all its groups are
+ * resynced first (`stale-groups.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MessengerParts } from '../../runtime/messenger-parts.js'
@@ -10,14 +10,20 @@ import { groupsLeftSince } from '../left-notes.js'
 import { livingGroups } from '../pending-changes.js'
 import { putDoubt } from './doubts.js'
 
-/** Of the row that stands for every home node before such rows were kept. */
+/** The key of the row that stands for all home nodes, for the time before reads were recorded per node. */
 export const anyHome = ''
-/** Whoever reads his mailbox every two minutes need not write that down each time. */
+/**
+ * The minimum time between two recorded reads of a mailbox, so that a client that polls every two minutes does not
+ * write each time.
+ */
 const notedMs = 3_600_000
-/** Clocks of nodes differ by less. */
+/** The largest difference between the clocks of nodes that is tolerated. */
 const backMs = 86_400_000
 
-/** Older clients did not record when they read the mailbox, so the arrival of the newest message stands in for that. */
+/**
+ * Initializes the time of the last mailbox read. Older clients did not record it, so the arrival of the newest message
+ * stands in for it.
+ */
 export async function rememberLastRead(parts: MessengerParts): Promise<void> {
   const { transactions, timeMs } = parts
   if (transactions.list('homes').length > 0) return
@@ -33,14 +39,18 @@ export async function rememberLastRead(parts: MessengerParts): Promise<void> {
   })
 }
 
-/** How long ago something last happened, by one clock. What is in the future was written when that clock was wrong. */
+/**
+ * Returns the time from the latest of `timesMs` to `atMs`. Times far in the future are ignored, because they were
+ * recorded while the clock was wrong.
+ */
 function sinceLast(atMs: number, timesMs: readonly number[]): number {
   return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + backMs))
 }
 
 /**
- * A home node has given us all that it kept. We were away only if its clock and ours both say so: each may be wrong.
- * @param atMs by its clock
+ * Records that the mailbox at a home node has been read completely, and starts a resync after a long absence. An
+ * absence counts only if the node's clock and ours both show it, because either may be wrong.
+ * @param atMs The time of the read, by the node's clock.
  */
 export async function noteRead(
   parts: MessengerParts,
@@ -50,7 +60,7 @@ export async function noteRead(
   const notedAgoMs = atMs - (parts.transactions.find('homes', bytesToHex(node))?.readAtMs ?? 0)
   if (notedAgoMs >= 0 && notedAgoMs < notedMs) return
   await parts.transactions.step(async (transaction) => {
-    // At any of them: whoever was away finds all of them unread.
+    // The last read at any home node counts, because a device that was away has read none of them.
     const reads = transaction.list('homes')
     const readAtOwnMs = parts.clock.nowMs()
     transaction.put('homes', { key: bytesToHex(node), readAtMs: atMs, readAtOwnMs })
@@ -68,8 +78,8 @@ export async function noteRead(
 }
 
 /**
- * Whether our mailbox was read in this run, so that groups are as current as they can be. Where no home node answers, it
- * counts that we were not away for long.
+ * Whether our group states are as current as they can be, because the mailbox was read in this run. If no home node
+ * answers, it is enough that the last read was recent.
  */
 export function isUpToDate({ homes, transactions, timeMs, timings }: MessengerParts): boolean {
   const present = homes()

@@ -1,10 +1,11 @@
 /**
- * Groups whose state may be behind. Whether it is, only members can tell: they are asked in a message of its own kind
- * (`../../content/rejoin-request.ts`), since MLS may have no keys any more that both sides know. Until one has confirmed the
- * state, none of our changes is made on it.
+ * Resyncs groups whose state may be stale. Each has a row in the table `doubts`. Only members can tell whether the
+ * state is current. They are asked by a rejoin request outside MLS (`../../content/rejoin-request.ts`), because both
+ * sides may no longer share any keys. This device commits none of its changes until a member has confirmed the state.
  *
- * If it is behind, the node that orders the group's changes may still show the missing ones, one after the other. If that
- * node has forgotten them, a member repeats them (`missed-updates.ts`) or adds us again. Failing that, a pair is made anew.
+ * If the state is stale, the sequencer may still return the missed commits one by one. If it has forgotten them, a
+ * member repeats them (`missed-leaf-updates.ts`) or adds this device again. Failing that, a direct conversation is
+ * recreated.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
@@ -39,7 +40,10 @@ import { byName } from '../new-group.js'
 import { forgetAdditionsOf, livingGroups, putChange } from '../pending-changes.js'
 import { isBehind, recordFalseAlarm } from './missed-commits.js'
 
-/** @param sinceMs by the nodes' clocks */
+/**
+ * Marks the state of a group as possibly stale, which starts a resync.
+ * @param sinceMs When the resync starts, by the nodes' clocks.
+ */
 export function putDoubt(
   parts: MessengerParts,
   transaction: Transaction,
@@ -47,11 +51,11 @@ export function putDoubt(
   sinceMs: number,
   cause: Pick<DoubtRow, 'isAfterAbsence'> = {},
 ): void {
-  // A commit that was made before would take a place that we know nothing of.
+  // Our pending commit is dropped, because it would claim a slot that may have been taken long ago.
   transaction.remove('pendings', group)
   const known = transaction.find('groups', group)
   if (known?.awaited !== undefined) {
-    // We may have missed the announcement of their removal.
+    // Members without a device are no longer awaited, because we may have missed the announcement of their removal.
     const { awaited, ...current } = known
     for (const name of awaited) forgetAdditionsOf(transaction, group, name)
     transaction.put('groups', current)
@@ -62,8 +66,8 @@ export function putDoubt(
 }
 
 /**
- * Whether a change may be made in a group. In doubt it may when we are behind: the node that orders changes then shows the
- * one that has its place.
+ * Whether this device may commit in a group. During a resync it may only if commits are known to be missing, because
+ * the sequencer then answers with the commit that holds the slot.
  */
 export function mayChange(parts: MessengerParts, key: string): boolean {
   const doubt = parts.transactions.find('doubts', key)
@@ -71,7 +75,10 @@ export function mayChange(parts: MessengerParts, key: string): boolean {
   return !doubt.isForgotten && isBehind(parts, parts.transactions, key)
 }
 
-/** The place of our commit was free although the group has gone on, or taken by one that nobody has any more. */
+/**
+ * Marks our group state as stale beyond what the sequencer can repair, so that a member has to help. Either the slot of
+ * our commit was free although the group has moved on, or it is taken by a commit that we cannot get.
+ */
 export function fallBehind(parts: MessengerParts, transaction: Transaction, key: string): void {
   const before = transaction.find('doubts', key)
   if (before === undefined) putDoubt(parts, transaction, key, parts.timeMs())
@@ -86,14 +93,17 @@ export function fallBehind(parts: MessengerParts, transaction: Transaction, key:
   transaction.put('doubts', { ...doubt, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
 }
 
-/** A missed commit has arrived after all. The state is judged again once those behind it have had time to arrive. */
+/**
+ * Postpones the next resync check after a missed commit has arrived, so that the commits after it have time to arrive
+ * too.
+ */
 export function postponeDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
   const doubt = transaction.find('doubts', key)
   if (doubt === undefined || !(doubt.isForgotten || doubt.asked.length > 0)) return
   transaction.put('doubts', { ...doubt, dueAtMs: parts.clock.nowMs() + parts.timings.turnMs })
 }
 
-/** The state of the group is current: its changes go on. */
+/** Ends the resync of a group whose state is current, and resumes its pending changes. */
 export function settleDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
   if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(parts, transaction, key)
   transaction.remove('doubts', key)
@@ -104,7 +114,10 @@ export function settleDoubt(parts: MessengerParts, transaction: Transaction, key
   }
 }
 
-/** Gives up messages of states that we never knew, and says so. @param epoch the first that can be read */
+/**
+ * Gives up the waiting messages of epochs that this device never had, and adds a `messages-lost` note.
+ * @param epoch The first epoch that can be decrypted.
+ */
 function loseWaiting(
   parts: MessengerParts,
   transaction: Transaction,
@@ -119,8 +132,9 @@ function loseWaiting(
 }
 
 /**
- * A member has added us again. What waits for keys of states that we missed is lost, and what we wrote since we were back
- * could hardly be read: it is said again. Whoever has it already knows its id.
+ * Completes a resync after a member has added this device again. Messages that wait for the keys of missed epochs are
+ * lost. Our own messages since the absence were probably unreadable, so they are resent. A recipient that has one
+ * already recognizes its id.
  */
 export async function comeBack(
   parts: MessengerParts,
@@ -152,20 +166,20 @@ export async function comeBack(
   }
 }
 
-/** What a member said, and how. */
+/** A member's decrypted message, with the details that a resync needs. */
 export interface Spoken {
   readonly sender: Member
   readonly content: Content
   readonly epoch: number
-  /** Whether the sender's program answers requests. */
+  /** Whether the sender's client answers rejoin requests. */
   readonly isAsked: boolean
   readonly arrivedAtMs: number
 }
 
 /**
- * Whether a message settles a doubt: the receipt of a request does. Members whose programs know no requests show by
- * anything they say that the group is still where we are, if that was so lately that a later change would lie in our
- * mailbox. Others may have been away as well, and say nothing by it.
+ * Ends a resync if this message confirms our state, as the receipt for a rejoin request does. For a client without
+ * rejoin requests, any message in our epoch counts, if it is so recent that a later commit would still be in our
+ * mailbox. Messages of newer clients prove nothing, because those members may have been away too.
  */
 export function hearMember(
   parts: MessengerParts,
@@ -206,12 +220,15 @@ export async function runDoubts(parts: MessengerParts, key: string): Promise<voi
       loseWaiting(parts, transaction, key, pair, Number.MAX_SAFE_INTEGER)
     })
   } catch (error) {
-    // It is tried again when the row is due.
+    // The resync is retried when its row is due again.
     if (!signal.aborted) canRepeat(error)
   }
 }
 
-/** @returns the conversation of two that has to be made anew */
+/**
+ * Performs the next step of a group's resync.
+ * @returns The key of a direct conversation that must be recreated, if any.
+ */
 async function workOff(
   parts: MessengerParts,
   transaction: Transaction,
@@ -219,7 +236,8 @@ async function workOff(
 ): Promise<string | undefined> {
   const { timings, timeMs, clock } = parts
   const doubt = transaction.find('doubts', key)
-  // After leaving we catch up for as long as a request is kept, so that the others can read the leave note.
+  // A group that we have left is still resynced for as long as the outbox keeps an envelope, so that the members can
+  // decrypt our leave note.
   const left = groupsLeftSince(transaction, timeMs() - timings.outboxMs)
   const group = [...livingGroups(transaction), ...left].find((one) => one.key === key)
   if (doubt === undefined) return undefined
@@ -234,7 +252,7 @@ async function workOff(
   }
   const attempts = doubt.attempts + 1
   const delayMs = backoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, parts.random)
-  // A clock was wrong that is in the future.
+  // A start time in the future came from a wrong clock.
   const sinceMs = Math.min(doubt.sinceMs, timeMs())
   const next: DoubtRow = { ...doubt, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
   transaction.put('doubts', next)
@@ -242,7 +260,8 @@ async function workOff(
     putChange(parts, transaction, key, { want: 'refresh', name: parts.name })
     return undefined
   }
-  // What has just come may show that we are behind. Whom a member adds again can no longer read it.
+  // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
+  // re-adds this device.
   const isReading = transaction.list('waiting').some((row) => row.group === key)
   if (!doubt.isForgotten && isReading && attempts <= readingTriesMax) {
     transaction.put('doubts', { ...next, dueAtMs: repeatAtMs(parts, attempts) })
@@ -252,7 +271,8 @@ async function workOff(
   if (doubt.isForgotten && isPair && !(await awaitsUpdates(parts, transaction, group, next)))
     return group.conversation
   if (!doubt.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
-    // Nobody answers, and nothing says that we are behind. Our own changes do not wait for ever.
+    // No member has answered and nothing shows that commits are missing. The resync ends, so that our changes do not
+    // wait for ever.
     settleDoubt(parts, transaction, key)
     return undefined
   }
@@ -261,8 +281,8 @@ async function workOff(
 }
 
 /**
- * Whether a direct conversation is kept for now, because the messages that wait can be read once another device repeats the missed
- * updates. A message of ours that may be unreadable there waits for one request only.
+ * Whether to put off recreating a direct conversation, because its waiting messages become readable once another device
+ * repeats the missed leaf updates. If a message of ours may be unreadable for the peer, only one request is awaited.
  */
 async function awaitsUpdates(
   parts: MessengerParts,
@@ -276,7 +296,7 @@ async function awaitsUpdates(
   return (await answeringLeaves(parts, transaction, row)).length > 0
 }
 
-/** Returns the other devices whose clients answer requests. */
+/** Returns the other devices whose clients answer rejoin requests. */
 async function answeringLeaves(
   parts: MessengerParts,
   transaction: Transaction,
@@ -288,7 +308,7 @@ async function answeringLeaves(
   )
 }
 
-/** Asks some members, others each time. */
+/** Asks a few members whether our state is current, different ones on each attempt. */
 async function ask(
   parts: MessengerParts,
   transaction: Transaction,
@@ -343,15 +363,18 @@ async function request(
   })
 }
 
-/** @param attempts from 1 */
+/**
+ * Returns the names to ask on this attempt, rotating through the list.
+ * @param attempts The number of the attempt, starting at 1.
+ */
 function inTurn(names: readonly string[], attempts: number): string[] {
   const from = ((attempts - 1) * askedAtOnceMax) % names.length
   return [...names.slice(from), ...names.slice(0, from)].slice(0, askedAtOnceMax)
 }
 
 /**
- * Programs that know no requests answer a text that they have with another receipt, if they can still read it. Only
- * those get it who have it.
+ * Probes clients that do not support rejoin requests by resending our last message. They answer a duplicate with
+ * another receipt if they can still decrypt it. Only members who already have the message get it.
  */
 async function resend(
   parts: MessengerParts,
@@ -374,7 +397,7 @@ async function resend(
   })
 }
 
-/** By which a request is known as one of this group's. */
+/** Returns the key of the row in `returns` that records a device's last rejoin request in a group. */
 export function returnKey(group: string, deviceKey: Uint8Array): string {
   return `${group}/${bytesToHex(deviceKey)}`
 }

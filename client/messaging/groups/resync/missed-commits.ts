@@ -1,6 +1,7 @@
 /**
- * A message of a later epoch suggests that we have missed a commit. Its epoch is not authenticated, though: a former member knows
- * the group's id and can send any number. So after a false alarm, such messages start the next check only a day later.
+ * Detects missed commits. A message of a later epoch suggests one, but its epoch is not authenticated: a former member
+ * knows the group's id and can send any number. So after a false alarm, such messages start the next check only a day
+ * later.
  */
 import type { MessengerParts } from '../../runtime/messenger-parts.js'
 import type { WaitingRow } from '../../store/message-store.js'
@@ -33,7 +34,10 @@ export function isBehind(parts: MessengerParts, reading: Reading, key: string): 
     .some((row) => isOverdue(parts, reading, row))
 }
 
-/** Call this when the sequencer has shown no further commit and a member has confirmed our state. */
+/**
+ * Records that the messages of later epochs were a false alarm. Call it when the sequencer has shown no further commit
+ * and a member has confirmed our state.
+ */
 export function recordFalseAlarm(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,13 +1,14 @@
 /**
- * Repeats leaf updates for members who have missed them. A mailbox drops a commit after 14 days, and its owner could then read
- * none of the younger messages that it still holds. So each device keeps the last commits that changed no membership, and sends
- * them again in two cases:
+ * Repeats leaf updates for members who have missed them. A mailbox drops a commit after 14 days, and its owner could
+ * then read none of the newer messages that it still holds. So each device keeps the last commits that changed no
+ * membership, and sends them again in two cases:
  *
- * - With its own messages, until another name has shown that it has them. In a direct conversation nobody else could help.
- * - To a device that is back and asks whether it still follows the group.
+ * - Along with its own messages, until another name has shown that it has them. In a direct conversation, no third
+ *   member could help.
+ * - To a device that is back and sends a rejoin request.
  *
- * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits that add or
- * remove devices are never repeated, because receivers date a removal by the arrival of its commit.
+ * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
+ * that add or remove devices are never repeated, because receivers date a removal by the arrival of its commit.
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../../content/rejoin-request.js'
@@ -22,7 +23,9 @@ import { activeNames, isRemoved } from '../membership.js'
 
 type KeptUpdate = ReturnRow & Required<Pick<ReturnRow, 'commit' | 'committer'>>
 
-/** A message can outlive the last repeat of its commit by this time. */
+/**
+ * The minimum time between two repeats of a commit. A message can outlive the last repeat of its commit by this time.
+ */
 const repeatIntervalMs = 3_600_000
 
 // The commits are rows of the table `returns`, which are deleted with their group.
@@ -109,7 +112,7 @@ export async function sendMissedUpdates(
     if (update === undefined) break
     // A device cannot apply its own commit once it has lost the state that follows it.
     if (equalBytes(update.committer, deviceKey)) return false
-    // Younger commits are still in its mailbox.
+    // Newer commits are still in the device's mailbox.
     if (missed.length > 0 && timeMs() - update.atMs < timings.awayMs) break
     missed.push(update)
   }
@@ -126,7 +129,7 @@ export async function sendMissedUpdates(
   return true
 }
 
-/** The envelopes have queues of their own, so that no message waits for them. */
+/** Queues a kept commit. Its envelopes have queues of their own, so that no message waits for them. */
 function send(
   parts: MessengerParts,
   transaction: Transaction,

@@ -1,7 +1,8 @@
 /**
- * Other members' devices that were away, and ask whether they still follow a group. If not, one of us takes the old leaf
- * out and adds the device with a fresh key package, in one commit. Nobody comes in by it who is no member: a name that was
- * removed stays out, and a device that its name does not list is not added.
+ * Answers rejoin requests, by which a device that was away asks whether its group state is still current. If it is not,
+ * a member repeats the missed leaf updates, or removes the old leaf and adds the device with a fresh key package in one
+ * commit. A request never admits a non-member: a removed name stays out, and a device that its name does not list is
+ * not added.
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
@@ -20,7 +21,10 @@ import { queueRemovalNotice } from '../removals.js'
 import { returnKey } from './doubts.js'
 import { sendMissedUpdates } from './missed-updates.js'
 
-/** As long as a letter can be on its way: at its sender, and then in a mailbox. */
+/**
+ * The maximum age of a request. It is the longest time that an envelope can wait in its sender's outbox and then in a
+ * mailbox.
+ */
 const ageMsMax = 28 * 86_400_000
 
 export async function takeRejoinRequest(parts: MessengerParts, message: Uint8Array): Promise<void> {
@@ -49,7 +53,7 @@ async function answer(
   const row = livingGroups(transaction).find((one) => one.key === key)
   if (row === undefined || equalBytes(deviceKey, parts.engine.deviceKey)) return
   const isOut = leavesOf(row, name).length === 0
-  // A device that its name has listed since is added without being asked for.
+  // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
   if (!isOut && !hasKey(leavesOf(row, name), deviceKey)) return
   const known = transaction.find('returns', returnKey(key, deviceKey))
   const isOver = known !== undefined && sentAtMs <= known.atMs
@@ -61,28 +65,32 @@ async function answer(
   }
   const group = await openGroup(parts, transaction, key)
   const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
-  // We may be behind ourselves, unless there is nobody else whom both of us could have missed.
+  // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
+  // that could have committed.
   const isDoubted = transaction.find('doubts', key) !== undefined
   if (isDoubted && !(isSame && row.members.length === 2)) return
   transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
   if (isSame) {
     const { conversation } = row
-    // The link may have changed while it was away, and the word of that is lost.
+    // The join link may have changed while the device was away, and that message may have expired.
     await tellLink(parts, transaction, row, [{ name, deviceKey }])
-    // Soon: changes wait for it.
+    // The flag gives the receipt the short delay, because the requester's changes wait for it.
     const come = { conversation, sender: name, id: request.id, isByEarlierVersion: true }
     return owe(parts, transaction, come)
   }
   const contact = transaction.find('contacts', name)
   if (contact !== undefined && isChanged(contact)) return
   if (await sendMissedUpdates(parts, transaction, row, request)) return
-  // Its state may be newer than ours: what leads there is on its way then.
+  // If the requester's epoch is later than ours, the commits that lead there get time to arrive first.
   const aheadMs = request.epoch > row.epoch ? parts.timings.catchUpMs : 0
   const delayMs = request.turn * parts.timings.turnMs + aheadMs
   putChange(parts, transaction, key, { want: 'renew', name, deviceKey, request: signed, delayMs })
 }
 
-/** Devices that a commit has added to a group: if they were in it, whatever they asked before is done. */
+/**
+ * Marks the earlier rejoin requests of the devices that a commit has re-added as done, and drops our own pending
+ * re-additions.
+ */
 export function noteReturns(
   parts: MessengerParts,
   transaction: Transaction,

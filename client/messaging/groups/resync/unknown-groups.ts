@@ -1,6 +1,7 @@
 /**
- * Messages of a group that this device does not know. Its Welcome may have expired while it was away, and another device of our
- * name has taken its own: then nobody outside sees that one is missing. So our other devices are asked to add this one again.
+ * Handles messages of a group that this device does not know. Its Welcome may have expired while it was away. If
+ * another of our devices fetched that Welcome, the inviter cannot see that this device missed it. So this device asks
+ * our other devices to add it again.
  */
 import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { epochAuthenticatorBytes, messageIdBytes } from '../../../../proto/limits.js'
@@ -12,12 +13,13 @@ import type { Transaction } from '../../store/transactions.js'
 import { openGroup } from '../group-states.js'
 
 /**
- * After so many attempts to read the oldest message of the group: some minutes after it came, then ever more rarely for days. A
- * device that was away as well does not answer before it knows that its own state is current.
+ * The attempts to decrypt the group's oldest message after which our other devices are asked: some minutes after its
+ * arrival, then less and less often for days. The request is repeated because a device that was also away answers only
+ * after its own resync.
  */
 const askedAfterAttempts: readonly number[] = [1, 2, 4, 8, 16, 32]
 
-/** Groups of both devices that are looked at to learn what the other one's program can do. */
+/** The number of shared groups that are checked for the capabilities of another device. */
 const groupsAskedMax = 3
 
 export async function askOwnDevices(
@@ -38,7 +40,7 @@ export async function askOwnDevices(
     id: random(messageIdBytes),
     groupId: hexToBytes(group),
     epoch: 0,
-    // Of no state that anybody knows.
+    // The authenticator is random, so that it matches no member's state.
     epochAuthenticator: random(epochAuthenticatorBytes),
     name,
     deviceKey: engine.deviceKey,
@@ -55,7 +57,10 @@ export async function askOwnDevices(
   })
 }
 
-/** Whether the program of another device knows such requests, by what it says in groups that both are in. */
+/**
+ * Whether another of our devices supports rejoin requests, judging by its leaves in the groups that both devices are
+ * in.
+ */
 async function isAble(
   parts: MessengerParts,
   transaction: Transaction,

@@ -20,7 +20,10 @@ import type { Reading, Transaction } from '../../store/transactions.js'
 import { hasKey } from '../group-states.js'
 import { removedAtMs } from '../removed-senders.js'
 
-/** `manage` is never open to other members: to remove people, change roles, change the link, or recreate the group. */
+/**
+ * An action that needs permission. `manage` is only for admins, and covers removing members, changing roles or the
+ * link, and recreating the group.
+ */
 export type Action = MemberRight | 'manage'
 
 export function isAdmin(
@@ -30,20 +33,24 @@ export function isAdmin(
   return group?.roles?.admins.includes(name) ?? false
 }
 
-/** In a group without admins, every member may do everything. */
+/** Whether a member may perform an action. In a group without admins, every member may do everything. */
 export function may(group: Pick<GroupRow, 'roles'>, name: string, action: Action): boolean {
   if (group.roles === undefined || isAdmin(group, name)) return true
   return action !== 'manage' && group.roles.rights.includes(action)
 }
 
-/** @param what completes the sentence "Only admins of this group can …" @throws ClientError `refused` */
+/**
+ * Asserts that a member may perform an action.
+ * @param what Completes the sentence "Only admins of this group can …".
+ * @throws ClientError `refused`
+ */
 export function expectAllowed(group: GroupRow, name: string, action: Action, what: string): void {
   if (!may(group, name, action)) {
     throw new ClientError('refused', `Only admins of this group can ${what}.`)
   }
 }
 
-/** Whether we have asked the members for a day whether our state is current. */
+/** Whether the resync of a group has lasted for more than a day without a member confirming our state. */
 export function isLongInDoubt(parts: MessengerParts, reading: Reading, key: string): boolean {
   const doubt = reading.find('doubts', key)
   return doubt !== undefined && parts.timeMs() - doubt.sinceMs > parts.timings.doubtMs / 2
@@ -60,7 +67,10 @@ export function isUnansweredAfterAbsence(
 
 const adminsSinceKey = (group: string): string => `${group}/admins-since`
 
-/** The roles in a Welcome are only the inviter's word. Admins that it introduces cannot delete the messages that we already have. */
+/**
+ * Records when a Welcome introduced new admins. Its roles are only the inviter's claim, so those admins cannot delete
+ * the messages that we already have.
+ */
 export function recordNewAdmins(
   transaction: Transaction,
   before: GroupRow | undefined,
@@ -75,7 +85,11 @@ export function mayAdminsDelete(reading: Reading, group: string, arrivedAtMs: nu
   return arrivedAtMs >= (reading.find('returns', adminsSinceKey(group))?.atMs ?? 0)
 }
 
-/** @param group before the commit @throws NotAsked */
+/**
+ * Whether the roles of a group permit a commit.
+ * @param group The group before the commit.
+ * @throws LookupNeeded
+ */
 export function isCommitAllowed(
   parts: MessengerParts,
   reading: Reading,
@@ -94,7 +108,8 @@ export function isCommitAllowed(
     if (!isTakeover || added.length + removed.length > 0) return false
     return isSuccessor(parts, reading, group, sender)
   }
-  // Without its request, a member could lock a device out by adding it again and withholding the Welcome.
+  // Re-adding a device needs its signed rejoin request. Otherwise a member could lock the device out by withholding the
+  // Welcome.
   const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(parts, group, bytes))
   const isRenewed = (device: Device): boolean =>
     [added, removed, requesters].every((devices) => includes(devices, device))
@@ -107,7 +122,11 @@ export function isCommitAllowed(
   )
 }
 
-/** The successor may recreate a group too: the sequencer that would confirm her takeover may be gone. @throws NotAsked */
+/**
+ * Whether a member may recreate a group. The successor of the admins may too, because the sequencer that would confirm
+ * the takeover may be gone.
+ * @throws LookupNeeded
+ */
 export function mayRecreate(
   parts: MessengerParts,
   reading: Reading,
@@ -117,7 +136,10 @@ export function mayRecreate(
   return may(group, name, 'manage') || isSuccessor(parts, reading, group, name)
 }
 
-/** @throws NotAsked */
+/**
+ * Whether `name` is the member who takes over from the absent admins.
+ * @throws LookupNeeded
+ */
 function isSuccessor(
   { nameCache, name: ownName }: MessengerParts,
   reading: Reading,

@@ -1,4 +1,7 @@
-/** Our own changes of roles, and the limits that roles put on our other changes. Both end in commits (`../commits/own-commits.ts`). */
+/**
+ * Queues our own changes of roles, and filters our other changes by what our role allows. `../commits/own-commits.ts`
+ * commits both.
+ */
 import { ClientError } from '../../../core/errors.js'
 import { expectTrusted } from '../../contacts/contacts.js'
 import {
@@ -25,21 +28,26 @@ import {
 } from '../pending-changes.js'
 import { expectAllowed, isAdmin, isCommitAllowed, may, successorOf } from './permissions.js'
 
-/** A change of a group's roles. Whatever is absent stays as it is. */
+/** A change to the roles of a group. Omitted fields leave the roles as they are. */
 export interface RoleChange {
-  /** Members who become admins. In a group without admins, any change turns them on, with the creator as the first. */
+  /**
+   * The members who become admins. In a group without admins, any change turns admins on, with the creator as the
+   * first.
+   */
   readonly promote?: readonly string[] | undefined
-  /** Admins who become ordinary members. One admin must remain. */
+  /** The admins who become ordinary members. At least one admin must remain. */
   readonly demote?: readonly string[] | undefined
-  /** Rights that the other members get. When admins are turned on, they have all three. */
+  /**
+   * The rights to grant to members who are not admins. When admins are first turned on, those members have all three.
+   */
   readonly allow?: readonly MemberRight[] | undefined
-  /** Rights that only admins keep. */
+  /** The rights to reserve for admins. */
   readonly restrict?: readonly MemberRight[] | undefined
 }
 
 /**
- * A successor waits this long. By then the last admin's note has reached all mailboxes, and no member relies on a cached
- * registration that still lists her devices.
+ * The time that the successor of the admins waits before taking over. By then the last admin's leave note has reached
+ * all mailboxes, and no member relies on a cached registration that still lists that admin's devices.
  */
 const successionMs = 20 * 60_000
 
@@ -59,7 +67,10 @@ export function firstClaim(creator: string): RoleClaim {
   return { admins: [creator], rights: memberRights, isFirst: true, requests: [] }
 }
 
-/** @throws ClientError `refused`, `unknown-name`, `invalid-input`, `key-changed`, and those of asking nodes */
+/**
+ * Validates a change of roles and queues it for the next commit.
+ * @throws ClientError `refused`, `unknown-name`, `invalid-input`, `key-changed`, or an error of the lookups
+ */
 export async function changeRoles(
   parts: MessengerParts,
   key: string,
@@ -140,7 +151,7 @@ function settingsAfter(group: GroupRow, ownName: string, changes: readonly Wante
   }
 }
 
-/** Whether the roles already are as a change wants them. */
+/** Whether the roles already reflect a change. */
 export function isRoleChangeDone(group: GroupRow, ownName: string, change: Wanted): boolean {
   if (group.roles === undefined) return false
   return areSameSettings(settingsAfter(group, ownName, [change]), group.roles)
@@ -158,9 +169,9 @@ export function claimOf(
 }
 
 /**
- * Gives up the changes that our role does not allow, and returns the others. Automatic ones are dropped without a warning: an
- * admin's device makes them.
- * @throws NotAsked
+ * Gives up the changes that our role does not allow, and returns the others. Automatic ones are dropped without a
+ * warning, because an admin's device makes them.
+ * @throws LookupNeeded
  */
 export function keepAllowed(
   parts: MessengerParts,
@@ -174,7 +185,7 @@ export function keepAllowed(
       giveUpChange(parts, transaction, change, 'Only admins of this group can do that.')
     } else transaction.remove('wishes', change.key)
   }
-  // A successor's commit may change nothing else.
+  // The commit by which a member takes over as admin may change nothing else.
   const succession = allowed.filter(({ want }) => want === 'succeed')
   return succession.length > 0 ? succession : allowed
 }

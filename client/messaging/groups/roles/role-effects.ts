@@ -44,8 +44,8 @@ export function followRoles(
 }
 
 /**
- * Handles a commit without a claim. Its sender does not know the roles, and neither do the devices that it has added. An admin
- * adds those again that can enforce roles, because her Welcome carries them.
+ * Handles a commit without a role claim. Its sender does not know the roles, and neither do the devices that it has
+ * added. An admin re-adds those of them that can enforce roles, because an admin's Welcome carries the roles.
  */
 export function sendMissedRoles(
   parts: MessengerParts,
