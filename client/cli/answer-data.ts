@@ -1,4 +1,7 @@
-/** Contacts, devices, home nodes and polls as programs read them: `--json` and the answers of `rookery serve` have the same fields. */
+/**
+ * Converts contacts, devices, home nodes and polls to JSON. The output of `--json` and the results of `rookery serve`
+ * have the same fields.
+ */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { showTime } from '../core/show-time.js'
 import type { OwnBallot, Poll } from '../library/polls/polls.js'
@@ -25,12 +28,12 @@ export function deviceData({ key, fingerprint, isHere, isOwner }: Device) {
   return { key: bytesToHex(key), fingerprint, isHere, isOwner }
 }
 
-/** Old messages on their way. */
+/** Converts the progress of a history transfer to JSON. */
 export function historyData({ kind: _, device, ...progress }: HistoryProgress) {
   return { device: bytesToHex(device), ...progress }
 }
 
-/** Of `homeNodes.list`. */
+/** Converts an entry of the `homeNodes.list` result to JSON: a home node, and whether it answered a ping. */
 export function homeNodeData({ node, ...said }: HomeNode) {
   const { answers } = said
   const told = said.answers ? { answers, ms: said.ms } : { answers, reason: said.reason }
@@ -41,7 +44,10 @@ export function homeData({ node, state, reason }: HomeState) {
   return { node: bytesToHex(node), state, reason }
 }
 
-/** Of one that has answered. */
+/**
+ * Converts the state of a home node after a login to JSON. `isSupplied` says whether the node has key packages of this
+ * device.
+ */
 export function settledHomeData({ isSupplied = false, ...home }: HomeState) {
   return { ...homeData(home), isSupplied }
 }

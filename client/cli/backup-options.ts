@@ -1,4 +1,4 @@
-/** What opens a backup, for every command that reads or writes one. */
+/** Defines `--backup-passphrase-file`, for every command that reads or writes a backup. */
 import { type Environment, place } from './global-options.js'
 
 export function backupPassphraseOption(env: Environment) {

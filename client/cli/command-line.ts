@@ -1,4 +1,4 @@
-/** What the command lines of `rookery` and `rookery --nymchat` have in common. */
+/** The yargs setup that `rookery` and `rookery --nymchat` share. */
 import type { Argv } from 'yargs'
 import { explained } from '../platform/command-line/suggestions.js'
 import { withoutUnusedHelp } from '../platform/command-line/yargs.js'
@@ -7,20 +7,23 @@ import { type Environment, everywhere } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 
 export interface CommandLine {
-  /** What was typed, without a text. */
+  /** The command-line arguments, without the free text of a command such as `send`. */
   readonly words: readonly string[]
-  /** What is typed before the command. */
+  /** The prefix that the help prints before each command, such as `rookery`. */
   readonly scriptName: string
-  /** Shows all commands. */
+  /** The command that lists all commands. Usage errors refer to it. */
   readonly helpCommand: string
-  /** Said when there is no command. */
+  /** The error message for a command line without a command. */
   readonly noCommand: string
   readonly version: string
-  /** Of what is said about a command line. */
+  /** Rewrites a usage error of yargs to make it easier to understand. */
   readonly plainer?: (message: string) => string
 }
 
-/** Runs what was said. @throws UsageError, and what the command throws */
+/**
+ * Parses the arguments and runs the command.
+ * @throws UsageError, or any error of the command
+ */
 export async function runCommandLine<Options>(
   y: Argv<Options>,
   {
@@ -37,7 +40,7 @@ export async function runCommandLine<Options>(
     .demandCommand(1, noCommand)
     .strict()
     .parserConfiguration({ 'parse-positional-numbers': false })
-    // Its own sentences are English, as ours are.
+    // Keep the messages of yargs in English, like the rest of the output.
     .detectLocale(false)
     .help('help', 'show this help')
     .alias('help', 'h')
@@ -48,7 +51,7 @@ export async function runCommandLine<Options>(
     .wrap(helpColumns())
     .exitProcess(false)
     .fail((message, error, parser) => {
-      // yargs' own errors are about the command line; all others come from our commands.
+      // A YError is a usage error from yargs. Any other error comes from a command and is passed on.
       if (error !== undefined && error.name !== 'YError') throw error
       let help = ''
       parser.showHelp((text) => {
@@ -61,12 +64,15 @@ export async function runCommandLine<Options>(
     .parseAsync()
 }
 
-/** Longer lines are hard to read, and shorter ones are torn. */
+/**
+ * Returns the width of the help text, from 60 to 100 columns. Longer lines are hard to read, and shorter ones wrap
+ * badly.
+ */
 function helpColumns(): number {
   return Math.max(60, Math.min(100, process.stdout.columns || 80))
 }
 
-/** A word that has to be said. */
+/** Defines a required positional argument. */
 export function required(describe: string) {
   return { type: 'string', demandOption: true, describe } as const
 }
@@ -75,7 +81,10 @@ export function named<T>(y: Argv<T>, describe = 'the name') {
   return y.positional('name', required(describe))
 }
 
-/** For `login`: the first word, or `--as`. */
+/**
+ * Adds the optional positional argument that selects one of the user's own names, as in `login NAME`. It acts like
+ * `--as`.
+ */
 export function ownNamed<T>(y: Argv<T>) {
   return y.positional('name', {
     type: 'string',
@@ -87,7 +96,10 @@ export function ours<T>(y: Argv<T>, env: Environment) {
   return y.option('as', ownNameOption(env))
 }
 
-/** A file, or `-` for stdin or stdout: yargs takes that for a value only where one has to follow. */
+/**
+ * Adds a positional argument for a file, or `-` for stdin or stdout. Without `requiresArg`, yargs would not accept `-`
+ * as a value.
+ */
 export function filed<T>(y: Argv<T>, describe: string) {
   return y.positional('file', required(describe)).requiresArg('file')
 }

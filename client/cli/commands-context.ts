@@ -1,4 +1,4 @@
-/** What the definitions of commands have in common. */
+/** The helpers that every yargs command definition receives. */
 import type { ExitCode } from './exit-codes.js'
 import type { Environment, GlobalArguments } from './global-options.js'
 import type { Running } from './running.js'
@@ -6,10 +6,10 @@ import type { Running } from './running.js'
 export interface CommandsContext {
   readonly env: Environment
   readonly running: (options: GlobalArguments) => Running
-  /** Takes the exit code of the command that was said. */
+  /** Awaits a command and records its exit code. */
   readonly run: (work: Promise<ExitCode>) => Promise<void>
-  /** Of the command that was said: yargs does not see it. */
+  /** The free text of the command, such as the message of `send`. It is split off before yargs parses the arguments. */
   readonly text: readonly string[]
-  /** `export -` */
+  /** Runs `export -`, which writes the backup to stdout. */
   readonly exportToStdout: () => Promise<ExitCode>
 }

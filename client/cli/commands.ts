@@ -1,4 +1,7 @@
-/** The commands of `rookery`. Each gives its exit code; what goes wrong is thrown. */
+/**
+ * The commands for names and the federation: `init`, `register`, `rotate`, `retire`, `lookup`, `nodes` and `whoami`.
+ * Each returns its exit code and throws on failure.
+ */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { formatInvite } from '../../proto/invites/invite.js'
@@ -66,7 +69,10 @@ function join(running: Running, newInvite: string): Promise<ExitCode> {
 
 const siteMsMax = 20_000
 
-/** Undefined: what was said is no web site, but should be an invite. */
+/**
+ * Downloads the invite if the input is the address of a web site. Returns undefined for any other input, which should
+ * then be an invite itself.
+ */
 async function inviteFromSite(running: Running, said: string): Promise<string | undefined> {
   const address = inviteAddress(said)
   if (address === undefined) return undefined
@@ -99,7 +105,10 @@ const doneTexts: Readonly<Record<OwnAction, readonly [changed: string, unchanged
   retire: ['The name is retired.', 'The name is already retired.'],
 }
 
-/** @param invitation for `register` */
+/**
+ * Registers, rotates or retires a name, and prints the resulting certificate.
+ * @param invitation The invitation code or link, for `register`.
+ */
 export function own(
   running: Running,
   action: OwnAction,
@@ -119,7 +128,7 @@ export function own(
       regained ? 'You have the name again.' : doneTexts[action][changed ? 0 : 1],
     ])
     if (action === 'register') {
-      // Loaded by those who need it, as all that is about messages.
+      // Imported lazily, like all messaging code, so that other commands start faster.
       const { becomeReachable } = await import('./messaging/becoming-reachable.js')
       await becomeReachable(running, calls, name)
       suggestFirstChat(running, name, invitation)
@@ -128,7 +137,7 @@ export function own(
   })
 }
 
-/** A newcomer's first chat is with whoever sent the link. */
+/** Suggests a first message to the friend whose invitation link the new user joined with. */
 function suggestFirstChat({ options, feedback }: Running, own: string, link = ''): void {
   const kept = takeInviter(options.home ?? defaultHome())
   const inviter = inviterIn(link) ?? kept
@@ -145,7 +154,7 @@ async function change(
   invitation: string | undefined,
 ): Promise<Changed> {
   if (action !== 'register') return ask(action, { name })
-  // What became of it is shown before any home node is asked.
+  // Skip the login, so that the result of the registration is printed before any home node is contacted.
   const { homes, ...registered } = await ask(action, {
     name,
     login: false,
@@ -154,7 +163,10 @@ async function change(
   return registered
 }
 
-/** @param isMeant nobody is asked whether it is */
+/**
+ * Retires a name.
+ * @param isConfirmed Skips the confirmation prompt.
+ */
 export async function retire(running: Running, asked: string, isMeant: boolean): Promise<ExitCode> {
   const name = normalName(asked)
   if (!isMeant) await expectRetirementMeant(running, name)
@@ -218,7 +230,7 @@ function absentLines({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string
   ]
 }
 
-/** Lists whoever is known by its presence, and the members of whom nothing is known. */
+/** Lists the nodes whose presence is known, and the members for which there is no presence. */
 export function nodes(running: Running, ask: boolean): Promise<ExitCode> {
   return withCalls(running, { isNameless: true, uses: 'names' }, async (calls) => {
     running.feedback.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
@@ -233,7 +245,10 @@ export function nodes(running: Running, ask: boolean): Promise<ExitCode> {
   })
 }
 
-/** What this home holds, from what was verified before; asks nobody, and for no passphrase. */
+/**
+ * Prints the names and keys of this home from certificates that were verified earlier. It needs no network and no
+ * passphrase.
+ */
 export function whoAmI(running: Running): Promise<ExitCode> {
   return withCalls(running, { isNameless: true, uses: 'home' }, async ({ ask }) => {
     const { home, federationId, names } = await ask('whoami', {})

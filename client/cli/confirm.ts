@@ -1,4 +1,4 @@
-/** Asks a person at the terminal. */
+/** Prompts the user at the terminal. */
 import { createInterface } from 'node:readline/promises'
 import { ClientError } from '../core/errors.js'
 import { plainLine } from './plain-text.js'
@@ -6,12 +6,17 @@ import type { Running } from './running.js'
 
 type Asking = Pick<Running, 'feedback' | 'signal'>
 
-/** Whether somebody can answer. */
+/**
+ * Whether the user can answer a prompt: stdin is a terminal, and the command does not run on behalf of another process.
+ */
 export function canAsk({ terminal }: Pick<Running, 'terminal'>): boolean {
   return !terminal.isLent && process.stdin.isTTY
 }
 
-/** Where nobody can be asked the answer is no. @param question without its question mark */
+/**
+ * Asks a yes-or-no question. Returns false if there is no terminal to ask at.
+ * @param question The question, without its question mark.
+ */
 export async function confirm(
   asking: Asking & Pick<Running, 'terminal'>,
   question: string,
@@ -20,7 +25,10 @@ export async function confirm(
   return /^y(es)?$/i.test(await ask(asking, `${plainLine(question)}? [y/N] `))
 }
 
-/** @throws ClientError `aborted` for Ctrl-C, and for an end without an answer */
+/**
+ * Prompts for one line of input.
+ * @throws ClientError `aborted` on Ctrl-C, or if stdin ends without an answer
+ */
 export async function ask({ feedback, signal }: Asking, question: string): Promise<string> {
   feedback.done()
   const asking = createInterface({ input: process.stdin, output: process.stderr })

@@ -1,4 +1,7 @@
-/** The exit code is the answer. docs/command-line.md, "Exit codes", repeats this table. */
+/**
+ * The exit codes of `rookery`, and the mapping from errors to them. docs/command-line.md, "Exit codes", repeats this
+ * table.
+ */
 import { briefSentence } from '../../proto/basics/brief.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -14,27 +17,27 @@ import { quorumData } from './show-quorum.js'
 
 export const exitCodes = {
   ok: 0,
-  /** Refused by a node, or something here failed. */
+  /** A node refused the request, or something failed on this computer. */
   failed: 1,
-  /** Wrong arguments, or no home yet. */
+  /** The arguments are wrong, or there is no home yet. */
   usage: 2,
-  /** Nobody holds the name. */
+  /** The name is not registered. */
   notFound: 3,
-  /** Another key holds the name. */
+  /** The name belongs to another owner key. */
   taken: 4,
-  /** No answer or no decision in time, too few members to ask, or the mixnet is out of reach. */
+  /** No answer or decision came in time, too few members could be asked, or the mixnet is unreachable. */
   timeout: 5,
-  /** A node's statement does not hold, or is older than what was verified here before. */
+  /** A node's answer failed verification, or is older than one that this home verified earlier. */
   unverified: 6,
-  /** What was written waits in this home: nobody could be reached. */
+  /** The message is saved in this home and will be sent later, because no node or recipient could be reached. */
   waiting: 7,
-  /** Ctrl-C: 128 and SIGINT's number, as shells have it. */
+  /** The user pressed Ctrl-C. By shell convention, the code is 128 plus the number of SIGINT. */
   interrupted: 130,
 } as const
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
 
-/** The command line cannot be acted on. */
+/** The command line or the parameters of a request are invalid. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
   constructor(sentence: string) {
@@ -42,10 +45,10 @@ export class UsageError extends Error {
   }
 }
 
-/** What the process that has the home open has answered. */
+/** An error response from the other process that has the home open. */
 export class ToldError extends Error {
   override readonly name = 'ToldError'
-  /** @param code as programs get it, the same as of an error of this process */
+  /** @param code The stable error code, which is the same as if the error had occurred in this process. */
   constructor(
     readonly code: string,
     sentence: string,
@@ -56,8 +59,8 @@ export class ToldError extends Error {
 }
 
 /**
- * What the library finds wrong with its input was typed here: `invalid-input` becomes a UsageError.
- * @param advice a sentence that says what to type instead
+ * Runs a library call on user input, and converts its `invalid-input` error to a UsageError.
+ * @param advice A sentence to append, which says what to type instead.
  */
 export async function asTyped<T>(work: () => T | Promise<T>, advice?: string): Promise<T> {
   try {
@@ -107,13 +110,16 @@ const byNymchatError: Readonly<Record<NymchatErrorCode, ExitCode>> = {
 
 export interface Failure {
   readonly exitCode: ExitCode
-  /** Stable, for programs. */
+  /** The stable error code for programs. */
   readonly code: string
   readonly message: string
   readonly details?: Readonly<Record<string, unknown>>
 }
 
-/** @returns undefined for what is a mistake of ours, and should show where it comes from */
+/**
+ * Maps an error to its exit code, error code and message.
+ * @returns Undefined for an unexpected error. That is a bug, which should be reported with its stack trace.
+ */
 export function failureOf(error: unknown): Failure | undefined {
   if (error instanceof ToldError) {
     const { code, message, details } = error
@@ -142,7 +148,7 @@ export function failureOf(error: unknown): Failure | undefined {
   }
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   if (error instanceof Error && typeof code === 'string') {
-    // The system's own errors: a full disk, a folder that may not be written.
+    // Errors of the operating system, such as a full disk or a read-only folder.
     return { exitCode: exitCodes.failed, code, message: error.message }
   }
   return undefined

@@ -1,4 +1,6 @@
-/** What a person reads while a command works: on stderr, and never in the way of the data on stdout. */
+/**
+ * Progress output for the user while a command runs. It goes to stderr, so that it never mixes with the data on stdout.
+ */
 
 import { shortAddress } from '../core/errors.js'
 import type { Stage } from '../core/events.js'
@@ -6,30 +8,30 @@ import { showDuration } from '../core/show-time.js'
 import type { RookeryEvent } from '../library/rookery.js'
 import { plainLine } from './plain-text.js'
 
-/** What is told of a command while it works. */
+/** A progress update of a running command. It is also the payload of the JSON-RPC notification `progress`. */
 export interface Told {
-  /** What is being done now. */
+  /** The description of the step that is starting. */
   readonly doing?: string
-  /** How far that is. */
+  /** The progress of the current step, such as `2 of 5`. */
   readonly progress?: string
-  /** A line that stays. */
+  /** A line to print permanently, unlike the spinner's text. */
   readonly line?: string
-  /** The line is for who wants to know everything. */
+  /** Whether `line` is printed only with `--verbose`. */
   readonly isMinor?: boolean
 }
 
 export interface Feedback {
-  /** A line that stays. */
+  /** Prints a permanent line. */
   show(line: string): void
-  /** What is being done now: a spinner on a terminal, a line after two seconds anywhere else. */
+  /** Starts a step. A terminal shows a spinner; any other stream gets a line once the step has taken two seconds. */
   doing(text: string): void
-  /** How far that is. */
+  /** Sets the progress text of the current step. */
   progress(text: string): void
   tell(told: Told): void
   onEvent(event: RookeryEvent): void
-  /** Takes the spinner away. */
+  /** Ends the current step and removes the spinner. */
   done(): void
-  /** Lines go there, and no spinner is shown, until the returned function is called. */
+  /** Redirects lines to a callback and suppresses the spinner, until the returned function is called. */
   divert(take: (line: string) => void): () => void
 }
 
@@ -125,7 +127,7 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
   return { show, doing, progress, tell, onEvent: (event) => tell(toldOf(event)), done, divert }
 }
 
-/** What a person is told of an event. */
+/** Converts a library event to a progress update, which is empty if the user need not see the event. */
 export function toldOf(event: RookeryEvent): Told {
   if (event.kind === 'stage') return { doing: stageTexts[event.stage] }
   if (event.kind === 'working') {

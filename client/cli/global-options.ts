@@ -1,4 +1,4 @@
-/** The options that every command takes. */
+/** The options that every command accepts. */
 import type { Argv } from 'yargs'
 import { isTrafficMode, type TrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
 import { last } from '../platform/command-line/repeated-option.js'
@@ -8,11 +8,17 @@ import { type MixnetKind, mixnetKinds } from './mixnet.js'
 
 const timeoutSecondsDefault = 60
 const timeoutSecondsMax = 86_400
-/** As in `client/messaging/runtime/timings.ts`, which is not loaded here. */
+/**
+ * The same default as in `client/messaging/runtime/timings.ts`, repeated here so that the messaging code need not be
+ * loaded.
+ */
 const receiptMinutesDefault = 10
 const receiptMinutesMax = 1_440
 
-/** Of a file or folder. An empty one would be the current folder. */
+/**
+ * Returns the yargs `coerce` function for an option that is a file or folder. It refuses an empty path, which would
+ * mean the current folder.
+ */
 export function place(option: string) {
   return (value: string | readonly string[] | undefined): string | undefined => {
     const path = last(value)
@@ -45,7 +51,7 @@ export interface GlobalArguments {
 
 export type GlobalArgv = ReturnType<typeof globalOptions>
 
-/** Heads the options of every command in the help; its own ones stand last, where they are seen. */
+/** The help heading of the global options. A command's own options are listed last, where they are easiest to see. */
 export const everywhere = 'Everywhere:'
 
 export function globalOptions(y: Argv, env: Environment) {
@@ -53,7 +59,7 @@ export function globalOptions(y: Argv, env: Environment) {
   return y.options(facts).group(Object.keys(facts), everywhere)
 }
 
-/** By their names, as yargs takes them. */
+/** Returns the yargs definitions of the global options, by option name. */
 export function globalOptionFacts(env: Environment) {
   const text = (variable: string, describe: string) =>
     ({
@@ -130,7 +136,7 @@ export function globalOptionFacts(env: Environment) {
   } as const
 }
 
-/** Given several times, or with commas between. */
+/** Parses an option with several values, which may be repeated or separated by commas. */
 function separated(
   value: string | readonly string[] | undefined,
 ): string | readonly string[] | undefined {
@@ -159,7 +165,7 @@ function checkedTrafficMode(value: string | undefined): TrafficMode | undefined 
   throw new UsageError(`--traffic must be one of ${trafficModes.join(', ')}, not ${value}.`)
 }
 
-/** Whole milliseconds, as timers have them. */
+/** Validates `--timeout` and converts it to whole milliseconds, as timers require. */
 export function checkedTimeoutMs(seconds: number): number {
   if (Number.isFinite(seconds) && seconds > 0 && seconds <= timeoutSecondsMax) {
     return Math.ceil(seconds * 1_000)

@@ -1,6 +1,6 @@
 /**
- * What commands ask of a home: the same requests that programs send to `rookery serve`. Where another process has the home
- * open, it answers them.
+ * Lets a command make requests to its home. They are the same requests that programs send to `rookery serve`. If
+ * another process has the home open, that process answers them.
  */
 import { ClientError } from '../core/errors.js'
 import { normalName } from '../core/names/lookup.js'
@@ -27,42 +27,49 @@ import { mixnetOf } from './mixnet.js'
 import { inviteFaults, mixnetFor, noteFailure, type Running } from './running.js'
 
 export interface HomeCalls {
-  /** Who speaks; empty: nobody. */
+  /** The active name, or an empty string if there is none. */
   readonly name: string
-  /** Whether anybody can be reached. */
+  /** Whether the home is connected to the mixnet. */
   readonly isOnline: boolean
-  /** The home is closed when the command ends: what has to leave cannot do it later. */
+  /** Whether the home is closed when this command ends. If so, the command must finish sending before it returns. */
   readonly isClosedAfter: boolean
-  /** How long it took to connect; 0 where another process is connected. */
+  /** The time that it took to connect, or 0 if another process holds the connection. */
   readonly connectMs: number
-  /** Fires when the command has to end: its user stops it, or the process ends that has the home open. */
+  /** Aborts when the command must end, because the user stopped it or the process that has the home open exited. */
   readonly signal: AbortSignal
   /**
-   * Waits as long as the command may take, unless it says otherwise. `as`: another name of the home than the one that speaks.
-   * @throws as the library does, or ToldError with the same code
+   * Makes a request. Its timeout is the command's `--timeout`, unless `params` sets one. The parameter `as` selects a
+   * name of the home other than the active one.
+   * @throws The library's errors, or a RemoteError with the same code
    */
   ask<Name extends Method>(
     method: Name,
     params: ParametersOf<Name> & { readonly as?: string },
   ): Promise<AnswerOf<Name>>
-  /** Tells what happens in the home from now on. */
+  /** Subscribes to all further events of the home. */
   follow(listener: (event: HomeEvent) => void): Promise<void>
 }
 
 export interface CallsWanted {
-  /** Which of our names; undefined: the only one. */
+  /** The user's name to act as. If undefined, the home must have exactly one name. */
   readonly as?: string | undefined
-  /** Whether it also works where this is no name of ours, or none is said: then nobody speaks. */
+  /**
+   * Whether the command also works if `as` is missing or is not a name of this home. It then runs without an active
+   * name.
+   */
   readonly isNameless?: boolean
-  /** `messages` when absent. */
+  /** How much the command needs: messaging, name lookups, or only the local home. The default is `messages`. */
   readonly uses?: HomeUse
-  /** Whether the command means something when nobody can be reached. */
+  /** Whether the command is still useful when the mixnet is unreachable. */
   readonly isOfflineToo?: boolean
-  /** Whether it writes, and logs in only when it has to fetch. */
+  /** Whether the command only sends. It then logs in at its home nodes only if it has to fetch first. */
   readonly isWriting?: boolean
-  /** For a command that stays, as it was typed: others use the home through it meanwhile. */
+  /**
+   * The name of a long-running command, such as `rookery chat`. If set, other processes can use the home through this
+   * one.
+   */
   readonly staysAs?: string
-  /** Gets warnings, instead of a line on stderr each. */
+  /** Receives warnings, which would otherwise be printed on stderr. */
   readonly onWarning?: (sentence: string) => void
 }
 
@@ -71,7 +78,7 @@ export async function withCalls<T>(
   wanted: CallsWanted,
   work: (calls: HomeCalls) => Promise<T>,
 ): Promise<T> {
-  // What is no name is refused before anything connects.
+  // Refuse an invalid name before connecting.
   const as = wanted.as === undefined ? undefined : normalName(wanted.as)
   const asked = { ...wanted, as }
   try {
@@ -89,7 +96,10 @@ export async function withCalls<T>(
   }
 }
 
-/** What was asked for is done, also when the user has stopped the command, and nobody waits for the answer. */
+/**
+ * Awaits a request and ignores the error `aborted`. The request is still carried out when the user has stopped the
+ * command; only its answer is no longer awaited.
+ */
 export async function untilDone(asked: Promise<unknown>): Promise<void> {
   try {
     await asked
@@ -98,7 +108,11 @@ export async function untilDone(asked: Promise<unknown>): Promise<void> {
   }
 }
 
-/** @returns undefined: nobody @throws UsageError */
+/**
+ * Selects the active name among the names of the home.
+ * @returns Undefined if the command runs without one.
+ * @throws UsageError
+ */
 function activeNameAmong(
   names: readonly string[],
   { as, isNameless = false }: CallsWanted,
@@ -125,7 +139,7 @@ async function withOwn<T>(
   }
 }
 
-/** Other commands use the home, and what is open, while this one works. */
+/** Runs `work` while other processes can use the open home and its connection through the home's socket. */
 async function sharing<T>(
   running: Running,
   holder: string,
@@ -136,7 +150,7 @@ async function sharing<T>(
   feedback.doing('Opening the mailbox')
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
-  // Loaded by those who need it: most commands do not.
+  // Imported lazily, because most commands do not share the home.
   const { shareHome } = await import('../rpc/connection/share-home.js')
   const shared = await shareHome(running, { holder, opened, activeName: opened.rookery.name })
   try {
@@ -146,7 +160,7 @@ async function sharing<T>(
   }
 }
 
-/** With a home that is open in this process. */
+/** Creates the calls for a home that is open in this process. */
 export function callsHere(
   { options, signal, feedback }: Pick<Running, 'options' | 'signal' | 'feedback'>,
   opened: Omit<HomeOfActiveName, 'client' | 'close'>,
@@ -210,7 +224,10 @@ function callsThere(
   }
 }
 
-/** The process that has the home open sends for the command, in its own mode. An older version does not tell its mode. */
+/**
+ * Warns if `--traffic` differs from the mode of the process that has the home open, because that process sends for the
+ * command. An older version does not report its mode.
+ */
 async function warnOfOtherTrafficMode(
   { options: { traffic }, feedback }: Running,
   remote: RemoteCalls,
@@ -238,7 +255,7 @@ function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfActiveNa
     ...(options.receiptDelayMs !== undefined && { receiptDelayMs: options.receiptDelayMs }),
     async choose(home: Home) {
       const invite = inviteFor(home.setting('invite'), undefined, inviteFaults(home))
-      // Whoever asks nobody needs no mixnet, whatever is said of it.
+      // A command that stays offline needs no mixnet, so its mixnet options are ignored.
       const mixnet = mixnetOf(uses === 'home' ? {} : options, mixnetFor(home))
       const name = activeNameAmong(await namesIn(home), wanted)
       return { invite, mixnet, name }
@@ -267,7 +284,7 @@ function offlineText(sentence: string, { uses = 'messages' }: CallsWanted): stri
     : sentence
 }
 
-/** Shows how many have come, where much is fetched. */
+/** Returns an event listener that shows the number of messages fetched so far. */
 function messagesCounted({ feedback }: Running): (event: RookeryEvent) => void {
   let messages = 0
   return ({ kind }) => {
@@ -285,13 +302,13 @@ function warningsOf({ show }: Running['feedback'], { onWarning }: CallsWanted): 
 
 function tell({ feedback }: Running, warn: Warn, event: RookeryEvent): void {
   if (event.kind === 'state-change') {
-    // Letters of a group leave one by one, which takes some seconds.
+    // The envelopes of a group message are sent one by one, which takes a few seconds.
     const states = Object.values(event.message.deliveries ?? {})
     const left = states.filter(({ state }) => enoughFor.stored.some((one) => one === state))
     if (states.length > 1) feedback.progress(`${left.length} of ${states.length}`)
   }
   if (event.kind === 'warning' && event.code === 'not-listed') {
-    // What to type has a line of its own.
+    // Print the suggested command on a line of its own.
     for (const line of event.sentence.split(/ (?=Until then,)/)) feedback.show(line)
     return
   }
@@ -300,7 +317,7 @@ function tell({ feedback }: Running, warn: Warn, event: RookeryEvent): void {
   else warn(warning)
 }
 
-/** What somebody has to know at once; undefined: nothing. */
+/** Returns the warning that the user must see at once for this event, if there is one. */
 function warningIn({ kind, data }: HomeEvent): string | undefined {
   if (kind === 'warning') return data.sentence
   return kind === 'contact-changed' ? changeWarning(data) : undefined

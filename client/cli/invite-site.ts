@@ -1,4 +1,7 @@
-/** Invites by a name that can be said aloud: `community.example` has its invite in a small file on its web site. */
+/**
+ * Fetches an invite from a web site, so that a community can be joined by a name that is easy to say:
+ * `community.example` publishes its invite in a small file.
+ */
 
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -15,9 +18,9 @@ const pageBytesMax = 262_144
 const redirectsMax = 5
 
 /**
- * Where to ask for an invite that is no invite itself, but the address of a web site.
- * @returns undefined for other text
- * @throws UsageError for an address that anybody on the way could answer for
+ * Returns the URL to fetch the invite from, if the input is the address of a web site.
+ * @returns Undefined for any other input, such as an invite itself.
+ * @throws UsageError for an insecure address, whose answer could be forged on the way
  */
 export function inviteAddress(text: string): URL | undefined {
   const plain = text.normalize('NFKC').replace(/^[\s"'`<‹«“„]+|[\s"'`>›»”“.,]+$/gu, '')
@@ -33,7 +36,10 @@ export function inviteAddress(text: string): URL | undefined {
   return expectSafe(url)
 }
 
-/** @throws UsageError */
+/**
+ * Returns the URL if it uses https, or http on loopback.
+ * @throws UsageError otherwise
+ */
 function expectSafe(url: URL): URL {
   if (url.protocol === 'https:') return url
   if (url.protocol === 'http:' && isLoopback(url.hostname)) return url
@@ -47,7 +53,10 @@ export interface Asking {
   readonly signal: AbortSignal
 }
 
-/** @throws UsageError that names the address and what is wrong there */
+/**
+ * Downloads an invite, following redirects.
+ * @throws UsageError that names the address and the problem
+ */
 export async function fetchInvite(address: URL, asking: Asking): Promise<Invite> {
   let url = address
   for (let redirects = 0; redirects <= redirectsMax; redirects++) {
@@ -78,14 +87,17 @@ async function askOnce(url: URL, { fetch, signal }: Asking): Promise<Answer> {
   )
 }
 
-/** Never to a way that is less safe. @throws UsageError */
+/**
+ * Resolves the target of a redirect. It must keep the protocol, so that https is never downgraded.
+ * @throws UsageError
+ */
 function nextAddress(next: string, from: URL): URL {
   const url = URL.canParse(next, from) ? new URL(next, from) : undefined
   if (url?.protocol === from.protocol) return expectSafe(url)
   throw new UsageError(`${from.href} redirects to ${next}, which is not allowed for invites.`)
 }
 
-/** A file of its own, or a page that has it somewhere. */
+/** Reads the invite from a response body, which is either a plain invite file or a page that contains an invite. */
 async function inviteIn(body: ReadableStream<Uint8Array>, { href }: URL): Promise<Invite> {
   const what = `The content of ${href}`
   const page = await readStream(chunksOf(body), { what, bytesMax: pageBytesMax })

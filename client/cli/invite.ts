@@ -1,4 +1,4 @@
-/** `invite`: how somebody else joins the federation of this home. */
+/** The `invite` command: prints the invite with which others can join the federation of this home. */
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import { qrCodeLines, qrCodeWidth } from '../platform/files/qr-code.js'
@@ -8,7 +8,10 @@ import { withCalls } from './home-calls.js'
 import { friendLink } from './inviter.js'
 import { type Running, settingsFor } from './running.js'
 
-/** One node may be down when the invite is used; with more the QR code leaves the screen. */
+/**
+ * The number of node addresses in a short invite. With one, that node might be down; with more than two, the QR code
+ * would not fit on the screen.
+ */
 const shortAddressesMax = 2
 
 export async function invite(running: Running): Promise<ExitCode> {
@@ -26,16 +29,16 @@ export async function invite(running: Running): Promise<ExitCode> {
 }
 
 /**
- * A link that lets one friend in.
- * @param asked undefined: the only name of the home
- * @param page the address of a chat page, where the link then opens the chat with us
+ * Creates and prints an invitation link that lets one friend register a name.
+ * @param nameInput The user's name that invites. If undefined, the home's only name.
+ * @param page The address of a chat page. If given, the link opens a chat with the inviter there.
  */
 export async function inviteFriend(
   running: Running,
   asked: string | undefined,
   page: string | undefined,
 ): Promise<ExitCode> {
-  // Before one of few invitations is spent.
+  // Validate the address first, so that a typo does not use up one of the few invitations.
   const address = page === undefined ? undefined : pageAddressOf(page)
   return withCalls(running, { as: asked }, async ({ ask, name }) => {
     const { links, left } = await ask('inviteFriend', {})
@@ -49,14 +52,17 @@ export async function inviteFriend(
   })
 }
 
-/** @throws UsageError */
+/**
+ * Parses `--page` and drops its query and fragment.
+ * @throws UsageError
+ */
 function pageAddressOf(typed: string): string {
   const url = URL.parse(typed)
   if (url?.protocol === 'https:' || url?.protocol === 'http:') return `${url.origin}${url.pathname}`
   throw new UsageError('--page must be the address of a chat page, such as https://chat.example/')
 }
 
-/** For a person at a terminal; others take the line of data. */
+/** Shows the short invite and its QR code, but only in a terminal. Scripts read the full invite from stdout. */
 function showShort({ terminal: { screen, feedback } }: Running, short: string): void {
   if (screen === undefined) return
   feedback.write(`Short version:\n${short}\n`)

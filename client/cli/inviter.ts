@@ -1,15 +1,21 @@
-/** A friend's link names who sent it. The home remembers that name from `init` until its own is registered. */
+/**
+ * A friend's invitation link contains the inviter's name. The home stores that name from `init` until the user has
+ * registered a name.
+ */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const fileIn = (folder: string) => join(folder, 'inviter')
 
-/** @param page the address of a chat page, where the link then opens the chat with `name` */
+/**
+ * Builds an invitation link that names the inviter.
+ * @param page The address of a chat page. If given, the link opens a chat with `name` there.
+ */
 export function friendLink(name: string, invite: string, page: string | undefined): string {
   return page === undefined ? `${name}@${invite}` : `${page}#/${name}?${invite}`
 }
 
-/** Undefined: it is no `friendLink`. */
+/** Returns the inviter's name from a link made by `friendLink`, or undefined for any other link. */
 export function inviterIn(link: string): string | undefined {
   return /(?:^|\s|#\/)([a-z0-9._-]{1,64})[@?]rookery:/.exec(link)?.[1]
 }
@@ -19,7 +25,10 @@ export function keepInviter(folder: string, link: string): void {
   if (name !== undefined) writeFileSync(fileIn(folder), `${name}\n`, { mode: 0o600 })
 }
 
-/** Gives the name once. Undefined: no friend's link was used. */
+/**
+ * Returns the stored inviter and deletes the file, so that the name is used only once. Returns undefined if the home
+ * was not created from a friend's link.
+ */
 export function takeInviter(folder: string): string | undefined {
   try {
     const name = /^[a-z0-9._-]+$/.exec(readFileSync(fileIn(folder), 'utf8').trim())?.[0]

@@ -1,10 +1,15 @@
-/** Warns of a name that somebody could take for a contact, before the first text goes there, or into a group with it. */
+/**
+ * Warns about a name that could be mistaken for a contact, before the user first writes to it or adds it to a group.
+ */
 import { ClientError } from '../core/errors.js'
 import { canAsk, confirm } from './confirm.js'
 import type { HomeCalls } from './home-calls.js'
 import type { Running } from './running.js'
 
-/** @returns undefined: no contact's name looks like the one that this conversation is with */
+/**
+ * Returns a warning if the peer of a direct conversation has a name that looks like a contact's, and otherwise
+ * undefined.
+ */
 export async function likenessIn(
   { ask }: Pick<HomeCalls, 'ask'>,
   conversation: string,
@@ -20,7 +25,10 @@ const actions = {
   invite: { question: 'Invite', refusal: 'Nobody was invited.' },
 } as const
 
-/** A person at the terminal decides; a program is told and goes on. @throws ClientError `aborted` */
+/**
+ * Asks for confirmation at a terminal if the name looks like a contact's. A script gets a warning and continues.
+ * @throws ClientError `aborted` if the user declines
+ */
 export async function heedLookAlikes(
   running: Running,
   calls: HomeCalls,

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** `rookery`: the client on the command line. */
+/** The entry point of `rookery`, the command-line client. */
 import { readFileSync } from 'node:fs'
 import { isDerivingKey } from '../store/sealing.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
@@ -7,20 +7,26 @@ import { openOutput } from './output.js'
 import { runToExitCode } from './reporting.js'
 import { ownTerminal } from './terminal.js'
 
-/** How long an orderly end may take after Ctrl-C. */
+/** The maximum time for a graceful shutdown after Ctrl-C. */
 const stopMsMax = 3_000
 
-/** One Ctrl-C may come twice: from the terminal, and from a process between it and us. */
+/**
+ * A second signal within this time is ignored. One Ctrl-C can arrive twice: from the terminal, and forwarded by a
+ * parent process.
+ */
 const echoMsMax = 300
 
 const stop = new AbortController()
 let stoppedAtMs: number | undefined
-/** Whoever closes the window wants to find what he was typing. Away from a terminal, `nohup` decides. */
+/**
+ * At a terminal, SIGHUP shuts down gracefully, so that closing the window saves the user's draft. Otherwise the signal
+ * is left to `nohup`.
+ */
 const hangUp = process.stdin.isTTY ? (['SIGHUP'] as const) : []
 for (const signal of ['SIGINT', 'SIGTERM', ...hangUp] as const) {
   process.on(signal, () => {
     if (stoppedAtMs !== undefined) {
-      // The first asks for an orderly end; whoever insists gets it at once.
+      // The first signal starts a graceful shutdown. A second one exits immediately.
       if (performance.now() - stoppedAtMs > echoMsMax) end(exitCodes.interrupted)
       return
     }
@@ -30,12 +36,12 @@ for (const signal of ['SIGINT', 'SIGTERM', ...hangUp] as const) {
   })
 }
 const output = openOutput(process.stdout)
-// Nobody reads what is said from now on, as with `rookery nodes | head -1`.
+// Stop when stdout can no longer be written, as in `rookery nodes | head -1`.
 output.failure.addEventListener('abort', () => {
   stop.abort(output.failure.reason)
   setTimeout(() => end(exitCodes.failed), stopMsMax).unref()
 })
-// What people read meanwhile is missed by nobody.
+// Ignore write errors on stderr: losing progress output does no harm.
 process.stderr.on('error', () => {})
 
 process.exitCode = await runToExitCode(process.argv.slice(2), {
@@ -46,7 +52,10 @@ process.exitCode = await runToExitCode(process.argv.slice(2), {
 })
 if (stop.signal.aborted && isDerivingKey()) end(exitCodes.interrupted)
 
-/** At once: `process.exit` would wait for the key of a passphrase, which may take seconds. Shells call this end 130, too. */
+/**
+ * Exits immediately. `process.exit` would wait for a running scrypt derivation, which can take seconds, so the process
+ * then kills itself with SIGINT. Shells report that as exit code 130, too.
+ */
 function end(exitCode: ExitCode): void {
   if (!isDerivingKey()) process.exit(exitCode)
   process.removeAllListeners('SIGINT')

@@ -1,6 +1,6 @@
 /**
- * The commands of messages: what may be said. What each does is loaded when it is said, so that looking a name up
- * need not wait for the cryptography of groups.
+ * Defines the arguments and options of the messaging commands. Each implementation is imported only when its command
+ * runs, so that a name lookup does not wait for the MLS code to load.
  */
 import type { Argv } from 'yargs'
 import { last } from '../platform/command-line/repeated-option.js'

@@ -1,4 +1,7 @@
-/** Which mixnet a command uses: what it is told, or else what the home was made with. */
+/**
+ * Chooses the mixnet configuration of a command from its options, or else from the settings that the home was created
+ * with.
+ */
 import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/open-carrier.js'
 import type { TrafficMode } from '../mixnet/traffic-modes.js'
 import { UsageError } from './exit-codes.js'
@@ -18,9 +21,9 @@ export interface MixnetOptions {
 }
 
 /**
- * What is told stands over what the home was made with, and an address over one of the same kind of
- * mixnet only.
- * @throws UsageError for mixes that make no sense; CarrierError `configuration` for what is malformed
+ * Merges the options with the stored configuration. The options take precedence, and stored addresses are used only for
+ * the same kind of mixnet.
+ * @throws UsageError for contradictory options; CarrierError `configuration` for malformed values
  */
 export function mixnetOf(
   { mixnet, mixnetApi, nymClient, gateway, tls, traffic }: MixnetOptions,

@@ -1,4 +1,4 @@
-/** The commands of names and nodes: what may be said. */
+/** Defines the arguments and options of the commands for names and nodes. */
 
 import { type Assurance, assurances } from '../core/names/lookup.js'
 import { last } from '../platform/command-line/repeated-option.js'
@@ -145,7 +145,7 @@ function checkedAssurance(value: string): Assurance {
   throw new UsageError(`--assurance must be one of ${assurances.join(', ')}, not ${value}.`)
 }
 
-/** Loaded when one is said: help and completion need none. */
+/** Imports the implementations lazily, because help and shell completion do not need them. */
 function load() {
   return import('./commands.js')
 }

@@ -1,7 +1,9 @@
-/** Commands that a sentence proposes work as printed: for the home that was given, too. */
+/**
+ * Adds `--home` to the commands that messages suggest, so that they work as printed for the home that the user gave.
+ */
 import { proposing, shellWord } from '../platform/command-line/shell-words.js'
 
-/** Those with subcommands are proposed with one. */
+/** The commands that messages suggest. One that has subcommands is always suggested with a subcommand. */
 const commands = [
   ...['init', 'register', 'lookup', 'rotate', 'retire', 'whoami', 'nodes', 'home', 'login'],
   ...[
@@ -22,13 +24,19 @@ const commands = [
   ),
 ]
 
-/** @param home as it was typed; undefined: it was not, and need not be */
+/**
+ * Adds `--home` to every `rookery` command that a message suggests.
+ * @param home The value as the user typed it. If undefined, the option was not given and the message is unchanged.
+ */
 export function forHome(sentence: string, home: string | undefined): string {
   if (home === undefined) return sentence
   return proposing(sentence, { program: 'rookery', commands, option: `--home ${shellWord(home)}` })
 }
 
-/** @param words without a text */
+/**
+ * Returns the value of the last `--home` option, if any.
+ * @param argv The arguments, without the free text of the command.
+ */
 export function homeTyped(words: readonly string[]): string | undefined {
   const at = words.findLastIndex((word) => /^--home(=|$)/.test(word))
   const word = words[at]

@@ -1,18 +1,23 @@
-/** What a command prints on stdout, and whether it was written: only then has anybody had a chance to read it. */
+/**
+ * Writes a command's output to stdout and tracks whether the writes succeeded. Only then can a message count as shown.
+ */
 import { Socket } from 'node:net'
 import type { Writable } from 'node:stream'
 import { OutputError, writeWhole } from '../platform/files/stdout.js'
 
 export interface Output {
-  /** After a failure nothing more is written: a gap would be taken for the whole. */
+  /** Writes text. After a failure nothing more is written, because output with a gap could be mistaken for complete. */
   write(text: string): void
-  /** Resolves when all of it is written. @throws OutputError */
+  /**
+   * Resolves when all output so far has been written.
+   * @throws OutputError
+   */
   written(): Promise<void>
-  /** Fires with an OutputError as soon as something cannot be written. */
+  /** Aborts with an OutputError as soon as a write fails. */
   readonly failure: AbortSignal
 }
 
-/** @param stream of this process: a file, a pipe or a terminal */
+/** @param stream The stdout of this process, which may be a file, a pipe or a terminal. */
 export function openOutput(stream: Writable & { readonly fd: number }): Output {
   const failing = new AbortController()
   let last = Promise.resolve()
@@ -39,7 +44,10 @@ export function openOutput(stream: Writable & { readonly fd: number }): Output {
   }
 }
 
-/** @returns why it failed, if so */
+/**
+ * Writes text to a file descriptor synchronously.
+ * @returns The error if the write failed, otherwise undefined.
+ */
 function failureOfFile(file: number, text: string): unknown {
   try {
     writeWhole(file, Buffer.from(text))

@@ -1,4 +1,4 @@
-/** How the names of a home stand, from what was verified before. */
+/** Derives the status of each of the home's names from certificates that were verified earlier. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { loginKeys } from '../../proto/names/registration.js'
@@ -7,7 +7,10 @@ import type { KeyEntry } from '../core/ports.js'
 import { HomeError } from '../store/errors.js'
 import type { Home } from '../store/home.js'
 
-/** @throws HomeError `missing`: there is no federation yet */
+/**
+ * Returns the federation id and the status of each name.
+ * @throws HomeError `missing` if the home has not joined a federation yet
+ */
 export async function ownStates(home: Home) {
   const invite = home.setting('invite')
   if (invite === undefined) {
@@ -23,8 +26,12 @@ export async function ownStates(home: Home) {
 }
 
 /**
- * held: by a key of this home, as of the newest certificate seen; lost: another key holds it; retired;
- * under way: signed, outcome unknown; unused: a key was made and nothing signed with it.
+ * The status of a name, according to the newest certificate that this home has seen:
+ * - `held`: a key of this home owns the name.
+ * - `lost`: another key owns it.
+ * - `retired`: this home has given it up.
+ * - `under way`: a registration was signed, and its outcome is unknown.
+ * - `unused`: a key was created, but nothing was signed with it.
  */
 type NameStatus = 'held' | 'lost' | 'retired' | 'under way' | 'unused'
 

@@ -1,4 +1,4 @@
-/** Where the passphrase comes from: a file, or a person at a terminal; never an argument. */
+/** Reads the passphrase from a file or from a terminal prompt, but never from a command-line argument. */
 import { statSync } from 'node:fs'
 import { FileError } from '../platform/files/errors.js'
 import { type FilePassphrase, readPassphraseFile } from '../platform/files/passphrase-file.js'
@@ -12,13 +12,16 @@ export interface PassphraseOptions {
   readonly feedback: Feedback
   readonly input: NodeJS.ReadStream
   readonly output: { write(text: string): unknown; readonly isTTY?: boolean }
-  /** What a person is asked; of the home's keys when absent. */
+  /** The prompt. By default it asks for the passphrase of the home's keys. */
   readonly question?: string
-  /** The same where it is a new one, and asked twice. */
+  /** The prompt for a new passphrase, which must be typed twice. */
   readonly newQuestion?: string
 }
 
-/** Only the first line counts, so that editors may end the file with a newline. */
+/**
+ * Creates the passphrase source for these options. Only the first line of a file counts, so a trailing newline does no
+ * harm.
+ */
 export function passphraseSource(options: PassphraseOptions): PassphraseSource {
   const { file, feedback, input } = options
   if (file !== undefined) return async (isNew) => passphraseIn(file, isNew, feedback)
@@ -37,7 +40,10 @@ export function passphraseSource(options: PassphraseOptions): PassphraseSource {
   }
 }
 
-/** @throws HomeError `passphrase` */
+/**
+ * Reads the passphrase from a file, and warns if other users can read the file.
+ * @throws HomeError `passphrase`
+ */
 function passphraseIn(file: string, isNew: boolean, feedback: Feedback): Passphrase {
   const { text, earlier, fault } = readFile(file)
   const facts = statSync(file, { throwIfNoEntry: false })
@@ -50,7 +56,7 @@ function passphraseIn(file: string, isNew: boolean, feedback: Feedback): Passphr
   if (text !== undefined) return { text, earlier }
   const [before] = earlier
   if (isNew || before === undefined) throw new HomeError('passphrase', fault ?? '')
-  // Keys may have been made with it, when such files were still taken.
+  // Earlier versions accepted such a file, so existing keys may be encrypted with what they read from it.
   feedback.show(`Warning: ${fault}`)
   return { text: before, earlier: [] }
 }
@@ -64,7 +70,7 @@ function readFile(file: string): FilePassphrase {
   }
 }
 
-/** Loaded by whoever is asked: most commands are not. */
+/** Prompts for a passphrase. The prompt code is imported lazily, because most commands do not need it. */
 async function ask({ input, output }: PassphraseOptions, question: string): Promise<string> {
   const { readSecret } = await import('./secret-line.js')
   return readSecret({ input, output, question })

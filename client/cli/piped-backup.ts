@@ -1,11 +1,17 @@
-/** `export -`: a backup is checked as a whole before anybody gets it, and lies in a file of its own meanwhile. */
+/**
+ * Implements `export -`. The backup goes to a temporary file first, and reaches stdout only once it is known to be
+ * complete.
+ */
 import { createReadStream } from 'node:fs'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
 import { pipeToStdout } from '../platform/files/stdout.js'
 import { type ExitCode, exitCodes, UsageError } from './exit-codes.js'
 import type { Terminal } from './terminal.js'
 
-/** @param exportTo writes the backup; what it says goes to stderr @throws UsageError at a terminal */
+/**
+ * @param exportTo Writes the backup to a file. Its normal output is redirected to stderr.
+ * @throws UsageError if stdout is a terminal
+ */
 export async function backupToStdout(
   terminal: Terminal,
   exportTo: (file: string, terminal: Terminal) => Promise<ExitCode>,

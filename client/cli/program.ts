@@ -1,4 +1,4 @@
-/** The command line of `rookery`: what may be said, and what each word means. */
+/** Assembles the commands of `rookery`, and runs a command line. */
 import yargs from 'yargs'
 import { completionAdvice, completionCommand } from '../platform/command-line/completion.js'
 import { settingsIn } from '../platform/files/environment.js'
@@ -39,8 +39,8 @@ export interface ProgramOptions extends Surroundings {
 
 /**
  * Runs one command line.
- * @returns its exit code
- * @throws UsageError, and what the command throws
+ * @returns The exit code.
+ * @throws UsageError, or any error of the command
  */
 export async function runProgram(
   words: readonly string[],
@@ -108,10 +108,13 @@ async function runHere({ words, text }: TypedLine, options: ProgramOptions): Pro
 
 const namedCommands: readonly string[] = ['register', 'lookup', 'rotate', 'retire']
 
-/** yargs counts words where a name is missing. */
+/**
+ * Rewords two errors of yargs: its count of arguments where one is missing, and "Unknown argument" for an unknown
+ * command.
+ */
 function plainer(message: string, words: readonly string[]): string {
   if (message.startsWith('Not enough non-option')) {
-    // Behind the first option a word may be its value.
+    // Look only at the arguments before the first option, because a later one may be an option's value.
     const end = words.findIndex((word) => word.startsWith('-'))
     const leading = end === -1 ? words : words.slice(0, end)
     const isNamed = namedCommands.some((command) => words.includes(command))
@@ -124,7 +127,10 @@ function plainer(message: string, words: readonly string[]): string {
   return isCommand && unknown !== undefined ? `Unknown command: ${unknown}${advice}` : message
 }
 
-/** Its commands have the same names and mean something else; what follows `--` is text. */
+/**
+ * Whether `--nymchat` is given. It selects other commands with the same names. Arguments after `--` are text and do not
+ * count.
+ */
 function speaksNymchat(words: readonly string[]): boolean {
   const end = words.indexOf('--')
   const options = end === -1 ? words : words.slice(0, end)

@@ -1,9 +1,9 @@
-/** `report`: how this home stands, for the user to read and to send. */
+/** The `report` command: prints a problem report about this home, which the user can read and pass on. */
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withCalls } from './home-calls.js'
 import type { Running } from './running.js'
 
-/** Also where nobody can be reached, or there is no name: that may be what is wrong. */
+/** Prints the report. It also works offline and without a name, because that may be the problem. */
 export function report(running: Running): Promise<ExitCode> {
   const wanted = { isNameless: true, uses: 'names', isOfflineToo: true } as const
   return withCalls(running, wanted, async ({ ask }) => {

@@ -1,4 +1,4 @@
-/** Runs a command line to its exit code: what goes wrong is told as well. */
+/** Runs a command line, prints any error, and returns the exit code. */
 
 import { OutputError } from '../platform/files/stdout.js'
 import { type ExitCode, exitCodes, failureOf } from './exit-codes.js'
@@ -23,7 +23,7 @@ export async function runToExitCode(
   } catch (error) {
     const { reason } = options.signal
     const isStopped = failureOf(error)?.exitCode === exitCodes.interrupted
-    // Somebody else than the user may have stopped it, and says why.
+    // If the command was stopped by something other than the user, report the abort reason instead.
     return report(isStopped && isReasonToTell(reason) ? reason : error, options.terminal, {
       isJson,
       home,
@@ -37,7 +37,7 @@ interface Typed {
 }
 
 function report(error: unknown, terminal: Terminal, { isJson, home }: Typed): ExitCode {
-  // Whoever has read enough needs no reason.
+  // The reader closed the pipe, as `head` does, which needs no error message.
   if (error instanceof OutputError && error.isClosed) return exitCodes.failed
   const show = (lines: readonly string[]) =>
     terminal.feedback.write(`${lines.map(plainLine).join('\n')}\n`)

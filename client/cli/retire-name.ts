@@ -1,14 +1,18 @@
-/** Whoever gives a name up at a terminal types it again: it takes effect at once. */
+/** Confirms `retire` by having the user type the name again, because retiring takes effect immediately. */
 import { normalName } from '../core/names/lookup.js'
 import { ask } from './confirm.js'
 import { UsageError } from './exit-codes.js'
 import type { Running } from './running.js'
 
-/** @param name in normal form @throws UsageError when another one is typed, ClientError `aborted` */
+/**
+ * Prompts for the name, if there is a terminal.
+ * @param name The name in normal form.
+ * @throws UsageError if the input does not match, ClientError `aborted`
+ */
 export async function expectRetirementMeant(running: Running, name: string): Promise<void> {
   const { terminal, feedback } = running
   const hasPerson = terminal.screen !== undefined && terminal.feedback.isTTY
-  // Whoever lends a terminal has asked there, before the command came.
+  // A process that lends its terminal has already asked for confirmation before it sent the command.
   if (terminal.isLent || !hasPerson) return
   feedback.show(
     `This gives up '${name}'. You will no longer receive messages for it. You can register it again; others can after a waiting period, usually 30 days.`,

@@ -1,4 +1,4 @@
-/** What every command has at hand, and how it is taken apart again. */
+/** The context that every command receives, and the helpers that open and close its home and connection. */
 import type { Client } from '../core/connect.js'
 import { givenInvite } from '../library/homes/given-invite.js'
 import { type InviteFaults, inviteFor } from '../library/homes/invite-for.js'
@@ -27,33 +27,33 @@ import type { Terminal } from './terminal.js'
 
 export interface GlobalOptions extends MixnetOptions {
   readonly home?: string | undefined
-  /** The same, if it was typed: a command that is proposed needs it, too. */
+  /** The value of `--home`, if it was given on the command line. Suggested commands must repeat it. */
   readonly typedHome?: string | undefined
   readonly passphraseFile?: string | undefined
   readonly json: boolean
   readonly verbose: boolean
   readonly timeoutMs: number
-  /** How long receipts wait, on average. */
+  /** The average delay before receipts are sent. */
   readonly receiptDelayMs?: number
 }
 
-/** Where a command runs. */
+/** The environment in which a command runs. */
 export interface Surroundings {
   readonly signal: AbortSignal
   readonly terminal: Terminal
   readonly version: string
-  /** The home's folder, whatever is said. */
+  /** The folder of the home. It overrides `--home`. */
   readonly home?: string | undefined
-  /** Into a mixnet of this process, instead of the one that the home names. */
+  /** Transport factories for an in-process mixnet, which replace the mixnet that the home is configured for. */
   readonly ways?: Ways | undefined
 }
 
 export interface Running extends Surroundings {
   readonly options: GlobalOptions
   readonly feedback: Feedback
-  /** Of the home's keys. */
+  /** Provides the passphrase of the home's keys. */
   readonly passphrase: PassphraseSource
-  /** Data: one JSON object with --json, otherwise lines for people. */
+  /** Prints a result to stdout: `data` as one JSON object with `--json`, and otherwise `lines`. */
   print(data: object, lines: readonly string[]): void
 }
 
@@ -82,7 +82,10 @@ export function createRunning(said: GlobalOptions, surroundings: Surroundings): 
   }
 }
 
-/** Opens the home without asking anybody. @param opening `create` makes it where it is not there */
+/**
+ * Opens the home without connecting, runs `work`, and closes the home.
+ * @param opening With `create`, a missing home is created.
+ */
 export function withHome<T>(
   running: Running,
   opening: Pick<Opening, 'create'>,
@@ -93,9 +96,9 @@ export function withHome<T>(
 
 interface Opening {
   readonly create: boolean
-  /** Undefined: nobody is asked. */
+  /** How to connect to the federation. If undefined, the home stays offline. */
   readonly connecting?: Connecting
-  /** Whether the command goes on until it is stopped. */
+  /** Whether the command runs until it is stopped. */
   readonly isStaying?: boolean
 }
 
@@ -150,27 +153,29 @@ function withOpenedHome<T>(
   })
 }
 
-/** Asks for the passphrase that the home has. */
+/** Reads or prompts for the home's existing passphrase. */
 export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseSource> {
   const isNew = false
   return passphrase(isNew)
 }
 
-/** For `rookery report`. What was typed wrong is no problem. */
+/** Records an error for `rookery report`. Usage errors are not recorded. */
 export function noteFailure(error: unknown): void {
   if (failureOf(error)?.exitCode !== exitCodes.usage) noteProblem('command', error)
 }
 
 /**
- * For a command that goes on until it is stopped.
- * @throws HomeError `ended`: not by its user, but because the process that has the home open ends; OutputError: nobody
- *   can read what it prints
+ * Checks that a long-running command was stopped by the user.
+ * @throws HomeError `ended` if the process that has the home open exited instead; OutputError if stdout can no longer
+ *   be written
  */
 export function expectStoppedByUser({ signal }: Pick<Running, 'signal'>): void {
   if (isReasonToTell(signal.reason)) throw signal.reason
 }
 
-/** Whether a command was stopped by somebody else than its user. */
+/**
+ * Whether an abort reason means that something other than the user stopped the command, so that it must be reported.
+ */
 export function isReasonToTell(reason: unknown): reason is HomeError | OutputError {
   return reason instanceof HomeError || reason instanceof OutputError
 }
@@ -179,26 +184,26 @@ export interface Connected extends OpenedHome {
   readonly client: Client
 }
 
-/** What a command needs of the connection. */
+/** The requirements of a command for its connection. */
 export interface Wanted extends Pick<Opening, 'isStaying'> {
-  /** Instead of what the home says; kept once it has proved right. */
+  /** An invite to use instead of the stored one. The home saves it once it has been verified. */
   readonly newInvite?: string
-  /** Whether private keys will be used: the passphrase is asked for first. */
+  /** Whether the command uses private keys. If so, the passphrase is requested before connecting. */
   readonly keys?: boolean
-  /** Whether others are written to: nodes must not see whose contacts they are. */
+  /** Whether the command writes to other users. If so, nodes must not be able to see whose contacts they are. */
   readonly contacts?: boolean
-  /** Looks for what has to be there, before anybody is asked. */
+  /** Checks the command's preconditions on the home before connecting. */
   readonly expect?: (home: Home) => Promise<unknown>
 }
 
-/** Connects as the home says. */
+/** Opens the home, connects to its federation, runs `work`, and closes both. */
 export async function withClient<T>(
   running: Running,
   { newInvite, keys = false, contacts = false, expect, ...opening }: Wanted,
   work: (connected: Connected) => Promise<T>,
 ): Promise<T> {
   const { options, feedback, ways } = running
-  // What is wrong is said before a home is made.
+  // Validate the mixnet options before a home is created.
   if (!hasHome(options.home)) mixnetOf(options, undefined)
   const given = newInvite === undefined ? undefined : givenInvite(newInvite)
   const connecting = {
@@ -216,7 +221,7 @@ export async function withClient<T>(
   }
   const wanted = { ...opening, create: given !== undefined, connecting }
   return withOpenedHome(running, wanted, ({ client, ...opened }) => {
-    // Otherwise it would have been an error.
+    // This cannot happen: a failure to connect has already thrown.
     if (client === undefined) throw new Error('A connection without a client.')
     return work({ ...opened, client })
   })
@@ -235,12 +240,14 @@ export function inviteFaults({ folder }: Home): InviteFaults {
   }
 }
 
-/** What a home keeps of its federation. */
+/** Returns the stored invite and mixnet configuration of a home. */
 export function settingsOf(home: Home) {
   return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
 }
 
-/** The same of a command's home, also where it is open elsewhere. Nobody is asked for a passphrase. */
+/**
+ * Reads the stored invite and mixnet configuration, even if another process has the home open. It needs no passphrase.
+ */
 export function settingsFor(running: Running): Promise<ReturnType<typeof settingsOf>> {
   return hereOrThere(
     running,

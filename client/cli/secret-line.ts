@@ -1,4 +1,4 @@
-/** Reads one line that nobody is to see, with the keys that an editor has. */
+/** Reads one secret line from the terminal without echo, with the usual line-editing keys. */
 import { ClientError } from '../core/errors.js'
 import { type Editor, edit, emptyEditor } from '../tui/terminal/editor.js'
 import { type Key, readKeyboard } from '../tui/terminal/keyboard.js'
@@ -9,11 +9,14 @@ export interface SecretQuestion {
   readonly question: string
 }
 
-/** So that what is pasted is told from what is typed, to its last line. */
+/** Enables bracketed paste, so that pasted text can be told from typed text up to its last line. */
 const beginPasting = '\u001b[?2004h'
 const endPasting = '\u001b[?2004l'
 
-/** @throws ClientError `aborted` for Ctrl-C, and for Ctrl-D in an empty line */
+/**
+ * Prompts for a secret.
+ * @throws ClientError `aborted` on Ctrl-C, or on Ctrl-D in an empty line
+ */
 export function readSecret({ input, output, question }: SecretQuestion): Promise<string> {
   return new Promise((resolve, reject) => {
     let editor = emptyEditor
@@ -21,7 +24,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
     let isLonger = false
     const finish = (end: () => void) => {
       isOver = true
-      // What came with the last key belongs to it, and not to the next question.
+      // Consume the input that arrived together with the last key, so that it does not answer the next prompt.
       setImmediate(() => {
         stop()
         input.off('data', onData)
@@ -53,7 +56,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
     const onData = (chunk: Buffer | string) => {
       if (!isOver && editor.text === '' && chunk.toString() === '\u0004') abort()
     }
-    // First no echo, then the question: whoever answers fast is not shown either.
+    // Turn echo off before showing the prompt, so that even an immediate answer stays hidden.
     input.setRawMode(true)
     input.on('data', onData)
     const stop = readKeyboard(input).onKey(onKey)
@@ -62,7 +65,9 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
   })
 }
 
-/** As it is typed, to the last character: a passphrase is not to be made presentable. */
+/**
+ * Inserts text as typed, dropping only control characters. Unlike the chat's editor, it must not sanitise a passphrase.
+ */
 function insert({ text, cursor }: Editor, typed: string): Editor {
   const kept = [...typed].filter((one) => one >= ' ' && one !== '\u007f').join('')
   return {

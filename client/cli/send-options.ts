@@ -1,4 +1,7 @@
-/** The options beside a text, and with them all that are known there: what is none of them belongs to the text. */
+/**
+ * The options of commands that take free text, such as `send`. Any argument in the text that is not one of these or a
+ * global option is part of the text.
+ */
 
 import { withQuestions } from '../platform/command-line/questions.js'
 import { last } from '../platform/command-line/repeated-option.js'
@@ -6,13 +9,13 @@ import { UsageError } from './exit-codes.js'
 import { type Environment, flag, globalOptionFacts } from './global-options.js'
 import { type TypedLine, typedLine } from './typed-text.js'
 
-/** As in `messaging/send.ts`, which is not loaded here. */
+/** The same values as in `messaging/send.ts`, repeated here so that the messaging code need not be loaded. */
 const waitWords = ['stored', 'delivered'] as const
 
 export const textRule =
   'Everything after the name is sent as typed. Put options before the text or at the end of the line. After --, everything is text.'
 
-/** Which of our names speaks. */
+/** Defines `--as`, which selects the active name. */
 export function ownNameOption(env: Environment) {
   return {
     type: 'string',
@@ -53,14 +56,14 @@ export const keepDetailsOption = flag(
   'with --file: send pictures as they are, with location, time and camera details',
 )
 
-/** At a nymCHAT server. */
+/** Defines `--direct`, which exists only with `--nymchat`. */
 export const directOption = flag(
   'send directly to the recipient, not through the server; without confirmation of delivery',
 )
 
-/** Takes the text of a command out of what was typed. */
+/** Separates the free text of a command from the arguments that yargs parses. */
 export function spoken(words: readonly string[]): TypedLine {
-  // Which options there are does not depend on the environment, which may be at fault.
+  // Pass an empty environment: the set of options does not depend on it, and its values may be invalid.
   return typedLine(withQuestions(words), {
     ...globalOptionFacts({}),
     as: ownNameOption({}),

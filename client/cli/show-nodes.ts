@@ -1,4 +1,4 @@
-/** The nodes of a federation: what they say about themselves, and whether they answer. */
+/** Formats the nodes of a federation: their presence, and whether they answer. */
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { type ManifestChain, type Member, newestOf } from '../../proto/members/manifest.js'
@@ -9,9 +9,9 @@ import { presenceData, table } from './show.js'
 
 export interface Place {
   readonly presence: Verified<Presence>
-  /** Index in the newest manifest; undefined: no member of that epoch. */
+  /** The node's index among the members of the newest manifest, or undefined if it is not a member. */
   readonly member: number | undefined
-  /** Undefined: it was not asked. */
+  /** The result of a ping, or undefined if the node was not pinged. */
   readonly answer: Answer | undefined
 }
 
@@ -20,7 +20,7 @@ export interface MissingMember {
   readonly nodeKey: Uint8Array
 }
 
-/** Members of the newest epoch that have said nothing about themselves. */
+/** Returns the members of the newest epoch for which no presence was found. */
 export function membersWithout(
   found: readonly Presence[],
   chain: ManifestChain,

@@ -1,4 +1,4 @@
-/** What each member said, when a quorum was asked. */
+/** Formats the answer of each member to a quorum lookup. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { counts, failureText, type QuorumView } from '../core/names/quorum-view.js'
 
@@ -19,7 +19,10 @@ export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
   }
 }
 
-/** `3 of 4 members agree`, and who does not; nothing of members that did not have to be asked. */
+/**
+ * Returns a summary such as `3 of 4 members agree`, and a line for each member that does not. Members that were not
+ * asked are omitted.
+ */
 export function quorumText(quorum: ReturnType<typeof quorumData>): string[] {
   const { epoch, needed, agreeing, members, answers } = quorum
   const asked = answers.filter(({ said }) => said !== 'not-asked')

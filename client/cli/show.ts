@@ -1,4 +1,4 @@
-/** Results as data for programs and as lines for people. */
+/** Converts certificates, lookups and presences to JSON for programs, and to lines of text for the user. */
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
@@ -10,7 +10,10 @@ import { showTime } from '../core/show-time.js'
 import { shortKey } from '../library/home-nodes/nodes.js'
 import { quorumData, quorumText } from './show-quorum.js'
 
-/** Who certified: how many of the members of the epoch, and that those are enough was verified here. */
+/**
+ * Returns the certificate's number of votes, and the quorum and size of its epoch. This client has already verified
+ * that the votes suffice.
+ */
 function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
   const manifest = chain[epoch]?.manifest
   return {
@@ -20,7 +23,7 @@ function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
   }
 }
 
-/** Takes a certificate that was verified only, hence `verified: true`. */
+/** Converts a certificate to JSON. Only a verified certificate is accepted, so `verified` is always true. */
 export function certificateData(certificate: Verified<Certificate>, chain: ManifestChain) {
   const { registration, epoch, round } = certificate
   return {
@@ -40,7 +43,7 @@ export function certificateData(certificate: Verified<Certificate>, chain: Manif
   }
 }
 
-/** Whatever a lookup has found. */
+/** Converts a lookup result of any status to JSON. */
 export function lookupData(found: LookupResult, chain: ManifestChain) {
   const { status, name, node, quorum } = found
   const asked = {
@@ -65,7 +68,10 @@ export function lookupData(found: LookupResult, chain: ManifestChain) {
   }
 }
 
-/** @param asked what each member said, when a quorum was asked */
+/**
+ * Formats a certificate as a table.
+ * @param quorumAnswers The answer of each member, if a quorum was asked.
+ */
 export function certificateLines(
   shown: Omit<ReturnType<typeof certificateData>, 'verified'>,
   asked?: ReturnType<typeof quorumData>,
@@ -99,7 +105,7 @@ export function presenceData(presence: Verified<Presence>) {
   }
 }
 
-/** Lines `label  value`; each value of a list has a line of its own, indented to its column. */
+/** Formats rows as aligned `label  value` lines. Each value of a list gets its own line in the value column. */
 export function table(
   rows: readonly (readonly [label: string, value: string | readonly string[]])[],
 ): string[] {

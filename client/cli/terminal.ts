@@ -1,4 +1,4 @@
-/** Where a command reads and writes. */
+/** The input and output of a command. */
 import { readTextStream } from '../platform/files/text-file.js'
 import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
 import type { Passphrase } from '../store/passphrase.js'
@@ -6,48 +6,63 @@ import { createFeedback } from './feedback.js'
 import type { Output } from './output.js'
 import { passphraseSource } from './passphrase.js'
 
-/** What is asked for a passphrase, and of whom. */
+/** A request for a passphrase: the file to read it from, or the prompt to show. */
 export interface PassphraseQuestion {
-  /** Its first line is the answer; a person is asked when there is none. */
+  /** A file whose first line is the passphrase. Without a file, the user is prompted. */
   readonly file?: string | undefined
-  /** Of the home's keys when absent. */
+  /** The prompt. By default it asks for the passphrase of the home's keys. */
   readonly question?: string | undefined
-  /** The same where it is a new one, and asked twice. */
+  /** The prompt for a new passphrase, which must be typed twice. */
   readonly newQuestion?: string | undefined
   readonly isNew: boolean
 }
 
-/** What a chat needs: keys one by one, and the whole screen. */
+/** An interactive terminal, with the raw key input and full-screen output that the chat needs. */
 export interface Screen {
   readonly input: NodeJS.ReadStream
   readonly output: NodeJS.WriteStream
-  /** In bits; 1: no colours. */
+  /** The colour depth in bits. 1 means no colours. */
   readonly colourDepth: number
 }
 
 export interface Terminal {
-  /** It is that of another process (`whole-commands/`): nobody can be asked there, but for a passphrase. */
+  /**
+   * Whether this is the terminal of another process (see `whole-commands/`). It supports no prompts except for a
+   * passphrase.
+   */
   readonly isLent?: boolean
-  /** Where paths begin that are not whole. */
+  /** The working directory, which is the base for relative paths. */
   readonly folder: string
-  /** Data: stdout. */
+  /** Writes data to stdout. */
   write(text: string): void
-  /** Resolves when all of it was written: a message counts as shown from then on. @throws OutputError */
+  /**
+   * Resolves when all output so far has been written. Only then does a message count as shown.
+   * @throws OutputError
+   */
   written(): Promise<void>
-  /** What a person reads meanwhile: stderr. */
+  /** The stream for progress and warnings, which is stderr. */
   readonly feedback: { write(text: string): unknown; readonly isTTY: boolean }
-  /** All of stdin; once more gives the same. @throws FileError for what is too long, or no text */
+  /**
+   * Reads all of stdin. A second call returns the same text.
+   * @throws FileError if the input is too long or is not text
+   */
   readAll(): Promise<string>
-  /** @throws HomeError `passphrase`, ClientError `aborted` */
+  /**
+   * Reads or prompts for a passphrase.
+   * @throws HomeError `passphrase`, ClientError `aborted`
+   */
   passphrase(question: PassphraseQuestion): Promise<string | Passphrase>
-  /** Undefined: somebody else than a person at a terminal reads or writes. */
+  /** The interactive terminal, or undefined if stdin or stdout is redirected. */
   readonly screen: Screen | undefined
 }
 
-/** More than any text that can be sent. */
+/** The size limit of stdin. It exceeds that of any message that can be sent. */
 const inputBytesMax = 1_048_576
 
-/** @param output of this process */
+/**
+ * Returns the terminal of this process.
+ * @param output The wrapper of this process's stdout.
+ */
 export function ownTerminal(output: Output): Terminal {
   const { stdin, stdout, stderr } = process
   let all: Promise<string> | undefined
@@ -80,13 +95,19 @@ export function ownTerminal(output: Output): Terminal {
   }
 }
 
-/** Node.js looks at NO_COLOR, FORCE_COLOR and TERM; one that is empty is none. */
+/**
+ * Returns the colour depth. Node.js derives it from NO_COLOR, FORCE_COLOR and TERM; empty variables are treated as
+ * unset.
+ */
 function colourDepthOf(output: NodeJS.WriteStream): number {
   const given = Object.entries(process.env).filter(([, value]) => value !== '')
   return output.getColorDepth(Object.fromEntries(given))
 }
 
-/** Of this process, for a program that speaks at both ends. Nobody closes them. */
+/**
+ * Returns stdin and stdout as the streams of a JSON-RPC connection. Ending the connection stops reading stdin and
+ * leaves stdout open.
+ */
 export function ownStreams(): RpcStreams {
   return { input: process.stdin, output: process.stdout, end: () => process.stdin.destroy() }
 }

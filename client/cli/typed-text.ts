@@ -1,26 +1,26 @@
 /**
- * Takes what somebody says out of a command line, before yargs reads the rest: words of a text are no options, and
- * yargs needs seconds for some thousands of them.
+ * Separates the free text of a command, such as the message of `send`, from the command line before yargs parses the
+ * rest. Words of the text must not be read as options, and yargs would need seconds for a few thousand of them.
  *
- * The text begins with the first word after the name, and everything in it is sent as typed. Known options are options
- * before it, and at the very end of the line. After `--` before the text, or before a word that looks like an option,
- * everything is text.
+ * The text begins with the first word after the name, and is sent as typed. Known options are recognised before it and
+ * at the very end of the line. If `--` precedes the text, or a word in it that looks like an option, everything up to
+ * the end of the line is text.
  */
 import { optionName } from '../platform/command-line/option-name.js'
 
-/** By their names: whether they are `boolean` or take a value. */
+/** The known options by name. One of type `boolean` needs no value; all others take one. */
 export type KnownOptions = Readonly<Record<string, { readonly type?: string }>>
 
 export interface TypedLine {
-  /** For yargs: the command, the name, and options. */
+  /** The arguments for yargs: the command, the name and the options. */
   readonly words: readonly string[]
-  /** As typed; empty for a command that takes none. */
+  /** The words of the free text, as typed. It is empty for a command that takes no text. */
   readonly text: readonly string[]
 }
 
 interface TextCommand {
   readonly path: readonly string[]
-  /** Instead of this option there is a word before the text: whom or what it is for. */
+  /** An option that replaces the positional argument before the text, as `--group` replaces the recipient's name. */
   readonly insteadOf?: string
 }
 
@@ -47,8 +47,8 @@ export function typedLine(words: readonly string[], options: KnownOptions): Type
 }
 
 /**
- * The same for another process, which may be an earlier version: an option that it does not know stands before the text, and is
- * refused there instead of being sent as words.
+ * Reorders the arguments for another process, which may be an older version. All options go before the text, so that an
+ * option which that version does not know is refused instead of being sent as text.
  */
 export function optionsFirst(typed: readonly string[], { words, text }: TypedLine) {
   return text.length === 0 ? typed : [...words, '--', ...text]
@@ -56,12 +56,15 @@ export function optionsFirst(typed: readonly string[], { words, text }: TypedLin
 
 interface Reading {
   readonly command: TextCommand
-  /** Whether the option that stands instead of a name was given already. */
+  /** Whether the option that replaces the name, such as `--group`, was already given. */
   readonly hasOther: boolean
   readonly options: KnownOptions
 }
 
-/** Splits what follows a command, without the options at its end. */
+/**
+ * Splits the arguments after a command into the name, the options and the text. The options at the end of the line are
+ * handled by the caller.
+ */
 function textIn(words: readonly string[], { command, hasOther, options }: Reading) {
   const given: string[] = []
   const named: string[] = []
@@ -70,7 +73,7 @@ function textIn(words: readonly string[], { command, hasOther, options }: Readin
   while (i < words.length) {
     const word = words[i] ?? ''
     const length = optionLength(words, i, options)
-    // An unknown one is a slip, which yargs tells of.
+    // An unknown option before the text is a typo. Pass it to yargs, which reports it.
     if (length > 0 || looksLikeOption(word)) {
       const end = i + Math.max(length, 1)
       given.push(...words.slice(i, end))
@@ -91,7 +94,7 @@ function textIn(words: readonly string[], { command, hasOther, options }: Readin
   return { named: operands, given, text, isAllText }
 }
 
-/** Two dashes may also stand in a text to keep what follows them from being an option. */
+/** Whether the text contains `--` before a word that looks like an option, which keeps that word in the text. */
 function hasGuard(words: readonly string[]): boolean {
   return words.some((word, i) => word === '--' && looksLikeOption(words[i + 1] ?? ''))
 }
@@ -104,7 +107,10 @@ function isOption(word: string, name: string | undefined): boolean {
   return word.startsWith('--') && optionName(word) === name
 }
 
-/** No other command has so many words: this one is mistyped, and yargs can say so without the rest. */
+/**
+ * The maximum number of arguments for a command without free text. A longer line has a mistyped command, which yargs
+ * can report without the rest.
+ */
 const wordsMax = 500
 
 function withoutSurplus(words: readonly string[], options: KnownOptions): readonly string[] {
@@ -113,12 +119,18 @@ function withoutSurplus(words: readonly string[], options: KnownOptions): readon
   return [...words.slice(0, wordsMax), ...others.slice(beginOfLastOptions(others, options))]
 }
 
-/** yargs takes a last word `help` for a question, and somebody may have that name. */
+/**
+ * Escapes the name `help`, which a user may have. yargs would treat it as a request for help if it is the last
+ * argument.
+ */
 function notAskingForHelp(name: string): string {
   return name === 'help' ? '@help' : name
 }
 
-/** @returns which one it is, and the place behind it; undefined: it takes no text */
+/**
+ * Finds a command that takes free text.
+ * @returns The command and the index after it, or undefined for any other command.
+ */
 function textCommandOf(words: readonly string[], options: KnownOptions) {
   const path: string[] = []
   for (let i = 0; i < words.length; ) {
@@ -147,7 +159,10 @@ function beginOfLastOptions(words: readonly string[], options: KnownOptions): nu
   }
 }
 
-/** How many words a known option takes at this place, as yargs reads it; 0: there is none. */
+/**
+ * Returns the number of arguments that a known option occupies at this index, as yargs would parse it, or 0 if there is
+ * none.
+ */
 function optionLength(words: readonly string[], at: number, options: KnownOptions): 0 | 1 | 2 {
   const word = words[at] ?? ''
   if (!/^--[a-z]/i.test(word)) return 0

@@ -1,10 +1,10 @@
-/** `web`: what may be said. */
+/** Defines the options of the `web` command. */
 import { last } from '../platform/command-line/repeated-option.js'
 import type { CommandsContext } from './commands-context.js'
 import { UsageError } from './exit-codes.js'
 import { flag, type GlobalArgv, place } from './global-options.js'
 
-/** Always the same: at another one a browser does not find its names. */
+/** The default port is fixed, because a browser stores names per origin and would not find them at another port. */
 const portDefault = 7480
 
 export function webCommand(y: GlobalArgv, { running, run }: CommandsContext): GlobalArgv {

@@ -1,4 +1,4 @@
-/** `web`: the chat page, for this machine's browser or for a web site. */
+/** The `web` command: serves the chat page to a local browser, or exports it for a web site. */
 import { resolve } from 'node:path'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { untilAborted } from '../core/waiting.js'
@@ -16,9 +16,9 @@ import { type Running, settingsFor } from './running.js'
 
 export interface WebOptions extends Required<ServingOptions> {
   readonly open: boolean
-  /** Instead of that of the home. */
+  /** An invite to use instead of the home's. */
   readonly invite: string | undefined
-  /** A folder for the files, which are not served then. */
+  /** A folder to write the page's files to, instead of serving them. */
   readonly export: string | undefined
 }
 
@@ -49,7 +49,7 @@ async function serve(
   }
 }
 
-/** @throws what it gets, with what to do if the port is taken */
+/** Rethrows the error, and adds advice if the port is in use. */
 function withAdvice(error: unknown): never {
   if (!(error instanceof PortError) || error.code !== 'EADDRINUSE') throw error
   const advice =

@@ -1,8 +1,9 @@
 /**
- * What a backup holds: all that makes a home one's own, but for what two homes must not both use. Private keys of
- * devices and states of groups stay out of it: a second device with the same ones would encrypt with the same keys.
+ * The content of a backup: everything that belongs to a home, except what two homes must never both use. Private device
+ * keys and MLS group states are left out, because a second device with the same ones would reuse encryption keys.
  *
- * It is a line of JSON for all but the messages, and then a line for each message. Format 1 has everything in one.
+ * The content is one line of JSON for everything but the messages, followed by one line per message. Format 1 has
+ * everything in a single line.
  */
 import type { AttachedFile } from '../messaging/content/attached-file.js'
 import type { TextLifetime } from '../messaging/content/text-lifetime.js'
@@ -35,7 +36,7 @@ export interface FormerDevice {
   readonly publicKey: Uint8Array
 }
 
-/** Who a contact is: nothing of where it is reached. */
+/** The identity of a contact, including its pinned key, but without the addresses at which it is reached. */
 export type ContactPin = Pick<
   ContactRow,
   'key' | 'pinnedKey' | 'ownerKey' | 'sequence' | 'devices' | 'firstSeenMs' | 'isBlocked'
@@ -46,25 +47,28 @@ export type ConversationFacts = Pick<
   | ('archived' | 'isDeleted' | 'deletedUntilMs' | 'lifetime')
 >
 
-/** What somebody calls himself, and how he looks. */
+/** A display name and profile picture. */
 export interface ProfileBackup extends Omit<SaidProfile, 'hasPicture'> {
-  /** Of the profile: our own, or a contact. */
+  /** The name that the profile belongs to: the user's own, or a contact's. */
   readonly name: string
   readonly picture?: Uint8Array
 }
 
-/** What a name remembers of others. */
+/** The contacts, conversations and profiles of one of the home's names. */
 export interface Account {
   readonly name: string
-  /** None in backups of an earlier version. */
+  /** Missing in backups of older versions. */
   readonly profiles?: readonly ProfileBackup[]
   readonly contacts: readonly ContactPin[]
   readonly conversations: readonly ConversationFacts[]
 }
 
-/** A name at a nymCHAT server. Two homes may use its key: nothing there is encrypted with what has gone before. */
+/**
+ * An account at a nymCHAT server. Two homes may share its key, because nymCHAT's encryption keeps no state between
+ * messages.
+ */
 export interface NymchatBackup {
-  /** Mixnet address. */
+  /** The server's mixnet address. */
   readonly server: string
   readonly name: string
   readonly privateKey: Uint8Array
@@ -73,45 +77,51 @@ export interface NymchatBackup {
   readonly contacts: readonly NymchatContact[]
 }
 
-/** All but the messages. */
+/** The first part of a backup, with everything but the messages. */
 export interface BackupFacts {
   readonly madeAtMs: number
   readonly settings: Readonly<Record<string, string>>
   readonly ownerKeys: readonly OwnerKey[]
-  /** Of the home that the backup is of. */
+  /** The public device keys of the home that was backed up. */
   readonly formerDevices: readonly FormerDevice[]
-  /** Encoded as they are remembered: manifests by epoch, certificates and drafts of any names. */
+  /**
+   * The manifests, ordered by epoch. They and the presences, certificates and pending registrations below are encoded
+   * as the home stores them.
+   */
   readonly manifests: readonly Uint8Array[]
   readonly nodes: readonly Uint8Array[]
   readonly certificates: readonly Uint8Array[]
   readonly drafts: readonly Uint8Array[]
   readonly accounts: readonly Account[]
-  /** None in backups of an earlier version. */
+  /** The accounts at nymCHAT servers. Empty for backups of older versions. */
   readonly nymchat: readonly NymchatBackup[]
 }
 
-/** A message of one of the home's names. */
+/** A message in the history of one of the home's names. */
 export interface MessageBackup {
   readonly name: string
   readonly row: HistoryRow
-  /** It was not shown yet. Undefined in format 1, which does not tell. */
+  /** Whether the message is unread. Undefined in format 1, which does not record this. */
   readonly isNew?: boolean
 }
 
-/** A text of a name at a nymCHAT server. */
+/** A message of an account at a nymCHAT server. */
 export interface NymchatTextBackup {
   readonly server: string
   readonly name: string
   readonly text: NymchatText
 }
 
-/** Facts come first, and once. */
+/**
+ * One line of a backup. The header, stored as `facts`, comes first and only once. `said` and `nymchatSaid` are the
+ * stored names for messages.
+ */
 export type BackupPart =
   | { readonly facts: BackupFacts }
   | { readonly said: MessageBackup }
   | { readonly nymchatSaid: NymchatTextBackup }
 
-/** One line may be so long. */
+/** The maximum length of one line. */
 const lineBytesMax = 268_435_456
 const lineEnd = 0x0a
 
@@ -124,7 +134,11 @@ export async function* encodeBackup(
   }
 }
 
-/** @param what how to call the file in sentences @throws HomeError `backup`, saying which part is wrong */
+/**
+ * Parses and validates the decrypted content of a backup.
+ * @param label The name of the file in error messages.
+ * @throws HomeError `backup`, with a message that says which part is wrong
+ */
 export async function* decodeBackup(
   format: SealedBackup['format'],
   content: AsyncIterable<Uint8Array>,
@@ -201,7 +215,7 @@ function readPart(part: JsonReader): BackupPart {
   return { nymchatSaid: { server, name, text: readNymchatText(said.part('text')) } }
 }
 
-/** Of format 1. */
+/** The content of a backup in format 1, which is a single JSON value. */
 interface WholeBackup {
   readonly facts: BackupFacts
   readonly said: readonly MessageBackup[]
@@ -294,7 +308,7 @@ function readNymchatText(text: JsonReader): NymchatText {
 }
 
 function readContact(contact: JsonReader): ContactPin {
-  // None in backups of an earlier version.
+  // This field is missing in backups of older versions.
   const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
   return {
     key: contact.text('key'),

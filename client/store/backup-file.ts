@@ -1,9 +1,12 @@
-/** Backups as files (backup-format.ts), sealed and opened by the native cipher of Node.js. */
+/** Encrypts and decrypts backup files (see `backup-format.ts`) with the native cipher of Node.js. */
 import { readBackupBy, type SealedBackup, sealBackupBy } from './backup-format.js'
 import type { ScryptCost } from './cipher.js'
 import { cipherUntil } from './sealing.js'
 
-/** As `sealBackupBy`. @throws ClientError `aborted` when the signal fires while the key is derived */
+/**
+ * Encrypts a backup like `sealBackupWith`.
+ * @throws ClientError `aborted` if the signal aborts during the key derivation
+ */
 export function sealBackup(
   content: AsyncIterable<Uint8Array>,
   passphrase: string,
@@ -13,7 +16,10 @@ export function sealBackup(
   return sealBackupBy(cipherUntil(signal), content, passphrase, cost)
 }
 
-/** As `readBackupBy`. @throws ClientError `aborted` as `sealBackup` */
+/**
+ * Reads the header of a backup like `readBackupWith`.
+ * @throws ClientError `aborted` if the signal aborts during the key derivation
+ */
 export function readBackup(
   file: AsyncIterable<Uint8Array>,
   what: string,

@@ -1,10 +1,13 @@
 /**
- * A backup as a file: `rookery backup 2\n`, the cost of scrypt (three bytes: log2 of N, r, p), a salt (16), a probe by which a
- * wrong passphrase is told from damage (60), and the content in pieces of a mebibyte, the last one shorter. Probe and
- * pieces are sealed by AES-256-GCM under what scrypt makes of the passphrase. With each are authenticated all bytes before
- * the first piece, its number, and whether it is the last: none can be left out, changed or moved.
+ * The file format of a backup: `rookery backup 2\n`, the scrypt cost (three bytes: log2 of N, r, p), a salt (16 bytes),
+ * a probe that distinguishes a wrong passphrase from damage (60 bytes), and the content in chunks of 1 MiB, of which
+ * the last is shorter.
  *
- * Format 1 has its whole content in one piece of any length, and is still read.
+ * The probe and the chunks are encrypted with AES-256-GCM under the scrypt key of the passphrase. Each chunk
+ * authenticates all bytes before the first chunk, its own number, and whether it is the last. So no chunk can be
+ * omitted, changed or moved.
+ *
+ * Format 1 has its whole content in one chunk of any length, and can still be read.
  */
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { systemRandom } from '../core/ports.js'
@@ -27,10 +30,13 @@ const probeContent = new Uint8Array(32)
 const probeBytes = probeContent.length + sealedBytesMore
 const headBytes = magic.length + costBytes + saltBytes
 const pieceBytes = 1_048_576
-/** One of format 1 is read in memory. */
+/** The size limit of a backup in format 1, which must be decrypted in memory. */
 const wholeBytesMax = 268_435_456
 
-/** @returns the file, as it is made: nothing is held back but a piece */
+/**
+ * Encrypts a backup.
+ * @returns The bytes of the file as a stream, which buffers only one chunk.
+ */
 export async function* sealBackupBy(
   cipher: Cipher,
   content: AsyncIterable<Uint8Array>,
@@ -54,17 +60,17 @@ export async function* sealBackupBy(
 export interface SealedBackup {
   readonly format: (typeof formats)[number]
   /**
-   * What was sealed, in order. It is the whole only when it ends without an error: HomeError `backup` for what was
-   * changed, reordered or cut off.
+   * Returns the decrypted content as a stream. The content is complete only if the stream ends without an error: it
+   * throws HomeError `backup` if a chunk was changed, reordered or cut off.
    * @throws HomeError `passphrase`, `backup`
    */
   open(passphrase: string): Promise<AsyncIterable<Uint8Array>>
 }
 
 /**
- * Reads how a backup begins.
- * @param what how to call the file in sentences
- * @throws HomeError `backup` for what is no backup, or of a later format
+ * Reads the unencrypted header of a backup file.
+ * @param what The name of the file in error messages.
+ * @throws HomeError `backup` if the file is not a backup, or has a newer format
  */
 export async function readBackupBy(
   cipher: Cipher,
@@ -100,7 +106,10 @@ interface KeyParts {
   readonly what: string
 }
 
-/** @throws HomeError `backup`: a page may have less memory than the program that made it */
+/**
+ * Derives the key of a backup.
+ * @throws HomeError `backup` if memory runs out: a browser may have less than the program that wrote the backup
+ */
 async function keyOf(
   cipher: Cipher,
   { passphrase, salt, cost, what }: KeyParts,
@@ -134,7 +143,7 @@ async function* openPieces(
   }
 }
 
-/** Format 1. */
+/** Decrypts the content of a backup in format 1. */
 async function* openWhole(
   source: ByteSource,
   { unseal, head, probe, what }: Opening,
@@ -150,7 +159,10 @@ async function* openWhole(
   yield content
 }
 
-/** @throws HomeError `backup` */
+/**
+ * Reads the format version from the first bytes of the file.
+ * @throws HomeError `backup`
+ */
 function formatOf(begin: Uint8Array, what: string): SealedBackup['format'] {
   const text = String.fromCharCode(...begin.subarray(0, 32))
   const version = magicAnyVersion.exec(text)?.[1]
@@ -161,7 +173,10 @@ function formatOf(begin: Uint8Array, what: string): SealedBackup['format'] {
   throw new HomeError('backup', sentence)
 }
 
-/** @throws HomeError `backup` */
+/**
+ * Reads the scrypt cost from the header, and refuses an excessive one.
+ * @throws HomeError `backup`
+ */
 function costOf(head: Uint8Array, what: string): ScryptCost {
   const [costLog2 = 0, blockSize = 0, parallelism = 0] = head.subarray(magic.length)
   const cost = { costLog2, blockSize, parallelism }
@@ -187,7 +202,7 @@ function pieceLabel(head: Uint8Array, probe: Uint8Array, number: number, isLast:
   return `rookery backup piece ${place} ${bytesToHex(head)} ${bytesToHex(probe)}`
 }
 
-/** Of format 1. */
+/** Returns the authenticated label of the single chunk in format 1. */
 function wholeLabel(head: Uint8Array, probe: Uint8Array): string {
   return `rookery backup content ${bytesToHex(head)} ${bytesToHex(probe)}`
 }

@@ -1,4 +1,4 @@
-/** From a home to what its backup holds. */
+/** Collects the content of a backup from a home. */
 
 import { encodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { encodePresence } from '../../proto/members/presence.js'
@@ -19,10 +19,13 @@ import type {
 } from './backup-content.js'
 import type { PortableHome } from './portable-home.js'
 
-/** Settings that mean the same in another home. */
+/** The settings that a backup includes, because they remain valid in another home. */
 const settingsKept = ['invite', 'mixnet'] as const
 
-/** Messages are read as they are asked for. @throws HomeError `passphrase`, `damaged` */
+/**
+ * Yields the parts of a backup. Messages are read lazily, as the caller consumes them.
+ * @throws HomeError `passphrase`, `damaged`
+ */
 export async function* backupOf(
   home: PortableHome,
   nowMs: number,
@@ -77,7 +80,7 @@ function keyOf({ key }: { readonly key: string }): string {
   return key
 }
 
-/** Of each device that this home has been for a name, the first one first. */
+/** Returns the message store of each key that this home has had for a name, oldest first. */
 async function memoriesOf(
   { keys, messages }: PortableHome,
   name: string,
@@ -86,7 +89,9 @@ async function memoriesOf(
   return Promise.all(devices.map(({ publicKey }) => messages(name, publicKey)))
 }
 
-/** The rows of later devices stand over those of earlier ones. */
+/**
+ * Collects the contacts, conversations and profiles of a name. Rows of later devices override those of earlier ones.
+ */
 async function accountOf(home: PortableHome, name: string): Promise<Account> {
   const contacts = new Map<string, Account['contacts'][number]>()
   const conversations = new Map<string, Account['conversations'][number]>()
@@ -114,7 +119,7 @@ async function accountOf(home: PortableHome, name: string): Promise<Account> {
       })
     }
     for (const { key, said } of await rows.all('profiles')) {
-      // Of one that was removed later, nothing is kept.
+      // If a later device has removed the profile, drop the earlier device's copy.
       profiles.delete(key)
       if (said === undefined) continue
       const { hasPicture, ...facts } = said
@@ -130,7 +135,7 @@ async function accountOf(home: PortableHome, name: string): Promise<Account> {
   }
 }
 
-/** Each message once: as the last device has it that does. */
+/** Yields each message once, in the version of the latest device that has it. Expired messages are skipped. */
 async function* messagesOf(
   home: PortableHome,
   { name, conversations }: Account,

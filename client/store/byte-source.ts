@@ -1,6 +1,6 @@
 import { plainBytes } from '../../proto/basics/bytes.js'
 
-/** Bytes that come in parts of any length, taken in parts of a wanted one. */
+/** Reads a stream of arbitrarily sized chunks in portions of a requested length. */
 export class ByteSource {
   readonly #parts: AsyncIterator<Uint8Array>
   #kept: Uint8Array[] = []
@@ -11,7 +11,10 @@ export class ByteSource {
     this.#parts = parts[Symbol.asyncIterator]()
   }
 
-  /** @returns so many bytes; fewer, when there are no more. They may share the memory of the parts. */
+  /**
+   * Returns the next `length` bytes, or fewer at the end of the stream. The result may share memory with the stream's
+   * chunks.
+   */
   async take(length: number): Promise<Uint8Array> {
     await this.#fill(length)
     const all = joinedBytes(this.#kept)
@@ -38,7 +41,10 @@ export class ByteSource {
   }
 }
 
-/** Of any number of parts: `concatBytes` takes them as arguments, and engines limit those. A single one is not copied. */
+/**
+ * Concatenates any number of arrays. `concatBytes` takes them as arguments, whose number JavaScript engines limit. A
+ * single array is returned without copying.
+ */
 export function joinedBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts
   if (first !== undefined && parts.length === 1) return first

@@ -1,14 +1,17 @@
-/** JSON in which bytes are `{ "base64url": … }`. */
+/** JSON in which byte arrays are encoded as `{ "base64url": … }`. */
 import { base64url } from '@scure/base'
 
 const bytesMark = 'base64url'
 
-/** @throws TypeError for what would not come back, as a function */
+/**
+ * Encodes a value as UTF-8 JSON.
+ * @throws TypeError for a value that would not survive decoding, such as a function
+ */
 export function encodeBytesJson(content: unknown): Uint8Array {
   const text = JSON.stringify(
     content,
     function (this: Record<string, unknown>, name: string, value: unknown) {
-      // A Buffer comes as what its own toJSON made of it.
+      // Read the original property, because `value` is the result of `toJSON` for a Buffer.
       const own = this[name]
       if (typeof own === 'function') throw new TypeError(`${name} cannot be kept`)
       return own instanceof Uint8Array ? { [bytesMark]: base64url.encode(own) } : value
@@ -17,12 +20,18 @@ export function encodeBytesJson(content: unknown): Uint8Array {
   return new TextEncoder().encode(text)
 }
 
-/** @throws SyntaxError, TypeError for what is no such JSON */
+/**
+ * Decodes the output of `encodeBytesJson`.
+ * @throws SyntaxError or TypeError for malformed input
+ */
 export function decodeBytesJson(bytes: Uint8Array): unknown {
   return withBytes(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
 }
 
-/** In place: a reviver of `JSON.parse` takes three times as long, and the page reads tens of thousands of messages. */
+/**
+ * Replaces encoded byte arrays in place. A reviver for `JSON.parse` takes three times as long, and the chat page reads
+ * tens of thousands of messages.
+ */
 function withBytes(content: unknown): unknown {
   if (typeof content !== 'object' || content === null) return content
   const parts = content as Record<string, unknown>

@@ -1,7 +1,6 @@
 /**
- * The home's one database. SQLite, because a key, the draft that it signed and what became of it must
- * survive a crash at any moment, and because its exclusive lock ends with the process that holds it,
- * however that ends.
+ * The home's single database. It uses SQLite because a key, the registration that it signed and the outcome must
+ * together survive a crash at any moment, and because SQLite's exclusive lock is released however its process ends.
  */
 import { chmodSync, closeSync, existsSync, openSync, truncateSync } from 'node:fs'
 import type Database from 'better-sqlite3'
@@ -11,7 +10,7 @@ import { HomeError } from './errors.js'
 
 export type HomeDatabase = Database.Database
 
-/** Numbered by position; a migration that was released never changes. */
+/** The migrations, numbered by position. A released migration must never change. */
 const migrations: readonly string[] = [
   `
   CREATE TABLE settings (key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;
@@ -39,7 +38,8 @@ const migrations: readonly string[] = [
   ) STRICT;
   CREATE TABLE drafts (name TEXT PRIMARY KEY, content BLOB NOT NULL) STRICT;
   `,
-  // What is said and with whom is sealed; names of rows are hashes under the vault's key.
+  // Messages and their peers are encrypted, and row keys are hashes under the vault's key. `shelf` is the stored name
+  // of a row's partition, and `place` of its position.
   `
   CREATE TABLE message_rows (
     space BLOB NOT NULL,
@@ -51,19 +51,20 @@ const migrations: readonly string[] = [
   ) STRICT, WITHOUT ROWID;
   CREATE INDEX message_places ON message_rows (space, shelf, place);
   `,
-  // Rows of messages have values that earlier versions would misread, so that those must not open it any more.
+  // This migration only raises the schema version. Message rows have values that older versions would misread, so those
+  // versions must refuse the database.
   `
   UPDATE settings SET value = value;
   `,
 ]
 
 /**
- * Opens (and makes) the database, readable by its owner only, and holds its lock until it is closed.
+ * Opens or creates the database, readable only by its owner, and holds its lock until it is closed.
  * @throws HomeError `locked`, `damaged`
  */
 export function openDatabase(path: string): HomeDatabase {
-  // SQLite gives its journal the mode of the database. A file that is there is not opened here: POSIX
-  // drops all of a process's locks on a file when it closes any descriptor of it.
+  // Create the file with a private mode, which SQLite also gives its journal. Do not open an existing file here: POSIX
+  // drops all of a process's locks on a file when it closes any descriptor of that file.
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600))
   chmodSync(path, 0o600)
   const database = openSqlite(path, { timeout: 0 })
@@ -77,7 +78,7 @@ export function openDatabase(path: string): HomeDatabase {
     database.pragma('secure_delete = ON')
     // Statement journals would otherwise spill deleted pages into the system's temporary folder.
     database.pragma('temp_store = MEMORY')
-    // The lock is taken by the first write and then kept.
+    // In exclusive mode, the first write transaction acquires the lock, and SQLite then keeps it.
     database.exec('BEGIN EXCLUSIVE')
     database.exec('COMMIT')
     migrate(database, path)
@@ -113,7 +114,10 @@ export function scrubUntilClosed(database: HomeDatabase): () => void {
   }
 }
 
-/** The user's data is saved already, and the next step or the next process scrubs what is left. */
+/**
+ * Runs a scrubbing step and ignores disk errors. The user's data is already saved, and the next step or the next
+ * process scrubs the rest.
+ */
 function ignoringDiskErrors(scrub: () => void): void {
   try {
     scrub()

@@ -1,26 +1,29 @@
-/** What can be wrong with a home. Codes are stable; sentences may change. */
+/** The errors of a home. Their codes are stable, but their messages may change. */
 import { briefSentence } from '../../proto/basics/brief.js'
 
-/** What is wrong with a home, as `code` of a HomeError. */
+/** The reason why an operation on a home failed, in the `code` property of a `HomeError`. */
 export type HomeErrorCode =
-  /** There is no home yet. */
+  /** The home does not exist yet, or has not joined a federation. */
   | 'missing'
-  /** Another process uses it. */
+  /** Another process or browser tab has the home open. */
   | 'locked'
-  /** The process that had it open, and ran a command of another one, has ended. */
+  /** The process that had the home open exited while it was running a command for this process. */
   | 'ended'
-  /** Others may read it. */
+  /** The home's folder has the wrong permissions: other users can read it, or this user cannot. */
   | 'permissions'
-  /** Its content is damaged, or of a later program. */
+  /** The stored data is damaged, or was written by a newer version of Rookery. */
   | 'damaged'
   /** A backup cannot be read or written. */
   | 'backup'
-  /** There is a home, or a file, where another was to be made. */
+  /** A home or file already exists where a new one was to be created. */
   | 'exists'
   /** The passphrase is missing, empty or wrong. */
   | 'passphrase'
 
-/** A home cannot be opened, made or saved: `code` for programs, `message` for people. */
+/**
+ * The error thrown when a home, the local storage of a user's keys and messages, cannot be opened, created or saved.
+ * Programs should check `code`, and can show `message` to the user.
+ */
 export class HomeError extends Error {
   override readonly name = 'HomeError'
   constructor(

@@ -1,6 +1,6 @@
 /**
- * The devices that a restored home may take the place of: those of the home that its backup is of. It remembers them, since
- * the registration can only list the new one instead once it is online.
+ * Stores the device keys of the home that a backup was made from, which the restored home may replace. They must be
+ * stored, because the registration can be changed only once the new home is online.
  */
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { PortableHome } from './portable-home.js'

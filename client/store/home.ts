@@ -1,4 +1,7 @@
-/** A user's home: one folder, which one process opens. README.md lists its files. */
+/**
+ * A user's home on disk: one folder, which only one process can open at a time. docs/command-line.md, "Home folder",
+ * lists its files.
+ */
 import { randomBytes } from 'node:crypto'
 import {
   chmodSync,
@@ -25,42 +28,49 @@ import { sqliteMemory } from './sqlite-memory.js'
 import { sqliteMessageMemory } from './sqlite-message-memory.js'
 
 export interface HomeOptions {
-  /** `defaultHome()` when absent. */
+  /** The folder of the home. The default is `defaultHome()`. */
   readonly folder?: string | undefined
-  /** Makes the home when there is none; otherwise that is an error. */
+  /** Whether to create the home if it does not exist. Otherwise a missing home is an error. */
   readonly create: boolean
   readonly passphrase: PassphraseSource
-  /** For keys of a new home; lower it in tests only. */
+  /** The cost of the key derivation for a new home. Lower it only in tests. */
   readonly scryptCost?: ScryptCost
-  /** Whoever waits for its keys to be opened stops when it fires. */
+  /** Aborts the wait for the keys to be unlocked. */
   readonly signal?: AbortSignal | undefined
 }
 
 export interface Home extends PortableHome {
   readonly folder: string
-  /** File of the mixnet identity, for `fileIdentityStore`. */
+  /** The path of the mixnet identity file, for `fileIdentityStore`. */
   readonly identityFile: string
   readonly keys: SealedKeys
-  /** What is remembered of a nymCHAT server, by its mixnet address. @throws HomeError `passphrase` */
+  /**
+   * Returns the stored accounts at the nymCHAT server with this mixnet address.
+   * @throws HomeError `passphrase`
+   */
   nymchat(server: string): Promise<NymchatAccounts>
-  /** Mixnet addresses of the nymCHAT servers that the home has names at. @throws HomeError `passphrase` */
+  /**
+   * Returns the mixnet addresses of the nymCHAT servers at which the home has accounts.
+   * @throws HomeError `passphrase`
+   */
   nymchatServers(): Promise<readonly string[]>
-  /** All or none are saved, and durable when it returns. */
+  /** Saves the settings atomically. They are durable when the call returns. */
   saveSettings(settings: Readonly<Record<string, string>>): void
-  /** Gives the lock back. Safe to call twice. */
+  /** Closes the database and releases its lock. It is safe to call twice. */
   close(): void
 }
 
 const databaseName = 'rookery.db'
 
-/** `~/.rookery`, where the command line keeps its home unless it is told another folder. */
+/** Returns the path of `~/.rookery`, the folder in which the `rookery` command keeps its home by default. */
 export function defaultHome(): string {
   return join(homeFolder(), '.rookery')
 }
 
 /**
- * Whether there is a home in a folder: then `openRookery` needs no invite.
- * @param folder `defaultHome()` when undefined @throws HomeError `permissions`: it is somebody else's
+ * Returns whether a folder contains a home. If it does, `openRookery` needs no invite.
+ * @param folder The folder to check. If undefined, `defaultHome()`.
+ * @throws HomeError `permissions` if the current user may not access the folder
  */
 export function hasHome(folder: string | undefined): boolean {
   try {
@@ -71,7 +81,10 @@ export function hasHome(folder: string | undefined): boolean {
   }
 }
 
-/** @throws HomeError `missing`, `locked`, `permissions`, `damaged` */
+/**
+ * Opens a home and locks it for this process.
+ * @throws HomeError `missing`, `locked`, `permissions`, `damaged`
+ */
 export function openHome(options: HomeOptions): Home {
   const folder = resolve(options.folder ?? defaultHome())
   const path = join(folder, databaseName)
@@ -119,10 +132,10 @@ export function openHome(options: HomeOptions): Home {
 }
 
 /**
- * Makes a home that is there whole, or not at all, whatever interrupts it: in a folder of its own first, and inside of its place,
- * since that may be a volume, or a link to another disk.
- * @param make gets the folder to make it in, and closes it
- * @throws HomeError `exists`: there is one by now
+ * Creates a home atomically, so that an interruption leaves no partial home. The home is built in a temporary folder
+ * inside the target, because the target may be a volume or a link to another disk.
+ * @param make Creates the home in the given folder, and closes it.
+ * @throws HomeError `exists` if a home has appeared in the target meanwhile
  */
 export async function makeHomeWhole<Made>(
   folder: string,
@@ -135,7 +148,7 @@ export async function makeHomeWhole<Made>(
     const made = await make(inside)
     expectNoHome(folder)
     const others = readdirSync(inside).filter((name) => name !== databaseName)
-    // With its database it is a home.
+    // Move the database last, because its presence is what makes the folder a home.
     for (const name of [...others, databaseName]) renameSync(join(inside, name), join(folder, name))
     rmSync(inside, { recursive: true })
     return made
@@ -146,19 +159,23 @@ export async function makeHomeWhole<Made>(
   }
 }
 
-/** @throws HomeError `exists` */
+/**
+ * Checks that the folder contains no home.
+ * @throws HomeError `exists`
+ */
 export function expectNoHome(folder: string): void {
   if (!hasHome(folder)) return
   const sentence = `There is already a home in ${folder}. Use --home with another folder.`
   throw new HomeError('exists', sentence)
 }
 
-/** What file systems put into a new volume. */
+/** The entries that file systems create in a new volume. A folder with only these counts as empty. */
 const notOurs = ['lost+found']
 
 /**
- * Made for its owner only. A folder that holds something already is not changed behind its owner's back.
- * @throws HomeError `permissions`
+ * Creates the folder with access for its owner only. The permissions of an existing folder are changed only if it is
+ * empty.
+ * @throws HomeError `permissions` if other users can access a folder that is not empty
  */
 function prepareFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 })

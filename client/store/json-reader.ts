@@ -1,4 +1,6 @@
-/** Reads the members of one JSON object. Every method throws a RangeError that says which of them is wrong. */
+/**
+ * Reads and validates the members of one JSON object. A missing or mistyped member causes a RangeError that names it.
+ */
 export class JsonReader {
   readonly #members: Readonly<Record<string, unknown>>
   readonly #where: string

@@ -1,4 +1,4 @@
-/** Names at nymCHAT servers of a home on disk, as backups have them. */
+/** Exports and imports the nymCHAT accounts of a home on disk, in the form that backups use. */
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { HomeDatabase } from './database.js'
@@ -25,7 +25,7 @@ export function nymchatArchive(
             privateKey,
             isRegistered,
             ...(serverKeys !== undefined && { serverKeys }),
-            // Where they were to be reached is soon another place.
+            // The contacts' direct addresses are left out, because they soon change.
             contacts: accounts
               .memory(name)
               .contactList()

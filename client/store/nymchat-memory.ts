@@ -1,6 +1,7 @@
 /**
- * What a user of nymCHAT servers remembers, in the home's database: every row sealed under the home's key, its name
- * blinded. Private keys are in it too: a name at such a server is none of the home's names.
+ * Stores nymCHAT accounts, contacts and messages in the home's database. Each row is encrypted under the home's key,
+ * and its row key is blinded. The accounts' private keys are stored here too, because these accounts are separate from
+ * the home's names in the federation.
  */
 import { randomBytes } from 'node:crypto'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
@@ -9,47 +10,53 @@ import type { HomeDatabase } from './database.js'
 import { type SealedTable, sealedTable } from './sealed-table.js'
 import type { Vault } from './vault.js'
 
-/** A name at a server, and which key it has. */
+/** An account at a nymCHAT server: its name and key pair. */
 export interface NymchatAccount {
   readonly name: string
   readonly publicKey: Uint8Array
-  /** 32 bytes. Undefined in homes of an earlier version, which have it among their owner keys. */
+  /** The 32-byte private key. Undefined in homes of an older version, which store it among their owner keys. */
   readonly privateKey?: Uint8Array | undefined
-  /** Whether the server has said that it is registered. */
+  /** Whether the server has confirmed the registration. */
   readonly isRegistered: boolean
-  /** Of which one is the server's; undefined before the first answer. */
+  /** The candidates for the server's signing key, one of which is right. Undefined before the server's first answer. */
   readonly serverKeys: readonly Uint8Array[] | undefined
 }
 
 export interface NymchatText {
-  /** Rises with each text; from 1. */
+  /** The message's position in the account's history, counted from 1. */
   readonly place: number
   readonly peer: string
   readonly direction: 'in' | 'out'
   readonly text: string
-  /** Milliseconds since 1970, by this computer's clock: nymCHAT's messages have no time. */
+  /** Milliseconds since 1970 by this computer's clock, because nymCHAT messages carry no timestamp. */
   readonly atMs: number
   readonly isDirect: boolean
-  /** False: nobody but the message itself said that its key is the sender's. */
+  /** Whether the sender's key was confirmed. False if only the message itself claims that the key is the sender's. */
   readonly isVerified: boolean
-  /** Of our own: undefined while the server has not answered, and of a direct one. */
+  /**
+   * The server's answer to a sent message. Undefined until the server answers, and for a message that was sent
+   * directly.
+   */
   readonly outcome?: 'accepted' | 'refused' | undefined
   readonly isShown: boolean
 }
 
 export interface NymchatContact {
   readonly name: string
-  /** SEC1 compressed; undefined: a message was sent, or one came that nobody could verify. */
+  /**
+   * The pinned key in compressed SEC1 form. Undefined if the user has only sent to this contact, or its message could
+   * not be verified.
+   */
   readonly key: Uint8Array | undefined
   readonly hasHistory: boolean
-  /** Where it has said that it is. */
+  /** The mixnet address that the contact has announced for direct messages. */
   readonly address?: string | undefined
 }
 
 export interface NymchatAccounts {
-  /** Of this server. */
+  /** Returns the accounts at this server. */
   list(): readonly NymchatAccount[]
-  /** Makes a key for a name that is new here. Durable when it returns. */
+  /** Creates an account with a new key. It is durable when the call returns. */
   create(name: string): NymchatAccount
   save(account: NymchatAccount): void
   memory(name: string): NymchatMemory
@@ -58,42 +65,42 @@ export interface NymchatAccounts {
 export interface NymchatMemory {
   readonly contacts: NymchatContacts
   readonly seen: NymchatSeen
-  /** By name. */
+  /** Returns the contacts, sorted by name. */
   contactList(): readonly NymchatContact[]
   putContact(contact: NymchatContact): void
-  /** Oldest first. */
+  /** Returns all messages, oldest first. */
   texts(): readonly NymchatText[]
-  /** The same, read as they are asked for. */
+  /** Yields all messages, oldest first, and reads them lazily. */
   eachText(): Generator<NymchatText, void, undefined>
-  /** @returns undefined: there is none at this place */
+  /** Returns the message at a position, or undefined if there is none. */
   text(place: number): NymchatText | undefined
   add(text: Omit<NymchatText, 'place'>): NymchatText
-  /** All or none, each with a place of its own here. */
+  /** Appends messages atomically, and assigns each a new position. */
   addAll(texts: readonly Omit<NymchatText, 'place'>[]): void
   change(text: NymchatText): void
 }
 
-/** Rows of an earlier version do not tell their name. */
+/** A stored contact. Rows of an older version do not contain the contact's name. */
 type ContactContent = Omit<NymchatContact, 'name'> & Partial<Pick<NymchatContact, 'name'>>
 
 /**
- * Messages whose repeats are known, of one account; the oldest are forgotten first. A mailbox of a node of ours gives
- * again at most the 10,000 that it holds.
+ * The number of message ids that an account keeps to detect duplicates. The oldest are dropped first. A Rookery node
+ * redelivers at most the 10,000 messages that a mailbox holds.
  */
 const seenMaxDefault = 10_000
 
-/** So many texts are read at a time. */
+/** The number of messages that are read at a time. */
 const pageRows = 200
 
 const serversTable = 'nymchat servers'
 
-/** @returns mixnet addresses of all servers that the home has a name at */
+/** Returns the mixnet addresses of all servers at which the home has an account. */
 export function nymchatServers(database: HomeDatabase, vault: Vault): readonly string[] {
   return sealedTable<string>(database, vault, serversTable).all().sort()
 }
 
 export interface NymchatServer {
-  /** Its mixnet address. */
+  /** The server's mixnet address. */
   readonly server: string
   readonly seenMax?: number
 }

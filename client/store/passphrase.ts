@@ -1,16 +1,22 @@
-/** A passphrase that somebody gives, and how it opens what earlier versions have sealed. */
+/**
+ * Passphrases, with a fallback for data that older versions encrypted under a different reading of the same passphrase
+ * file.
+ */
 import type { HomeErrorCode } from './errors.js'
 
 const wrongCode: HomeErrorCode = 'passphrase'
 
-/** What is new is sealed under `text`. */
+/** A passphrase read from a file. New data is always encrypted under `text`. */
 export interface Passphrase {
   readonly text: string
-  /** What earlier versions read from the same file: tried when the text opens nothing. */
+  /** The passphrases that older versions would have read from the same file. They are tried if `text` is wrong. */
   readonly earlier: readonly string[]
 }
 
-/** Called with one text after the other, until one is right. @throws what the first one led to */
+/**
+ * Calls `open` with the passphrase, and if that is wrong, with each of its older readings.
+ * @throws The error of the first attempt, if all are wrong
+ */
 export async function openedBy<Opened>(
   passphrase: string | Passphrase,
   open: (text: string) => Promise<Opened>,
@@ -30,12 +36,14 @@ export async function openedBy<Opened>(
   }
 }
 
-/** For what is sealed now. */
+/** Returns the passphrase under which new data is encrypted. */
 export function textOf(passphrase: string | Passphrase): string {
   return typeof passphrase === 'string' ? passphrase : passphrase.text
 }
 
-/** Also where another process was asked, which tells the code. */
+/**
+ * Whether an error means a wrong passphrase. It checks only the code, because the error may come from another process.
+ */
 function isWrong(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === wrongCode
 }

@@ -1,4 +1,7 @@
-/** A home, wherever it is: on disk, in a browser or in memory. Backups are made of each, and into each. */
+/**
+ * The interface that homes on disk, in a browser and in memory have in common. Each can be backed up and restored
+ * through it.
+ */
 import type { KeyLabel, Keys, Memory } from '../core/ports.js'
 import type { MessageMemory } from '../messaging/store/message-store.js'
 import type { NymchatBackup } from './backup-content.js'
@@ -7,11 +10,20 @@ import type { NymchatText } from './nymchat-memory.js'
 import type { Vault } from './vault.js'
 
 export interface HomeKeys extends Keys {
-  /** For backups only. Undefined: it is not here. @throws HomeError `passphrase`, `damaged` */
+  /**
+   * Returns a raw private key, or undefined if the home does not have it. Use it only for backups.
+   * @throws HomeError `passphrase`, `damaged`
+   */
   privateKey(publicKey: Uint8Array): Promise<Uint8Array | undefined>
-  /** Keeps a key that was made elsewhere; once more changes nothing. @throws HomeError `passphrase` */
+  /**
+   * Imports a key that was created elsewhere. Importing it again changes nothing.
+   * @throws HomeError `passphrase`
+   */
   keep(label: KeyLabel, privateKey: Uint8Array): Promise<void>
-  /** For other secrets of the home. @throws HomeError `passphrase` */
+  /**
+   * Returns the vault that encrypts the home's other secrets.
+   * @throws HomeError `passphrase`
+   */
   vault(): Promise<Vault>
 }
 
@@ -19,30 +31,30 @@ export interface PortableHome {
   readonly keys: HomeKeys
   readonly memory: Memory
   readonly nymchatArchive: NymchatArchive
-  /** Seals backups where this home is. */
+  /** The cipher for backups on this home's platform. */
   readonly cipher: Cipher
   /**
-   * What a messenger of this name and device remembers.
+   * Returns the message store of a name and device.
    * @throws HomeError `passphrase`
    */
   messages(name: string, deviceKey: Uint8Array): Promise<MessageMemory>
   setting(key: string): string | undefined
-  /** All or none are saved; durable when it returns, or resolves. */
+  /** Saves the settings atomically. They are durable when the call returns or resolves. */
   saveSettings(settings: Readonly<Record<string, string>>): void | Promise<void>
-  /** What it takes on the disk, as far as that can be known. Absent: it is on none. */
+  /** Returns the disk space that the home uses, if it is known. A home in memory lacks this function. */
   readonly storedBytes?: () => Promise<number | undefined>
 }
 
-/** A name at a nymCHAT server. */
+/** Identifies an account at a nymCHAT server. */
 export type NymchatName = Pick<NymchatBackup, 'server' | 'name'>
 
 /**
- * Names at nymCHAT servers, as backups have them. A page cannot use such a name: it keeps what came with a backup, and gives
- * it to the next one.
+ * The nymCHAT accounts of a home, in the form that backups use. A browser cannot use such accounts: it only keeps those
+ * that a backup contained, and includes them in the next backup.
  */
 export interface NymchatArchive {
   accounts(): Promise<readonly NymchatBackup[]>
-  /** Oldest first, read as they are asked for. */
+  /** Yields the messages of an account, oldest first, and reads them lazily. */
   texts(name: NymchatName): AsyncIterable<NymchatText>
   putAccount(account: NymchatBackup): Promise<void>
   addTexts(name: NymchatName, texts: readonly NymchatText[]): Promise<void>

@@ -1,4 +1,7 @@
-/** The cipher in plain JavaScript (noble), for pages: what it seals, the one of Node.js opens, and the other way round. */
+/**
+ * The cipher in plain JavaScript (noble), for browsers. It is compatible in both directions with the native cipher of
+ * Node.js.
+ */
 import { gcm } from '@noble/ciphers/aes.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
@@ -7,7 +10,10 @@ import { type Cipher, nonceBytes, sealingKeyBytes } from './cipher.js'
 
 const utf8 = (text: string) => new TextEncoder().encode(text)
 
-/** More than any cost in a backup needs: what is left to refuse it is the memory that there is. */
+/**
+ * The memory limit for scrypt. It exceeds every cost that a backup may specify, so only a real lack of memory makes a
+ * derivation fail.
+ */
 const memoryBytesMax = 2 ** 32
 
 export const portableCipher: Cipher = {

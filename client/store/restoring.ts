@@ -1,4 +1,4 @@
-/** From what a backup holds to a new home. */
+/** Restores the content of a backup into a new home. */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeCertifiedManifest } from '../../proto/members/manifest.js'
@@ -27,30 +27,37 @@ import { HomeError } from './errors.js'
 import { saveFormerDevices } from './former-devices.js'
 import type { NymchatName, PortableHome } from './portable-home.js'
 
-/** So many messages are written at a time. */
+/** The number of messages that are written at a time. */
 const pageParts = 200
 
-/** A device of the new home: the former ones are lost, or go on elsewhere. */
+/**
+ * The device that restoring a backup created for one name. A restored home is always a new device: the former devices
+ * are either lost or still in use elsewhere.
+ */
 export interface NewDevice {
   readonly name: string
   readonly publicKey: Uint8Array
-  /** Of the home that the backup is of. */
+  /** The public keys of the devices that the backed-up home had for this name. */
   readonly former: readonly Uint8Array[]
-  /** Whether the owner key is here, so that the registration can be changed. */
+  /**
+   * Whether the backup contained the name's owner key. If so, this device can change the registration, for example to
+   * add itself.
+   */
   readonly isOwned: boolean
 }
 
-/** What has become of a backup. */
+/** The result of restoring a backup. */
 export interface Restored {
   readonly facts: BackupFacts
   readonly devices: readonly NewDevice[]
-  /** How many are here, but for those at nymCHAT servers. */
+  /** The number of restored messages, not counting those of nymCHAT accounts. */
   readonly messages: number
 }
 
 /**
- * Fills a new home: keys, what was verified, and for each name a new device with the history.
- * @throws HomeError `backup` for what does not fit together, `passphrase`; what reading the parts throws
+ * Fills a new home from a backup: its keys, its verified data about the federation, and for each name a new device with
+ * the message history.
+ * @throws HomeError `backup` if the content is inconsistent, or `passphrase`; any error from reading the parts
  */
 export async function restore(
   home: PortableHome,
@@ -142,7 +149,7 @@ function expectPair(publicKey: Uint8Array, privateKey: Uint8Array, name: string)
   throw new HomeError('backup', `The owner key of '${name}' in the backup is damaged.`)
 }
 
-/** Undefined for what is no private key. */
+/** Returns the public key of a private key, or undefined if the private key is invalid. */
 function publicKeyOf(privateKey: Uint8Array): Uint8Array | undefined {
   try {
     return p256Signer(privateKey).publicKey
@@ -185,7 +192,7 @@ async function restoreAccount(
           ...withoutGroups(facts),
           groups: [],
           requestTexts: 0,
-          // Texts whose time is over are looked for when it is opened.
+          // This triggers a check for expired messages when the conversation is loaded.
           ...(facts.lifetime && { nextEndMs: 0 }),
         },
       }
@@ -216,17 +223,20 @@ async function restoreMessage(
       ? []
       : [{ table: 'endings', put: endingRowOf(row, row.endsAtMs) } as const]),
   ])
-  // Otherwise nothing is known of what was shown, and everything is new.
+  // Format 1 does not record which messages were read. Without this marker, all of them count as unread.
   const isKnown = ofName.some(({ isNew }) => isNew !== undefined)
   await rows.commit(isKnown ? [...changes, completeNews] : changes)
 }
 
-/** The new device is in no group yet: a pair is made anew by its next text, and members let it into a group. */
+/**
+ * Returns the membership of a restored conversation. The new device is in no MLS group yet: the next message recreates
+ * a direct conversation, and a member must add the device to a group.
+ */
 function withoutGroups({ kind, standing }: Pick<ConversationRow, 'kind' | 'standing'>) {
   return kind === 'group' && standing === 'open' ? awaitedGroup : { standing }
 }
 
-/** Nobody sends any more what had not left. */
+/** Marks the deliveries that were still waiting as failed, because the new device will not send them. */
 function asItEnded(row: HistoryRow): HistoryRow {
   if (row.deliveries === undefined) return row
   const entries = Object.entries(row.deliveries).map(([name, delivery]) => {

@@ -1,4 +1,4 @@
-/** The user's private keys in the home's database, sealed under one passphrase. */
+/** Stores the user's private keys in the home's database, encrypted under one passphrase. */
 import { randomBytes } from 'node:crypto'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
@@ -14,8 +14,10 @@ import { deriveSealingKey, seal, unseal } from './sealing.js'
 import { openVault } from './vault.js'
 
 /**
- * Gives the passphrase, at most once a run, when a private key is made or used.
- * @param isNew whether it will protect a home that has no keys yet: ask twice
+ * A callback that provides the passphrase of a home. It is called when a private key is first created or used, and not
+ * again once the home is unlocked.
+ * @param isNew Whether the home has no keys yet, so that this call chooses its passphrase. A prompt should then ask
+ *   twice.
  */
 export type PassphraseSource = (isNew: boolean) => Promise<string | Passphrase>
 
@@ -23,7 +25,7 @@ export interface SealedKeysOptions {
   readonly database: HomeDatabase
   readonly passphrase: PassphraseSource
   readonly cost?: ScryptCost
-  /** Whoever waits for the key of the passphrase stops when it fires. */
+  /** Aborts the wait for the key derivation. */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -42,14 +44,24 @@ interface KeyRow {
   readonly sealed: Uint8Array
 }
 
-/** Sealed beside the keys, so that a mistyped passphrase never seals a new key. */
+/**
+ * The label of the probe, a known value that is encrypted beside the keys. It detects a mistyped passphrase before a
+ * new key is encrypted with it.
+ */
 const probeLabel = 'rookery passphrase probe'
 const probeContent = new Uint8Array(32)
 
 export interface SealedKeys extends HomeKeys {
-  /** Asks for the passphrase now rather than in the middle of something. @throws HomeError `passphrase` */
+  /**
+   * Unlocks the keys immediately, so that the passphrase is not requested in the middle of an operation.
+   * @throws HomeError `passphrase`
+   */
   unlock(): Promise<void>
-  /** Holds what somebody says now against the passphrase of the home, and opens it with that. @throws HomeError `passphrase` */
+  /**
+   * Checks a passphrase against the home's, even if the home is already unlocked. If it is right, it also unlocks the
+   * home.
+   * @throws HomeError `passphrase`
+   */
   expectPassphrase(said: string | Passphrase): Promise<void>
 }
 
@@ -63,7 +75,10 @@ export function sealedKeys({
     unlessAborted(unlock(database, given, cost), signal)
   let unlocking: Promise<Uint8Array> | undefined
 
-  /** @throws HomeError `passphrase` */
+  /**
+   * Returns the key that encrypts the home's secrets, and derives it on first use.
+   * @throws HomeError `passphrase`
+   */
   function sealingKey(): Promise<Uint8Array> {
     unlocking ??= unlockNow(passphrase).catch((error: unknown) => {
       unlocking = undefined
@@ -129,7 +144,10 @@ function keyRow(database: HomeDatabase, publicKey: Uint8Array): KeyRow | undefin
     .get(publicKey)
 }
 
-/** @throws HomeError `damaged` */
+/**
+ * Decrypts a private key, and checks it against its public key.
+ * @throws HomeError `damaged`
+ */
 function openPrivateKey(row: KeyRow, sealingKey: Uint8Array): Uint8Array {
   const entry = entryOf(row)
   const privateKey = unseal(sealingKey, row.sealed, labelOf(entry))
@@ -151,7 +169,10 @@ async function unlock(
   return openedBy(given, (text) => openVaultRow(row, text))
 }
 
-/** @throws HomeError `passphrase` */
+/**
+ * Derives the key from a passphrase, and checks it against the stored probe.
+ * @throws HomeError `passphrase`
+ */
 async function openVaultRow(row: VaultRow, text: string): Promise<Uint8Array> {
   const { salt, cost_log2, block_size, parallelism, probe } = row
   const stored = { costLog2: cost_log2, blockSize: block_size, parallelism }

@@ -1,4 +1,7 @@
-/** A table of the home whose rows are sealed one by one under the home's key, and named by hashes under it. */
+/**
+ * A table in the home's database. Each row is encrypted under the home's key, and its row key is a keyed hash. `place`
+ * is a row's optional position.
+ */
 import { deserialize, serialize } from 'node:v8'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { HomeDatabase } from './database.js'
@@ -8,17 +11,20 @@ import type { Vault } from './vault.js'
 export interface SealedTable<Content> {
   get(key: string): Content | undefined
   put(key: string, content: Content, place?: number): void
-  /** By place. */
+  /** Returns all rows, ordered by position. */
   all(): Content[]
-  /** The next ones behind a place, by place. */
+  /** Returns up to `limit` rows after a position, ordered by position. */
   after(place: number, limit: number): Content[]
-  /** 0: there is none. */
+  /** Returns the highest position, or 0 if no row has one. */
   lastPlace(): number
-  /** Deletes what has no later place, and what has none once the first place is to go. */
+  /**
+   * Deletes the rows up to and including a position, and all rows without a position. It does nothing for a position
+   * below 1.
+   */
   dropUpTo(place: number): void
 }
 
-/** @param name of the table: tells it apart from all others of the home */
+/** @param name The table's name, which must be unique within the home. */
 export function sealedTable<Content>(
   database: HomeDatabase,
   vault: Vault,

@@ -1,11 +1,14 @@
-/** The cipher of homes on disk, by the native code of Node.js. */
+/** The cipher for homes on disk, which uses the native crypto module of Node.js. */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto'
 import { unlessAborted } from '../core/waiting.js'
 import { type Cipher, nonceBytes, type ScryptCost, sealingKeyBytes, tagBytes } from './cipher.js'
 
 export const nativeCipher: Cipher = { deriveKey: deriveSealingKey, seal, unseal }
 
-/** The same for whoever stops waiting for a key when a signal fires: then it throws ClientError `aborted`. */
+/**
+ * Returns the native cipher with an abortable key derivation: `deriveKey` throws ClientError `aborted` when the signal
+ * aborts.
+ */
 export function cipherUntil(signal: AbortSignal | undefined): Cipher {
   return {
     ...nativeCipher,
@@ -16,12 +19,12 @@ export function cipherUntil(signal: AbortSignal | undefined): Cipher {
 
 let keysUnderWay = 0
 
-/** Whether a key is being derived still. Nothing ends that but the end of the process, and `process.exit` waits for it. */
+/** Whether a key derivation is still running. It cannot be cancelled, and `process.exit` waits for it. */
 export function isDerivingKey(): boolean {
   return keysUnderWay > 0
 }
 
-/** As `deriveKey` of `Cipher`. */
+/** Implements `Cipher.deriveKey`. */
 export async function deriveSealingKey(
   passphrase: string,
   salt: Uint8Array,
@@ -50,7 +53,7 @@ function scryptKey(
   })
 }
 
-/** As `seal` of `Cipher`. */
+/** Implements `Cipher.seal`. */
 export function seal(sealingKey: Uint8Array, content: Uint8Array, label: string): Uint8Array {
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv('aes-256-gcm', sealingKey, nonce)
@@ -58,7 +61,7 @@ export function seal(sealingKey: Uint8Array, content: Uint8Array, label: string)
   return Buffer.concat([nonce, cipher.update(content), cipher.final(), cipher.getAuthTag()])
 }
 
-/** As `unseal` of `Cipher`. */
+/** Implements `Cipher.unseal`. */
 export function unseal(
   sealingKey: Uint8Array,
   sealed: Uint8Array,

@@ -1,4 +1,7 @@
-/** What a client remembers, in the home's database. Every save is durable when it resolves. */
+/**
+ * Stores the client's manifests, nodes and registrations in the home's database. Every save is durable when it
+ * resolves.
+ */
 
 import { base64urlnopad as base64url } from '@scure/base'
 import { RefusedError } from '../../proto/errors.js'
@@ -100,7 +103,10 @@ export function sqliteMemory(database: HomeDatabase): Memory {
   }
 }
 
-/** Nothing depends on it: what is no such list counts as none. */
+/**
+ * Parses the stored times at which nodes failed to answer, by address. They are only hints, so malformed data counts as
+ * empty.
+ */
 function silencesIn(text = '{}'): Record<string, number> {
   try {
     const entries = Object.entries<unknown>(JSON.parse(text))
@@ -112,7 +118,10 @@ function silencesIn(text = '{}'): Record<string, number> {
   }
 }
 
-/** @throws HomeError `damaged` */
+/**
+ * Parses the stored invitation.
+ * @throws HomeError `damaged`
+ */
 function invitationIn(text: string): KeptInvitation {
   const { code, shown } = JSON.parse(text) as { code: string; shown: readonly string[] }
   return {

@@ -1,6 +1,6 @@
 /**
- * What a messenger remembers, in the home's database: every row sealed under the home's key, its names blinded. Who
- * reads the file learns how many rows there are, how long, and the times of messages.
+ * Stores a messenger's data in the home's database. Each row is encrypted under the home's key, and its row key is
+ * blinded. An attacker with the file learns the number and length of the rows, and the times of messages.
  */
 import { deserialize, serialize } from 'node:v8'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -22,7 +22,7 @@ interface StoredRow {
   readonly sealed: Uint8Array
 }
 
-/** @param account whose messages: a name and a device, so that several may share a home */
+/** @param account The name and device that the rows belong to, so that several can share a home. */
 export function sqliteMessageMemory(
   database: HomeDatabase,
   vault: Vault,
@@ -77,7 +77,7 @@ export function sqliteMessageMemory(
         write()
       } catch (error) {
         if (!isFull(error)) throw error
-        // SQLite has taken back what it had no room for.
+        // SQLite has rolled back the transaction for which the disk had no space.
         throw new NothingSavedError(error.message, { cause: error })
       }
     },

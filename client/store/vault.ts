@@ -1,13 +1,19 @@
-/** The home's secrets besides its keys: sealed under the key that the passphrase opens, and named by hashes. */
+/**
+ * Encrypts the home's secrets other than its private keys, under the key derived from the passphrase, and hashes the
+ * names under which they are stored.
+ */
 import { createHmac } from 'node:crypto'
 import { seal, unseal } from './sealing.js'
 
 export interface Vault {
-  /** @param label authenticated with it: sealed content cannot pass for another */
+  /**
+   * Encrypts content.
+   * @param label It is authenticated, so that one encrypted value cannot be substituted for another.
+   */
   seal(content: Uint8Array, label: string): Uint8Array
-  /** Undefined for what was not sealed here under this label. */
+  /** Decrypts content. Returns undefined unless this vault encrypted it with the same label. */
   unseal(sealed: Uint8Array, label: string): Uint8Array | undefined
-  /** A name that says nothing without the key: 32 bytes, always the same for a text. */
+  /** Returns a deterministic 32-byte keyed hash of a text, which reveals nothing about the text without the key. */
   blind(text: string): Uint8Array
 }
 

@@ -1,4 +1,4 @@
-/** What one does in a chat with the whole conversation: block, mute, pin, archive, delete, and let people into a group. */
+/** The chat's slash commands for a whole conversation: block, mute, pin, archive, delete, and answer join requests. */
 
 import { UsageError } from '../cli/exit-codes.js'
 import type { HomeCalls } from '../cli/home-calls.js'
@@ -9,10 +9,17 @@ import type { Wish } from './terminal/view.js'
 export const conversationHelp = `/mute, /unmute, /pin, /unpin, /archive, /delete-chat  for this conversation; /block, /unblock  a person
 /let-in NAME, /turn-away NAME  somebody who asks to join this group`
 
-/** What the user reads afterwards; `quit`: there is nothing to look at any more. */
+/**
+ * The result of a command: a notice to show, or the instruction to quit because the conversation was archived or
+ * deleted.
+ */
 type Done = string | { readonly wish: Wish }
 
-/** @returns undefined: it is none of these @throws whatever stopped it */
+/**
+ * Runs a slash command.
+ * @returns Undefined if it is not one of these commands.
+ * @throws Any error of the command
+ */
 export function runConversationCommand(
   { ask }: HomeCalls,
   conversation: string,

@@ -1,4 +1,4 @@
-/** A conversation of a messenger, as the chat's screen sees it. */
+/** The view model of a conversation: it turns messages and events into the items that the chat screen shows. */
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { UsageError } from '../cli/exit-codes.js'
 import { type HomeCalls, untilDone } from '../cli/home-calls.js'
@@ -25,9 +25,9 @@ import type { About, ChatItem, ChatPort, Wish } from './terminal/view.js'
 
 export interface ConversationView {
   readonly port: ChatPort
-  /** Something that only this screen says. */
+  /** Shows a local notice, which is neither stored nor sent. */
   notice(sentence: string): void
-  /** The same, so that it catches the eye. */
+  /** Shows a local notice, highlighted as a warning. */
   warn(sentence: string): void
   close(): Promise<void>
 }
@@ -53,7 +53,7 @@ export async function openConversationView(
   const view = new OpenView(calls, conversation, openTools)
   await calls.follow((event) => view.hear(event))
   await view.begin()
-  // What cannot be asked now is asked later.
+  // Failures are ignored, because both requests are only early attempts at work that also happens later.
   calls.ask('checkDeliveries', { conversation }).catch(() => {})
   calls.ask('attend', {}).catch(() => {})
   return view
@@ -70,19 +70,22 @@ class OpenView implements ConversationView {
   #items = new WeakMap<Message, ChatItem>()
   #notices: readonly ChatItem[] = []
   #noticed = 0
-  /** Signals for the messages that a notice or a picture on the screen depends on, by key. */
+  /**
+   * The signals that abort when a message is removed, by message key. Notices and pictures that show its content depend
+   * on them.
+   */
   readonly #watched = new Map<string, AbortController>()
-  /** Who asks to join, and was told of. */
+  /** The names whose join requests have already been announced with a notice. */
   #knocking: readonly string[] = []
-  /** What the other one of two calls himself. */
+  /** The peer's display name, in a direct conversation. */
   #displayName: string | undefined
-  /** What came in other conversations: one notice for each, however much it is. */
+  /** The notices about new messages in other conversations. There is one per conversation, with a count. */
   readonly #elsewhere = new Map<string, { readonly notice: ChatItem; readonly texts: number }>()
   readonly #tools: MessageTools | undefined
-  /** Undefined: something has changed since it was last looked at. */
+  /** The cached list of items. It is reset to undefined by every change. */
   #shown: readonly ChatItem[] | undefined
   #hasOlder = true
-  /** Place of the oldest message that was read from history. */
+  /** The position of the oldest message that was loaded from the history. */
   #oldest = Number.MAX_SAFE_INTEGER
   #loading: Promise<void> | undefined
   #marking: Promise<void> = Promise.resolve()
@@ -148,7 +151,7 @@ class OpenView implements ConversationView {
     this.#knocking = names
   }
 
-  /** As it stands now; undefined: nothing was said in it yet. */
+  /** Reloads the conversations and returns this one, or undefined if it has no messages yet. */
   async #current(): Promise<Conversation | undefined> {
     const { conversations } = await this.#calls.ask('conversations', {})
     for (const one of conversations) this.#conversations.set(one.key, one)
@@ -167,7 +170,7 @@ class OpenView implements ConversationView {
     const { messages: page } = await this.#calls.ask('history', wanted)
     this.#oldest = page[0]?.place ?? this.#oldest
     for (const message of page) {
-      // What came in the meantime is newer than what was read.
+      // Keep a version that arrived as an event meanwhile, because it is newer than the loaded page.
       if (!this.#messages.has(message.key)) this.#messages.set(message.key, message)
     }
     this.#hasOlder = page.length === pageRows
@@ -210,13 +213,13 @@ class OpenView implements ConversationView {
     return watch.signal
   }
 
-  /** Takes whatever shows the content of a message off the screen. */
+  /** Removes the notices and pictures that show the content of a message. */
   #dropContent(key: string): void {
     this.#watched.get(key)?.abort()
     this.#watched.delete(key)
   }
 
-  /** Its file has. */
+  /** Redraws a message whose file transfer has made progress. */
   #moved(key: string): void {
     const message = this.#messages.get(key)
     if (message === undefined) return
@@ -228,11 +231,11 @@ class OpenView implements ConversationView {
     if (kind === 'home-state') this.#homes = data.homes
     if (kind === 'group-changed') {
       this.#conversations.set(data.key, data)
-      // The actions that a message offers depend on our role.
+      // Rebuild the items, because the actions that a message offers depend on the user's role.
       if (data.key === this.#conversation) this.#items = new WeakMap()
       this.#tellKnocks()
     }
-    // Otherwise the title stays as it is.
+    // If the request fails, the title keeps the old display name.
     if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
     if (kind === 'file-progress') this.#tools?.hear(data)
     if (kind === 'message-removed') {
@@ -257,7 +260,7 @@ class OpenView implements ConversationView {
       return
     }
     if (message.note === 'deleted') this.#dropContent(message.key)
-    // Further up, the next page brings it as it is then.
+    // Ignore a change to a message older than the loaded ones. Its page will have the current state when it is loaded.
     const isInSight = this.#messages.has(message.key) || message.place > this.#oldest
     if (kind !== 'message' && !isInSight) return
     this.#messages.set(message.key, message)
@@ -265,7 +268,7 @@ class OpenView implements ConversationView {
     this.#changed()
   }
 
-  /** Of a text in another conversation. */
+  /** Shows a notice about a message that arrived in another conversation. */
   #tellOf({ kind, direction, conversation, sender }: Message): void {
     if (kind !== 'text' || direction !== 'in') return
     const group = this.#conversations.get(conversation)
@@ -281,14 +284,14 @@ class OpenView implements ConversationView {
     this.#elsewhere.set(conversation, { notice: this.notice(sentence), texts })
   }
 
-  /** What is on the screen is not new any more. */
+  /** Marks displayed messages as read. */
   #mark(messages: readonly Message[]): void {
     const keys = messages.filter(({ direction }) => direction === 'in').map(({ key }) => key)
     if (keys.length === 0) return
     this.#marking = this.#marking.then(
       async () => void (await this.#calls.ask('markRead', { keys })),
     )
-    // Told by `close`.
+    // A failure is thrown by `close`.
     this.#marking.catch(() => {})
   }
 
@@ -307,7 +310,7 @@ class OpenView implements ConversationView {
       this.#items.set(message, item)
       return item
     })
-    // Messages stay in their order, whatever they are dated, and notices come after what was there.
+    // Messages keep their order regardless of their timestamps, and each notice follows the items that preceded it.
     let lastMs = 0
     const ordered = items.map((item) => {
       lastMs = Math.max(lastMs, item.atMs)
@@ -319,7 +322,7 @@ class OpenView implements ConversationView {
     return this.#shown
   }
 
-  /** Of what is there, the latest date. */
+  /** Returns the latest timestamp of all items. */
   #lastMs(): number {
     return this.#all().reduce((last, { atMs }) => Math.max(last, atMs), 0)
   }
@@ -405,7 +408,10 @@ class OpenView implements ConversationView {
     }
   }
 
-  /** @throws UsageError in a group, when none is named */
+  /**
+   * Returns the name in a command's argument, or else the peer of a direct conversation.
+   * @throws UsageError in a group if no name is given
+   */
   #peer(argument: string | undefined): string {
     if (argument !== undefined) return normalName(argument)
     if (this.#conversation.startsWith('@')) return this.#conversation.slice(1)
@@ -468,7 +474,9 @@ class OpenView implements ConversationView {
     this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`)
   }
 
-  /** The conversation shows what has changed. */
+  /**
+   * Sets the timer for disappearing messages. It needs no confirming notice, because a system message shows the change.
+   */
   async #setLifetime(argument = ''): Promise<void> {
     const lifetimeMs = typedLifetimeMs(argument)
     await this.#calls.ask('setLifetime', { conversation: this.#conversation, lifetimeMs })
@@ -489,7 +497,10 @@ class OpenView implements ConversationView {
   }
 }
 
-/** @param progress of its file; undefined: that does not move */
+/**
+ * Converts a message to an item for the screen.
+ * @param progress The progress of its file transfer, or undefined if none is running.
+ */
 function itemOf(
   message: Message,
   progress: string | undefined,

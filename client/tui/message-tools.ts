@@ -1,4 +1,4 @@
-/** What one does in a chat beside writing: send, save and see files, react, edit, delete. */
+/** The chat's slash commands for messages: send, save and show files, react, edit, delete and vote. */
 import { readFile } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import { failureOf, UsageError } from '../cli/exit-codes.js'
@@ -25,35 +25,45 @@ type Message = AnswerOf<'message'>
 
 export type Command = Extract<Typed, { kind: 'command' }>
 
-/** The chat that they are used in. */
+/** The chat view in which the commands run. */
 export interface ToolUser {
-  /** Those that were loaded, oldest first. */
+  /** Returns the loaded messages, oldest first. */
   readonly messages: () => readonly Message[]
-  /** @param quoted the key of a message that the notice quotes: the notice is removed with it */
+  /**
+   * Shows a local notice.
+   * @param quoted The key of a message that the notice quotes. The notice is removed together with that message.
+   */
   notice(sentence: string, quoted?: string): void
   /** Returns a signal that fires when the message is deleted or expires. */
   whenGone(key: string): AbortSignal
   warn(sentence: string): void
-  /** The file of this message has moved. */
+  /** Called when the file transfer of this message has made progress. */
   onProgress(key: string): void
 }
 
 export interface MessageTools {
-  /** Takes how far a file is. */
+  /** Handles a progress event of a file transfer. */
   hear(progress: Omit<FileProgress, 'kind'>): void
-  /** @returns undefined: it is none of these @throws whatever stopped it */
+  /**
+   * Runs a slash command.
+   * @returns Undefined if it is not one of these commands.
+   * @throws Any error of the command
+   */
   run(command: Command, about: About): Promise<Wish> | undefined
-  /** Changes a text of ours. */
+  /** Edits one of the user's own messages. */
   edit(key: string, text: string): Promise<void>
-  /** Sends files again that have failed. @returns how many */
+  /**
+   * Retries the failed uploads.
+   * @returns Their number.
+   */
   retryFiles(): Promise<number>
-  /** How far the file of a message is; undefined: it does not move. */
+  /** Returns the progress of a message's file transfer, or undefined if none is running. */
   progressOf(key: string): string | undefined
-  /** Ends what is being fetched. */
+  /** Cancels the running downloads. */
   close(): Promise<void>
 }
 
-/** For who has chosen a message. */
+/** Returns the commands that apply to a message, which the screen shows while it is selected. */
 export function actionsOf(
   { direction, file }: Pick<Message, 'direction' | 'file'>,
   { isAdmin = false } = {},
@@ -66,13 +76,13 @@ export function actionsOf(
 }
 
 interface Place {
-  /** Its key. */
+  /** The key of the conversation. */
   readonly conversation: string
-  /** Where paths begin, and files are saved. */
+  /** The working directory: the base for relative paths, and the folder that files are saved to. */
   readonly folder: string
 }
 
-/** Longer than this nobody waits for a picture with idle hands. */
+/** The longest time that `/show` waits for a picture. After that, the download continues in the background. */
 const showingMsMax = 5_000
 
 export function messageTools(
@@ -82,11 +92,11 @@ export function messageTools(
 ): MessageTools {
   const closing = new AbortController()
   const { signal } = closing
-  /** By the keys of their messages. */
+  /** The running downloads, by message key. */
   const fetching = new Map<string, Promise<void>>()
   const progress = new Map<string, string>()
 
-  /** The chat goes on meanwhile. */
+  /** Runs a download in the background, and shows its outcome as a notice. */
   function behind(key: string, work: () => Promise<string>): void {
     const task = work()
       .catch((error: unknown) => {
@@ -104,7 +114,7 @@ export function messageTools(
   async function send(typed: string): Promise<Wish> {
     if (typed === '') throw new UsageError('Missing file. Use: /file tea.jpg')
     const { path, text } = typedPath(typed, folder)
-    // It follows its message by itself.
+    // Do not wait for the upload: it continues in the background after the message is saved.
     const said = { path, text, wait: 'written' } as const
     const isPair = conversation.startsWith('@')
     if (isPair) await ask('sendFile', { to: conversation.slice(1), ...said })
@@ -112,7 +122,10 @@ export function messageTools(
     return 'stay'
   }
 
-  /** @param asked its number or name; empty: the chosen one, or else the newest that came */
+  /**
+   * Finds the message with the file that a command refers to.
+   * @param input The file's number or name. If empty, the selected message, or else the newest received file.
+   */
   async function withFile(asked: string, { chosen }: About, newest: Newest = {}): Promise<Message> {
     if (asked === '' && chosen !== undefined) {
       const message = await ask('message', { key: chosen })
@@ -155,7 +168,7 @@ export function messageTools(
     return 'stay'
   }
 
-  /** The chosen text, or the newest that fits. */
+  /** Returns the selected message, or else the newest one that satisfies `fits`. */
   function textMeant(
     { chosen }: About,
     fits: (message: Message) => boolean,

@@ -1,4 +1,4 @@
-/** Prints messages as they come, until Ctrl-C. */
+/** Prints messages as they arrive, until Ctrl-C. */
 import { untilAborted } from '../../core/waiting.js'
 import { titleOf } from '../../library/chats/titles.js'
 import type { HomeEvent } from '../../rpc/server/home-events.js'
@@ -8,10 +8,10 @@ import { expectStoppedByUser, type Running } from '../running.js'
 import type { Terminal } from '../terminal.js'
 import { messageLines } from './show-messages.js'
 
-/** So many of those that came before are printed at a time. */
+/** The number of earlier unread messages that are fetched and printed at a time. */
 const pageMax = 200
 
-/** What is needed of a command. */
+/** The part of a command's context that printing needs. */
 export interface Printing extends Pick<Running, 'feedback' | 'print'> {
   readonly terminal: Pick<Terminal, 'written'>
 }
@@ -20,8 +20,8 @@ type Message = AnswerOf<'newMessages'>['messages'][number]
 type Conversation = Extract<HomeEvent, { readonly kind: 'group-changed' }>['data']
 
 /**
- * Also what came before and was not shown. With --json one object for each message.
- * @param only of this conversation
+ * Prints the unread messages, and then new ones as they arrive. With `--json`, each message is one object.
+ * @param only The key of the only conversation to print. If undefined, all are printed.
  */
 export async function showArrivals(
   { feedback, print, terminal }: Printing,
@@ -31,7 +31,7 @@ export async function showArrivals(
   const isMeant = (conversation: string) => only === undefined || conversation === only
   const groups = new Map<string, Conversation>()
   let tail = Promise.resolve()
-  /** Keys of what came before: some of it may be told as new, too. */
+  /** The keys of the unread messages that were already printed. An event may report some of them again. */
   const before = new Set<string>()
   const show = async (messages: readonly Message[]) => {
     for (const message of messages) {
@@ -51,13 +51,13 @@ export async function showArrivals(
   }
   const later = (work: () => Promise<void>) => {
     tail = tail.then(work)
-    // Told below, at the end.
+    // A failure is thrown when `tail` is awaited below.
     tail.catch(() => {})
   }
   await follow(({ kind, data }) => {
     if (kind === 'group-changed') groups.set(data.key, data)
     if (kind !== 'message' || data.direction !== 'in' || signal.aborted) return
-    // Another command may have shown it in the meantime: here it is new all the same.
+    // Print the message even if another command has marked it as read in the meantime.
     if (isMeant(data.conversation)) {
       later(async () => (before.delete(data.key) ? undefined : show([data])))
     }

@@ -1,17 +1,25 @@
-/** After a registration: the home nodes get key packages of this device, so that others can begin to write to the name. */
+/**
+ * Logs in after a registration. This uploads key packages of this device to the home nodes, so that others can start
+ * conversations with the name.
+ */
 import { ClientError } from '../../core/errors.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import { ToldError } from '../exit-codes.js'
 import type { HomeCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
 
-/** Home nodes that are there have answered long before; the name is registered all the same. */
+/**
+ * The longest wait for the home nodes. Nodes that are up answer much sooner, and the name stays registered either way.
+ */
 const reachingMsMax = 30_000
 
-/** A home node, as far as it says whether others can write to a name. */
+/** The fields of a home node's state that show whether it has key packages of this device, and if not, why. */
 type Supplied = Partial<Pick<HomeState, 'isSupplied' | 'reason'>>
 
-/** @throws ClientError `aborted` */
+/**
+ * Logs in as the new name and reports whether it can receive messages.
+ * @throws ClientError `aborted`
+ */
 export function becomeReachable(running: Running, { ask }: HomeCalls, name: string): Promise<void> {
   return tellReachable(running, name, async () => {
     return (await ask('login', { as: name, timeoutMs: reachingMs(running.options) })).homes
@@ -23,8 +31,8 @@ export function reachingMs({ timeoutMs }: Pick<Running['options'], 'timeoutMs'>)
 }
 
 /**
- * Says whether others can write to a name, and what does the rest if something remains.
- * @param login gives the home nodes when they have answered
+ * Tells the user whether the name can receive messages, and if not, which command to run.
+ * @param login Returns the states of the home nodes once they have answered.
  * @throws ClientError `aborted`
  */
 export async function tellReachable(
@@ -42,7 +50,7 @@ export async function tellReachable(
     )
 }
 
-/** @returns undefined: they can */
+/** Returns the reason why the name cannot receive messages yet, or undefined if it can. */
 async function reasonAgainst(
   login: () => Promise<readonly Supplied[]>,
 ): Promise<string | undefined> {

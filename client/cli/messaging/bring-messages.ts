@@ -1,4 +1,6 @@
-/** `devices bring`: old messages for another device, and what becomes of them on both. */
+/**
+ * The `devices bring` command: transfers the message history to another device, and shows the progress on both devices.
+ */
 import { ClientError } from '../../core/errors.js'
 import { systemClock } from '../../core/ports.js'
 import { showDuration } from '../../core/show-time.js'
@@ -20,7 +22,11 @@ export interface BringOptions {
   readonly stop: boolean
 }
 
-/** @param device as people name it; undefined: goes on with what is under way, on either side, or stops it */
+/**
+ * Starts, resumes or stops a history transfer.
+ * @param device The device's number, code, key or fingerprint. If undefined, the command resumes the transfers in
+ *   progress, whether this device sends or receives, or stops them with `--stop`.
+ */
 export function bringMessages(
   running: Running,
   device: string | undefined,
@@ -44,7 +50,10 @@ async function devicesUnderWay(ask: HomeCalls['ask']): Promise<ReadonlySet<strin
   return new Set(transfers.filter(isUnderWay).map(({ device }) => device))
 }
 
-/** After a device was added: asks whether to bring the messages along. @param isWanted said already */
+/**
+ * Offers to transfer the history to a device that was just added.
+ * @param isRequested Whether `--bring` was given, which skips the question.
+ */
 export async function offerMessages(
   running: Running,
   ask: HomeCalls['ask'],
@@ -64,7 +73,11 @@ export async function offerMessages(
   return codeOf(transfers)
 }
 
-/** Until none is under way. @param device only that one; undefined: also waits for the first, as a new device does */
+/**
+ * Shows the progress until no transfer is in progress.
+ * @param device The only device to follow. If undefined, all are followed, and the function first waits for a transfer
+ *   to start, as a new device must.
+ */
 async function followTransfers(
   running: Running,
   ask: HomeCalls['ask'],

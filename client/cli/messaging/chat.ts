@@ -1,4 +1,4 @@
-/** `chat`: one conversation on the whole terminal, until the user leaves it. */
+/** The `chat` command: shows one conversation in a full-screen terminal view until the user quits. */
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { HomeError } from '../../store/errors.js'
@@ -13,7 +13,7 @@ import { groupMeant } from './conversations.js'
 
 export interface ChatOptions {
   readonly as: string | undefined
-  /** A name, unless there is a group. */
+  /** The peer's name. It is undefined if `group` is given. */
   readonly name: string | undefined
   readonly group: string | undefined
 }
@@ -45,7 +45,7 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
     const view = await openConversationView(calls, conversation, (user) =>
       messageTools(calls, place, user),
     )
-    // How we are connected is in the title; only what somebody should know is told.
+    // The title bar shows the connection state, so only warnings are passed to the view.
     const stopDiversion = running.feedback.divert((line) => {
       if (line.startsWith('Warning')) view.warn(line)
     })
@@ -66,7 +66,7 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
       stopDiversion()
     }
     if (signal.reason instanceof HomeError) {
-      // Nobody is there to keep it.
+      // The process that had the home open has exited, so the draft cannot be saved.
       if (typed !== '') running.feedback.show(`Not sent: ${typed}`)
     } else {
       await view.close()
@@ -77,7 +77,7 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
   })
 }
 
-/** Warnings that came before there was a screen are told on it. */
+/** Creates a buffer for warnings that occur before the chat screen exists, so that they can be shown on it later. */
 function createWarnings() {
   const early: string[] = []
   let tell = (sentence: string) => {
@@ -92,7 +92,11 @@ function createWarnings() {
   }
 }
 
-/** @throws ClientError `unknown-name`, UsageError */
+/**
+ * Resolves the name or group to a conversation key. A name without a conversation is looked up first, if the home is
+ * online.
+ * @throws ClientError `unknown-name`, UsageError
+ */
 async function conversationKey(
   { feedback }: Running,
   { ask, name: own, isOnline }: HomeCalls,

@@ -1,4 +1,4 @@
-/** `contacts`: whom one has talked with, and whether their keys are what they were. */
+/** The `contacts` commands: list, show, accept and block contacts, and check whether their keys have changed. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { normalName } from '../../core/names/lookup.js'
@@ -30,7 +30,7 @@ export function listContacts(running: Running, as: As): Promise<ExitCode> {
   })
 }
 
-/** Asks how the name stands now, and shows the number to compare. */
+/** Looks up the contact's current key, if the home is online, and shows the safety number. */
 export function showContact(running: Running, as: As, typed: string): Promise<ExitCode> {
   const name = normalName(typed)
   return withCalls(running, { as, isOfflineToo: true }, async ({ ask, isOnline }) => {
@@ -55,7 +55,7 @@ export function showContact(running: Running, as: As, typed: string): Promise<Ex
   })
 }
 
-/** Trusts the key that holds the name now, and takes up what a stranger began. */
+/** Trusts the contact's current owner key, and accepts its message request if there is one. */
 export function acceptContact(running: Running, as: As, typed: string): Promise<ExitCode> {
   const name = normalName(typed)
   return withCalls(running, { as, isOfflineToo: true }, async (calls) => {
@@ -70,7 +70,7 @@ export function acceptContact(running: Running, as: As, typed: string): Promise<
   })
 }
 
-/** Forgets what a stranger began. */
+/** Deletes a stranger's message request. */
 export function dismissContact(running: Running, as: As, typed: string): Promise<ExitCode> {
   const name = normalName(typed)
   return withCalls(running, { as, isOfflineToo: true }, async ({ ask }) => {
@@ -98,7 +98,10 @@ export function blockContact(
   })
 }
 
-/** @throws `unknown-name` */
+/**
+ * Returns the stored contact.
+ * @throws `unknown-name`
+ */
 function shown({ ask }: HomeCalls, name: string): Promise<Shown> {
   return ask('contacts.show', { name })
 }
@@ -119,7 +122,7 @@ function fingerprintIn(key: string): string {
   return fingerprintOf(hexToBytes(key))
 }
 
-/** Sixty digits in two lines, as people read them to each other. */
+/** Splits the 60 digits of a safety number into two lines, which are easier to read aloud. */
 export function halvesOf(number: string): string[] {
   const words = number.split(' ')
   const half = Math.ceil(words.length / 2)

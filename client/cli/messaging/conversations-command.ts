@@ -1,4 +1,7 @@
-/** `conversations …`: with whom you talk, and what becomes of that. */
+/**
+ * The `conversations` commands: list, archive, mute, pin and delete conversations, and set the lifetime of their
+ * messages.
+ */
 import { normalName } from '../../core/names/lookup.js'
 import { titleOf } from '../../library/chats/titles.js'
 import type { ConversationMarks } from '../../messaging/events.js'
@@ -13,7 +16,7 @@ import { shortKeyOf } from './conversations.js'
 import { conversationsMeant } from './inbox.js'
 import { lifetimeText, typedLifetimeMs } from './typed-lifetime.js'
 
-/** One of both. */
+/** Selects a conversation by exactly one of `name` and `group`. */
 export interface MeantConversation {
   readonly as: string | undefined
   readonly name: string | undefined
@@ -33,7 +36,7 @@ export function listConversations(running: Running, as: string | undefined): Pro
     )
     const rows: (readonly [string, string])[] = []
     for (const one of sorted) {
-      // A process of an earlier version that has the home open knows no drafts.
+      // If an older version has the home open, it does not support the `draft` request.
       const draft = await ask('draft', { conversation: one.key }).catch(() => undefined)
       rows.push([nameOf(one), factsOf(one, draft?.text ?? '')])
     }
@@ -45,7 +48,10 @@ export function listConversations(running: Running, as: string | undefined): Pro
   })
 }
 
-/** @param options `stay`: also when something new comes */
+/**
+ * Archives a conversation.
+ * @param options With `stay`, it remains archived when new messages arrive.
+ */
 export function archiveConversation(
   running: Running,
   options: MeantConversation & { readonly stay: boolean },
@@ -67,7 +73,10 @@ export function unarchiveConversation(
   })
 }
 
-/** @param marks one of both */
+/**
+ * Mutes, unmutes, pins or unpins a conversation.
+ * @param marks Either `isMuted` or `isPinned`, not both.
+ */
 export function markConversation(
   running: Running,
   options: MeantConversation,
@@ -80,7 +89,10 @@ export function markConversation(
   })
 }
 
-/** @param options `time`: as typed, such as 1d */
+/**
+ * Sets how long new messages are kept before they disappear.
+ * @param options `time` is the duration as the user typed it, such as `1d`.
+ */
 export function setLifetime(
   running: Running,
   options: MeantConversation & { readonly time: string },
@@ -95,7 +107,10 @@ export function setLifetime(
   })
 }
 
-/** @param options `yes`: nobody is asked whether it is meant */
+/**
+ * Deletes a conversation, after a confirmation at a terminal.
+ * @param options `yes` skips the confirmation.
+ */
 export function deleteConversation(
   running: Running,
   options: MeantConversation & { readonly yes: boolean },
@@ -123,7 +138,7 @@ function whatGoes({ kind, key, standing }: Conversation): string[] {
   ]
 }
 
-/** Does something with one conversation, and says what has become of it. */
+/** Resolves the selected conversation, applies a change to it, and prints the outcome. */
 function changed(
   running: Running,
   { as, name, group }: MeantConversation,

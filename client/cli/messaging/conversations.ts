@@ -1,4 +1,4 @@
-/** Conversations as a user names them: a name for two, a title or a few digits of its key for a group. */
+/** Finds the group that the user refers to by its title or by the first digits of its key. */
 
 import { brief } from '../../../proto/basics/brief.js'
 import type { Conversation } from '../../messaging/events.js'
@@ -7,18 +7,22 @@ import { seenAs } from './titles.js'
 
 const keyDigitsMin = 4
 
-/** What tells a group from others. */
+/** The fields by which a group is told apart from others. */
 interface Named extends Pick<Conversation, 'key' | 'title' | 'standing'> {
   readonly successor?: string | undefined
 }
 
-/** @throws UsageError when none or several are meant */
+/**
+ * Returns the group with this title, or else the one whose key begins with these digits.
+ * @throws UsageError if no group or several match
+ */
 export function groupMeant<Group extends Named>(groups: readonly Group[], asked: string): Group {
   const alike = groups.filter(({ title }) => folded(title) === folded(asked))
   const same = alike.filter(({ title }) => title === asked)
-  // A stranger may call a group like one of ours, but for the letter case that somebody is used to type.
+  // An exact match counts only if the user has accepted that group. A stranger could otherwise copy the title of one of
+  // the user's groups, in the letter case that the user tends to type.
   const titled = same.some(({ standing }) => standing !== 'request') ? same : alike
-  // A group that goes on in another one is meant only when nothing else is.
+  // A group that was replaced by a successor is chosen only if no current group matches.
   const current = titled.filter(({ successor }) => successor === undefined)
   const matches = current.length > 0 ? current : titled
   const found = matches.length > 0 ? matches : groups.filter((group) => hasKey(group, asked))
@@ -33,7 +37,7 @@ export function groupMeant<Group extends Named>(groups: readonly Group[], asked:
   )
 }
 
-/** As people compare titles: whatever their letter case. */
+/** Normalises a title for a comparison that ignores letter case and invisible differences. */
 function folded(title: string): string {
   return seenAs(title.normalize('NFKC')).toLowerCase()
 }

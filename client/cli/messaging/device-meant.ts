@@ -1,11 +1,17 @@
-/** A device of a name as people name it: what `rookery devices list` shows, or its code. */
+/**
+ * Finds the device that the user refers to by its number, key or fingerprint in `rookery devices list`, or by its
+ * device code.
+ */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { UsageError } from '../exit-codes.js'
 
 const keyDigitsMin = 8
 
-/** @throws UsageError when none or several are meant */
+/**
+ * Returns the key of the one device that matches the input.
+ * @throws UsageError if no device or several match
+ */
 export function deviceMeant(
   devices: readonly Uint8Array[],
   asked: Uint8Array | string,

@@ -1,4 +1,4 @@
-/** `devices …`: what may be said about the devices of a name. */
+/** Defines the arguments and options of the `devices` commands. */
 import { backupPassphraseOption } from '../backup-options.js'
 import { named, ours, required } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'

@@ -1,4 +1,7 @@
-/** `devices …`: which devices a name has. Each is a key of its own home; the owner key says which. */
+/**
+ * The `devices` commands: list, add and remove the devices of a name. Each device has its own key in its own home, and
+ * the owner key signs the list.
+ */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
@@ -11,7 +14,7 @@ import type { Running } from '../running.js'
 import { table } from '../show.js'
 import { offerMessages } from './bring-messages.js'
 
-/** Asks nobody for a passphrase: keys are public. */
+/** Lists the devices of any name. It needs no passphrase, because device keys are public. */
 export function listDevices(running: Running, asked: string): Promise<ExitCode> {
   const name = normalName(asked)
   const wanted = { as: undefined, isNameless: true, uses: 'names' } as const
@@ -33,7 +36,10 @@ export function listDevices(running: Running, asked: string): Promise<ExitCode> 
   })
 }
 
-/** On the new device: a key of its own, and the code that tells it to the device with the owner key. */
+/**
+ * Runs on the new device: creates a device key, and prints the code that the user enters on the device with the owner
+ * key.
+ */
 export function requestDevice(running: Running, asked: string): Promise<ExitCode> {
   const name = normalName(asked)
   const wanted = { as: undefined, isNameless: true, uses: 'home' } as const
@@ -50,7 +56,10 @@ export function requestDevice(running: Running, asked: string): Promise<ExitCode
   })
 }
 
-/** @param isBringing whether its user has said that old messages are to come along */
+/**
+ * Adds a device by its code, and offers to transfer the message history to it.
+ * @param transfersHistory Whether `--bring` was given, which starts the transfer without asking.
+ */
 export async function addDevice(
   running: Running,
   code: string,
@@ -78,7 +87,11 @@ export async function addDevice(
   })
 }
 
-/** @param device its number in the list, a device code, or the beginning of a key or fingerprint @param as whose, when it is no code */
+/**
+ * Removes a device from the registration.
+ * @param device Its number in the list, its device code, or the first digits of its key or fingerprint.
+ * @param as The name that the device belongs to. It is ignored for a device code, which contains the name.
+ */
 export async function removeDevice(
   running: Running,
   device: string,
@@ -108,7 +121,7 @@ export interface ChangedDevices {
   readonly name: string
   readonly sequence: number
   readonly changed: boolean
-  /** By their keys, in hex digits. */
+  /** The devices, each with its public key in hex. */
   readonly devices: readonly { readonly key: string }[]
 }
 

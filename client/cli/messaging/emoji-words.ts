@@ -1,4 +1,4 @@
-/** Emoji by words, for keyboards that have none. Chats and code sites know them by the same ones. */
+/** Emoji shortcodes, for keyboards without emoji. They are the same as in common chat apps and code-hosting sites. */
 
 const emojiByWord: Readonly<Record<string, string>> = {
   '+1': '👍',
@@ -25,7 +25,7 @@ const emojiByWord: Readonly<Record<string, string>> = {
   check: '✅',
 }
 
-/** @returns what was typed, where it is no such word */
+/** Returns the emoji for a shortcode such as `+1` or `:tada:`. Any other input is returned unchanged. */
 export function typedEmoji(typed: string): string {
   const word = typed.toLowerCase().replace(/^:(.+):$/, '$1')
   return Object.hasOwn(emojiByWord, word) ? (emojiByWord[word] ?? typed) : typed

@@ -1,4 +1,4 @@
-/** `export`: the home as one encrypted file. */
+/** The `export` command: writes a backup of the home as one encrypted file. */
 import { resolve } from 'node:path'
 import { expandedPath } from '../../platform/files/folders.js'
 import { hereOrThere } from '../../rpc/connection/home-elsewhere.js'
@@ -10,11 +10,11 @@ import { table } from '../show.js'
 
 export interface ExportOptions {
   readonly file: string
-  /** Replaces a file that is there. */
+  /** Whether to overwrite an existing file. */
   readonly force: boolean
-  /** Of the backup; the home's own passphrase when there is none. */
+  /** The file with the backup's passphrase. Without a separate passphrase, the backup uses that of the home. */
   readonly backupPassphraseFile: string | undefined
-  /** Asks for one at the terminal. */
+  /** Whether to prompt for a separate passphrase for the backup. */
   readonly askPassphrase: boolean
 }
 
@@ -42,7 +42,7 @@ export async function exportHome(running: Running, options: ExportOptions): Prom
     },
     async ({ request }) => {
       const own = await ownPassphrase(running, options)
-      // The home is open, and its passphrase protects the backup all the same.
+      // Although the other process has unlocked the home, its passphrase is needed again to encrypt the backup.
       const said = own ?? (await knownPassphrase(running))
       feedback.doing('Writing the backup')
       return openedBy(said, async (passphrase) => {
@@ -71,7 +71,9 @@ function show(running: Running, done: BackedUp): void {
   ])
 }
 
-/** @returns undefined: the home's serves */
+/**
+ * Reads or prompts for a separate passphrase for the backup. Returns undefined if the home's passphrase is to be used.
+ */
 async function ownPassphrase(
   { feedback, terminal }: Running,
   { backupPassphraseFile: file, askPassphrase }: ExportOptions,

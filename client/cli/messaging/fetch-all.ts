@@ -1,10 +1,13 @@
-/** Fetches everything that waits, and says how far that is. */
+/** Fetches all waiting messages from the home nodes, and shows the progress. */
 
 import type { AnswerOf } from '../../rpc/server/methods.js'
 import type { HomeCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
 
-/** @returns the home nodes, as they have answered @throws `timeout` when none does */
+/**
+ * @returns The state of each home node after the fetch.
+ * @throws `timeout` if no home node answers
+ */
 export async function fetchAll(
   { feedback }: Running,
   { ask }: HomeCalls,

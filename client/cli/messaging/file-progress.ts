@@ -1,4 +1,4 @@
-/** Says how far files are while a command waits for them. */
+/** Shows the progress of file uploads and downloads while a command waits for them. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { showDuration } from '../../core/show-time.js'
 import type { FileProgress } from '../../messaging/files/progress.js'
@@ -10,7 +10,10 @@ type Moving = Omit<FileProgress, 'kind'>
 
 const lookEveryMs = 500
 
-/** @returns those that move that way, or wait for it; none where an earlier program has the home open, which does not tell */
+/**
+ * Returns the running and queued file transfers in one direction. The list is empty if an older version has the home
+ * open, because it does not report transfers.
+ */
 async function filesMoving(
   { ask }: HomeCalls,
   direction: Moving['direction'],
@@ -24,7 +27,7 @@ async function filesMoving(
   }
 }
 
-/** As `34 %, 2 minutes left`. */
+/** Formats the combined progress of file transfers, such as `34 %, 2 minutes left`. */
 export function progressWords(files: readonly Moving[]): string {
   const sum = (amount: (one: Moving) => number) => files.reduce((all, one) => all + amount(one), 0)
   const bytes = sum((one) => one.bytes)
@@ -33,7 +36,7 @@ export function progressWords(files: readonly Moving[]): string {
   return leftMs < 1_000 ? `${share} %` : `${share} %, ${showDuration(leftMs)} left`
 }
 
-/** Does something that files move for. */
+/** Runs `work`, and meanwhile shows the progress of the file transfers in one direction. */
 export async function withFileProgress<Done>(
   { feedback }: Running,
   calls: HomeCalls,
@@ -57,13 +60,13 @@ export async function withFileProgress<Done>(
   }
 }
 
-/** Waits until no file of ours is on its way to a node, or nothing has moved for as long as a command waits for an answer. */
+/** Waits until all uploads have finished, or until they have made no progress for the command's timeout. */
 export async function untilFilesLeft(running: Running, calls: HomeCalls): Promise<void> {
   const { signal, options, feedback } = running
   let [moved, sinceMs] = ['', performance.now()]
   while (!signal.aborted) {
     const files = await filesMoving(calls, 'up')
-    // What has just failed is tried again later.
+    // An upload with a `reason` has just failed and is retried later, so do not wait for it.
     if (files.every(({ reason }) => reason !== undefined)) return
     feedback.progress(progressWords(files))
     const now = files.map(({ message, doneBytes }) => `${message} ${doneBytes}`).join()

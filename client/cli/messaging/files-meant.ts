@@ -1,4 +1,4 @@
-/** Which file of a conversation somebody means: by its number, its name, or as the newest one. */
+/** Finds the file in a conversation that the user refers to: by its number, by its name, or as the newest one. */
 import { brief } from '../../../proto/basics/brief.js'
 import { ClientError } from '../../core/errors.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
@@ -10,22 +10,29 @@ interface Said extends Pick<Message, 'id' | 'place' | 'sender' | 'direction'> {
   readonly file?: DescribedFile | undefined
 }
 
-/** What was said before a place, oldest first; nothing: that was all. */
+/**
+ * Reads the page of messages before a position in the history, oldest first. An empty page means that there are no
+ * more.
+ */
 export type ReadPage<Of extends Said> = (before: number) => Promise<readonly Of[]>
 
-/** Which one is meant where none is named. */
+/** Options for choosing the newest file, if the user names none. */
 export interface Newest {
-  /** One that we have sent, if none came. */
+  /** Whether to fall back to a file that the user sent, if none was received. */
   readonly isOwnToo?: boolean
   readonly isPicture?: boolean
 }
 
-/** Of a number: fewer digits may be a name. */
+/**
+ * Matches a file number, which is a hex prefix of the message id. Input with fewer than four digits is treated as a
+ * file name.
+ */
 const isNumber = /^[0-9a-f]{4,32}$/i
 
 /**
- * @param asked undefined: the newest that came
- * @throws ClientError `unknown-name`, UsageError when several are meant
+ * Returns the message whose file matches the input.
+ * @param input A file number or name. If undefined, the newest received file is chosen.
+ * @throws ClientError `unknown-name` if no file matches, UsageError if several do
  */
 export async function fileMeant<Of extends Said>(
   read: ReadPage<Of>,
@@ -44,7 +51,7 @@ export async function fileMeant<Of extends Said>(
     }
     if (isNumber.test(name) && message.id.startsWith(name)) numbered.push(message)
     else if (harmlessFileName(message.file?.name ?? '').toLowerCase() === name) named ??= message
-    // Whoever is in a group can give a file the number of another one.
+    // For a number, search the whole history: a group member could give a file the same number as another one.
     if (named !== undefined && !isNumber.test(name)) break
   }
   const [one = named, ...others] = numbered
@@ -56,7 +63,7 @@ export async function fileMeant<Of extends Said>(
   throw new UsageError(`'${asked}' matches several files: ${choices.join(', ')}. Give more digits.`)
 }
 
-/** The newest first. */
+/** Yields the messages that have a file, newest first. */
 async function* filesIn<Of extends Said>(read: ReadPage<Of>): AsyncGenerator<Of, void, undefined> {
   let before = Number.MAX_SAFE_INTEGER
   for (;;) {

@@ -1,4 +1,4 @@
-/** `group link`, `group join` and who comes with a link. */
+/** The commands for a group's join link and join requests: `group link`, `join`, `let-in` and `turn-away`. */
 import { normalName } from '../../core/names/lookup.js'
 import { isInvitingRestricted } from '../../library/chats/roles.js'
 import type { GroupEntry } from '../../messaging/content/group-door.js'
@@ -17,7 +17,7 @@ export const entrySentences: Readonly<Record<GroupEntry, string>> = {
   anybody: 'Anybody with the link can join.',
 }
 
-/** For a group in which only admins can add people. */
+/** The descriptions of the link's rules for a group in which only admins can add members. */
 const restrictedEntrySentences: Readonly<Record<GroupEntry, string>> = {
   ...entrySentences,
   'by-hand': 'Anybody with the link can ask to join. An admin must approve each request.',
@@ -29,7 +29,7 @@ interface LinkOptions {
   readonly new?: boolean | undefined
 }
 
-/** Shows the link; makes one where there is none. */
+/** Shows the group's join link. It creates the link if there is none, and changes it as the options say. */
 export function linkGroup(
   running: Running,
   as: As,

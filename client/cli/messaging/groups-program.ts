@@ -1,4 +1,4 @@
-/** `group …`: what may be said about groups and their links. */
+/** Defines the arguments and options of the `group` commands. */
 import type { Argv } from 'yargs'
 import { named, ours, required } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'
@@ -123,7 +123,8 @@ export function groupCommand(
 }
 
 function withRoleOptions<T>(y: Argv<T>) {
-  // Each can be repeated. With one value at a time, none takes the group's title for a further value.
+  // Each option can be repeated. It takes one value at a time, so that it does not consume the group's title as a
+  // further value.
   const repeated = { type: 'string', array: true, nargs: 1, requiresArg: true } as const
   const rights = { ...repeated, choices: ['invite', 'rename', 'timer'] } as const
   return y

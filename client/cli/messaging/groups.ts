@@ -1,4 +1,4 @@
-/** `group …`: conversations of several. */
+/** The `group` commands: create, list, change and leave groups. */
 import { counted } from '../../../proto/basics/count-with-noun.js'
 import { normalName } from '../../core/names/lookup.js'
 import { needsSuccessor } from '../../library/chats/roles.js'
@@ -28,7 +28,7 @@ export function createGroup(
   return withCalls(running, { as }, async (calls) => {
     for (const name of members) await heedLookAlikes(running, calls, name, 'invite')
     running.feedback.doing('Looking up the devices of all members')
-    // An older process that has the home open refuses parameters that it does not know.
+    // Send `hasAdmins` only if it is set: an older version that has the home open refuses unknown parameters.
     const group = await calls.ask('groups.create', {
       title,
       members,
@@ -38,14 +38,14 @@ export function createGroup(
   })
 }
 
-/** People put commas between them, too. */
+/** Parses a list of names, which users separate with spaces or commas. */
 function namesIn(words: readonly string[]): string[] {
   return words.flatMap((word) => word.split(',').filter((one) => one.trim() !== '')).map(normalName)
 }
 
 export function listGroups(running: Running, as: As): Promise<ExitCode> {
   return withCalls(running, { as, isOfflineToo: true }, async ({ name, ask }) => {
-    // An earlier program that has the home open does not tell the second.
+    // An older version that has the home open does not return `joining`.
     const { groups, joining = [] } = await ask('groups.list', {})
     const rows = groups.map((group) => {
       const asking = (group.knocks ?? []).map((one) => one.name).join(', ')
@@ -161,7 +161,10 @@ export async function meant({ ask }: HomeCalls, asked: string): Promise<Group> {
   return groupMeant((await ask('groups.list', {})).groups, asked)
 }
 
-/** Asks for a change, and waits until it is made: the home of the group's creator puts changes in order. */
+/**
+ * Requests a change of a group, waits until it is committed, and prints the group. The home node of the group's creator
+ * orders the commits.
+ */
 export function changed(
   running: Running,
   as: As,
@@ -213,7 +216,7 @@ export function report(
 }
 
 function roleRows({ roles, standing }: Group, ownName: string): [string, string][] {
-  // A former member is no longer told about changes.
+  // A former member no longer receives changes, so its copy of the roles may be outdated.
   if (roles === undefined || standing === 'left' || standing === 'removed') return []
   const listed = (names: readonly string[], own: string): string =>
     names.map((name) => (name === ownName ? own : name)).join(', ')

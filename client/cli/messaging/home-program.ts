@@ -1,4 +1,4 @@
-/** `home …`: what may be said about the home nodes of a name. */
+/** Defines the arguments and options of the `home` commands, which manage the home nodes of a name. */
 import { ours } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'
 import { flag, type GlobalArgv } from '../global-options.js'

@@ -1,4 +1,7 @@
-/** `home …`: which nodes keep messages for a name. Each is listed in its registration, which the owner key changes. */
+/**
+ * The `home` commands: list and change the home nodes, which store messages for a name. They are listed in its
+ * registration, so a change needs the owner key.
+ */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { shortKey } from '../../library/home-nodes/nodes.js'
@@ -13,16 +16,16 @@ import { table } from '../show.js'
 import { tellReachable } from './becoming-reachable.js'
 
 export interface HomeOptions {
-  /** Which of our names; undefined: the only one. */
+  /** The user's name to act as. If undefined, the home's only name. */
   readonly as: string | undefined
 }
 
 export interface LeavingOptions extends HomeOptions {
-  /** Leaves a node that does not answer, without asking. */
+  /** Whether to remove a node that does not answer without asking for confirmation. */
   readonly yes: boolean
 }
 
-/** Asks nobody for a passphrase. */
+/** Lists the home nodes and whether they answer. It needs no passphrase. */
 export function showHomes(running: Running, { as }: HomeOptions): Promise<ExitCode> {
   return withCalls(running, { as, uses: 'names' }, async ({ name, ask }) => {
     running.feedback.doing('Checking your home nodes')
@@ -53,7 +56,11 @@ function adviceFor(count: number): string[] {
   ]
 }
 
-/** @param nodes as `rookery nodes` shows them; none: some that answer are drawn, as many as there is room for */
+/**
+ * Adds home nodes.
+ * @param nodes The nodes as `rookery nodes` shows them. If empty, the free slots are filled with random members that
+ *   answer.
+ */
 export function addHomes(
   running: Running,
   nodes: readonly string[],
@@ -81,7 +88,10 @@ export function removeHome(
   )
 }
 
-/** @param to undefined: one that answers is drawn */
+/**
+ * Replaces a home node.
+ * @param to The new node. If undefined, a random member that answers.
+ */
 export function moveHome(
   running: Running,
   from: string,
@@ -96,7 +106,10 @@ export function moveHome(
 
 type Change = AnswerOf<'homeNodes.add'>
 
-/** Asks a person before a node is left that does not answer, and then once more for the change. */
+/**
+ * Runs a change that removes a home node. If that node does not answer, the user is asked for confirmation, and the
+ * change is requested again.
+ */
 function leaving(
   running: Running,
   { as, yes }: LeavingOptions,
@@ -116,7 +129,10 @@ function leaving(
   })
 }
 
-/** @throws ClientError `timeout` when its owner does not leave a silent node all the same */
+/**
+ * Asks whether to remove a node that does not answer, which loses the messages stored there.
+ * @throws ClientError `timeout` if the user does not confirm
+ */
 async function expectLossMeant(running: Running, loss: string): Promise<void> {
   running.feedback.done()
   if (await confirm(running, `${loss}. Remove it anyway`)) return

@@ -1,4 +1,7 @@
-/** `import`: a new home from a backup. It is a new device: what two devices would both encrypt with is not in one. */
+/**
+ * The `import` command: creates a home from a backup. The home is a new device, because a backup omits the device keys
+ * and MLS state, which two devices must never share.
+ */
 import { createReadStream, type ReadStream } from 'node:fs'
 import { resolve } from 'node:path'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
@@ -27,7 +30,9 @@ import { requestedCode } from './own-names.js'
 export interface ImportOptions {
   readonly file: string
   readonly backupPassphraseFile: string | undefined
-  /** Whether the lost devices are replaced by this one; undefined: a person is asked, if there is one. */
+  /**
+   * Whether this device replaces the lost devices in the registration. If undefined, the user is asked at a terminal.
+   */
   readonly replaceDevice: boolean | undefined
 }
 
@@ -73,7 +78,10 @@ async function readInto(
   }
 }
 
-/** @throws HomeError `backup`, ClientError `aborted` */
+/**
+ * Yields the chunks of the backup file until the signal aborts.
+ * @throws HomeError `backup`, ClientError `aborted`
+ */
 async function* bytesOf(
   stream: ReadStream,
   signal: AbortSignal,
@@ -96,7 +104,7 @@ function makeHome(
   parts: AsyncIterable<BackupPart>,
   backupPassphrase: string,
 ): Promise<Restored> {
-  // One passphrase for both, unless the home is given another one.
+  // The new home gets the backup's passphrase, unless `--passphrase-file` gives another one.
   const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : ofHome
   feedback.doing('Restoring the backup')
   return writingTo(folder, () => makeRestoredHome({ folder, passphrase, signal }, parts))
@@ -108,7 +116,10 @@ async function askToReplace(running: Running, owned: readonly NewDevice[]): Prom
   return confirm(running, question)
 }
 
-/** @returns the names whose registration lists this device instead of the lost one */
+/**
+ * Replaces the lost devices with this one in each registration.
+ * @returns The names whose registration was updated.
+ */
 function replaceFormer(
   running: Running,
   owned: readonly NewDevice[],

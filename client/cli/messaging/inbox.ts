@@ -1,4 +1,4 @@
-/** `inbox`: fetches, and shows what is new, or what was said before. */
+/** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
@@ -19,10 +19,10 @@ export interface InboxOptions {
   readonly as: string | undefined
   readonly name: string | undefined
   readonly group: string | undefined
-  /** What was shown before, and what we said, too. */
+  /** Whether to include messages that were already read, and the user's own. */
   readonly all: boolean
   readonly limit: number | undefined
-  /** Goes on until Ctrl-C. */
+  /** Whether to keep printing new messages until Ctrl-C. */
   readonly watch: boolean
 }
 
@@ -31,7 +31,7 @@ type Message = AnswerOf<'history'>['messages'][number]
 
 const allLimitDefault = 50
 const askingMsMax = 10_000
-/** So many are marked by one request. */
+/** The maximum number of messages in one `markRead` request. */
 const markedMax = 1_000
 
 export function inbox(running: Running, options: InboxOptions): Promise<ExitCode> {
@@ -60,7 +60,10 @@ function watch(running: Running, options: InboxOptions): Promise<ExitCode> {
   })
 }
 
-/** @returns false: nobody could be asked, which keeps nobody from reading what is here */
+/**
+ * Fetches new messages.
+ * @returns False if no home node could be asked. The stored messages can still be shown.
+ */
 async function fetchNow(running: Running, calls: HomeCalls): Promise<boolean> {
   const { feedback } = running
   if (!calls.isOnline) return false
@@ -75,7 +78,7 @@ async function fetchNow(running: Running, calls: HomeCalls): Promise<boolean> {
     feedback.done()
     const failure = failureOf(error)
     if (failure?.code === 'not-owner') {
-      // As after a restore.
+      // This device is not in the registration, as after restoring a backup.
       feedback.show(failure.message)
       feedback.show('Until then, you can read the messages on this device.')
       return false
@@ -84,12 +87,15 @@ async function fetchNow(running: Running, calls: HomeCalls): Promise<boolean> {
     feedback.show(`No home node of '${calls.name}' answers. Showing only messages on this device.`)
     return false
   }
-  // What is here can be read, whatever our other devices have.
+  // Ask the user's other devices to sync. If that fails, the stored messages can still be shown.
   await calls.ask('attend', {}).catch(() => {})
   return true
 }
 
-/** All when neither is said. @throws ClientError `unknown-name`, UsageError */
+/**
+ * Returns the conversation that the name or group selects, or all conversations if neither is given.
+ * @throws ClientError `unknown-name`, UsageError
+ */
 export async function conversationsMeant(
   { ask }: HomeCalls,
   { name, group }: Pick<InboxOptions, 'name' | 'group'>,
@@ -161,7 +167,7 @@ interface Shown {
   readonly messages: readonly Message[]
 }
 
-/** For the last file that came. */
+/** Shows the command that would save the last received file among the printed messages. */
 function sayHowToSave({ feedback }: Running, shown: readonly Shown[]): void {
   const files = shown.flatMap(({ conversation, messages }) =>
     messages.flatMap((message) =>
@@ -186,7 +192,10 @@ async function markRead({ ask }: HomeCalls, messages: readonly Message[]): Promi
   }
 }
 
-/** Homes of others that do not answer keep nobody from reading. */
+/**
+ * Refreshes the delivery states of sent messages. The wait is limited, so that a recipient's unresponsive home node
+ * does not block the output.
+ */
 async function askAfterTexts(
   { feedback, signal }: Running,
   { ask }: HomeCalls,
@@ -198,7 +207,7 @@ async function askAfterTexts(
   feedback.done()
 }
 
-/** The last ones, oldest first. */
+/** Returns the newest messages of a conversation, oldest first. */
 async function lastOf(
   { ask }: HomeCalls,
   conversation: string,
@@ -217,7 +226,7 @@ async function lastOf(
   return found
 }
 
-/** Those of others that were not shown, oldest first. */
+/** Returns the unread messages of a conversation, oldest first. */
 async function newOf(
   { ask }: HomeCalls,
   conversation: string,

@@ -1,4 +1,4 @@
-/** `login`: this device at all home nodes of its name, for a moment or until Ctrl-C. */
+/** The `login` command: logs this device in at all home nodes of its name, either briefly or until Ctrl-C. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { titleOf } from '../../library/chats/titles.js'

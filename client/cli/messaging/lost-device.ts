@@ -1,4 +1,4 @@
-/** `devices lost`: a new owner key, and no other device, in one registration. */
+/** The `devices lost` command: replaces the owner key and removes all other devices, in a single registration. */
 import { resolve } from 'node:path'
 import { openedBy } from '../../store/passphrase.js'
 import { ask as askPerson, confirm } from '../confirm.js'
@@ -9,12 +9,12 @@ import { reachingMs, tellReachable } from './becoming-reachable.js'
 import { type ChangedDevices, reportDevices } from './devices.js'
 
 export interface LosingOptions {
-  /** Which name; undefined: the only one. */
+  /** The user's name to act as. If undefined, the home's only name. */
   readonly as?: string | undefined
-  /** Has the owner key, where that is not here. */
+  /** A backup file that contains the owner key, for the case that this device does not have it. */
   readonly backup: string | undefined
   readonly backupPassphraseFile: string | undefined
-  /** Nobody is asked whether it is meant. */
+  /** Whether to skip the confirmation. */
   readonly yes: boolean
 }
 
@@ -27,7 +27,7 @@ export async function loseDevices(running: Running, options: LosingOptions): Pro
       'Earlier messages stay on them. Your contacts will be asked to accept the new key.',
       'Old backups can no longer recover the name. Make a new one: rookery export FILE',
     ])
-    // It may have been added just now, and never logged in.
+    // This device may have been added by this very change, and so may never have logged in.
     await tellReachable(running, name, async () => {
       return (await ask('login', { timeoutMs: reachingMs(running.options) })).homes
     })
@@ -35,7 +35,10 @@ export async function loseDevices(running: Running, options: LosingOptions): Pro
   })
 }
 
-/** Takes the owner key from a backup where it is not here. @throws `not-owner`, `superseded`, `backup`, `passphrase` */
+/**
+ * Removes all other devices. If this device lacks the owner key, the key is read from a backup.
+ * @throws `not-owner`, `superseded`, `backup`, `passphrase`
+ */
 async function dropOthers(
   running: Running,
   { name, ask }: HomeCalls,
@@ -62,7 +65,7 @@ async function dropOthers(
   }
 }
 
-/** @returns undefined: nobody can be asked, or has one */
+/** Prompts for the path of a backup. Returns undefined if there is no terminal or the user enters nothing. */
 async function askForBackup(running: Running, name: string): Promise<string | undefined> {
   if (!isPersonHere(running)) return undefined
   running.feedback.show(
@@ -71,7 +74,10 @@ async function askForBackup(running: Running, name: string): Promise<string | un
   return (await askPerson(running, 'Backup file: ')) || undefined
 }
 
-/** @throws UsageError when it is not */
+/**
+ * Asks for confirmation at a terminal.
+ * @throws UsageError if the user declines
+ */
 async function expectMeant(running: Running): Promise<void> {
   if (!isPersonHere(running)) return
   running.feedback.show(

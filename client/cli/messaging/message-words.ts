@@ -1,10 +1,10 @@
-/** What people read of the file of a message, and of what became of it: in lines and in the chat. */
+/** Formats the files, reactions and upload states of messages, for command output and for the terminal chat. */
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import { harmlessFileName } from '../../messaging/content/harmless-name.js'
 import type { Message, Reaction } from '../../messaging/events.js'
 import type { Upload } from '../../messaging/store/message-store.js'
 
-/** What is said of a file, wherever it was told. */
+/** The metadata of an attached file, whether it comes from the library or from a JSON-RPC result. */
 export interface DescribedFile extends Pick<AttachedFile, 'name' | 'type' | 'size'> {
   readonly durationMs?: number | undefined
 }
@@ -13,15 +13,15 @@ interface WithFile extends Pick<Message, 'id' | 'text'> {
   readonly file?: DescribedFile | undefined
 }
 
-/** So many digits of its id tell a file from others of a conversation. */
+/** The number of leading digits of a message id that identify a file within a conversation. */
 const numberDigits = 6
 
-/** By which `save` knows it. */
+/** Returns the short number by which `rookery save` refers to the file of a message. */
 export function fileNumber({ id }: Pick<Message, 'id'>): string {
   return id.slice(0, numberDigits)
 }
 
-/** A text, after its file in brackets: `[picture tea.jpg, 1.2 MB, 3f9a2c] Our tea`. */
+/** Formats the body of a message, preceded by its file in brackets: `[picture tea.jpg, 1.2 MB, 3f9a2c] Our tea`. */
 export function saidWords(message: WithFile): string {
   const { file, text } = message
   if (file === undefined) return text
@@ -29,7 +29,7 @@ export function saidWords(message: WithFile): string {
   return `[${facts.filter((fact) => fact !== '').join(', ')}] ${text}`.trimEnd()
 }
 
-/** What it is, and the name that it is saved under. */
+/** Formats the kind of a file and the name under which it would be saved, such as `picture tea.jpg`. */
 export function fileWords({ name, type }: DescribedFile): string {
   const kind = type.startsWith('audio/') && name === '' ? 'voice message' : kindOf(type)
   return `${kind} ${harmlessFileName(name)}`.trimEnd()
@@ -53,7 +53,7 @@ export function sizeText(bytes: number): string {
   return `${(kilobytes / 1_024).toLocaleString('en', { maximumFractionDigits: 1 })} MB`
 }
 
-/** As `👍 bob, carol  🎉 dave`; empty: nobody has reacted. */
+/** Formats reactions, such as `👍 bob, carol  🎉 dave`. The result is empty if there are none. */
 export function reactionWords(reactions: readonly Reaction[] = []): string {
   const all = [...new Set(reactions.map(({ emoji }) => emoji))].sort()
   return all
@@ -64,14 +64,14 @@ export function reactionWords(reactions: readonly Reaction[] = []): string {
     .join('  ')
 }
 
-/** @returns undefined: a node has the whole file */
+/** Describes a pending or failed upload. Returns undefined once a node has the whole file. */
 export function uploadWords(upload: Upload | undefined): string | undefined {
   if (upload === undefined) return undefined
   if (upload.state === 'waiting') return 'sending file'
   return `file not sent${upload.reason === undefined ? '' : `: ${upload.reason}`}`
 }
 
-/** What one can do with the link of a secret vote. @returns undefined: the text has none */
+/** Returns the hint to type `/vote` if the message contains a poll link, and otherwise undefined. */
 export function pollWords({ text }: Pick<Message, 'text'>): string | undefined {
   return text.includes('rookery-poll:') ? 'secret vote: type /vote' : undefined
 }

@@ -1,4 +1,4 @@
-/** A node of the federation as people name it: what `rookery nodes` shows. */
+/** Finds the node that the user refers to by its key, member number or address, as `rookery nodes` shows them. */
 import { brief } from '../../../proto/basics/brief.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { newestOf } from '../../../proto/members/manifest.js'
@@ -10,15 +10,16 @@ import { UsageError } from '../exit-codes.js'
 interface KnownNode {
   readonly nodeKey: Uint8Array
   readonly mixnetAddress?: string | undefined
-  /** Index in the newest manifest. */
+  /** The node's index among the members of the newest manifest. */
   readonly member?: number | undefined
 }
 
 const keyDigitsMin = 4
 
 /**
- * A member as `rookery nodes` shows it. Mirrors keep no messages. Asks a node only for what is not known here.
- * @throws UsageError when none or several are meant
+ * Returns the key of the member that matches the input. Mirrors are refused, because they store no messages. The node
+ * list is fetched only if the known members give no unique match.
+ * @throws UsageError if no member or several match
  */
 export async function memberMeant(
   client: Client,
@@ -35,7 +36,10 @@ export async function memberMeant(
   throw new UsageError(`'${brief(asked)}' is a mirror. Only members can be home nodes.`)
 }
 
-/** One of the home nodes of a name. @throws UsageError when none or several are meant */
+/**
+ * Returns the key of the home node that matches the input.
+ * @throws UsageError if no home node or several match
+ */
 export function homeNodeMeant(
   client: Client,
   homes: readonly Uint8Array[],
@@ -53,9 +57,10 @@ function knownNodes(client: Client, keys: readonly Uint8Array[]): readonly Known
 }
 
 /**
- * @param asked the number of a member, a mixnet address, or a node key or its beginning
- * @param where it is shown which there are
- * @throws UsageError when none or several are meant
+ * Returns the key of the one node that matches the input.
+ * @param input A member number, a mixnet address, or a node key or its first digits.
+ * @param hint A sentence for the error message that says how to list the nodes.
+ * @throws UsageError if no node or several match
  */
 function nodeMeant(known: readonly KnownNode[], asked: string, where: string): Uint8Array {
   const [first, ...others] = nodesLike(known, asked)
@@ -65,7 +70,7 @@ function nodeMeant(known: readonly KnownNode[], asked: string, where: string): U
 }
 
 function nodesLike(known: readonly KnownNode[], asked: string): readonly KnownNode[] {
-  // As it is copied from a table.
+  // Drop the ellipsis of a shortened key that was copied from a table.
   const text = asked.trim().replace(/(…|\.{3})$/, '')
   const number = /^(?:member ?)?(\d{1,2})$/i.exec(text)?.[1]
   return known.filter(({ nodeKey, mixnetAddress, member }) => {

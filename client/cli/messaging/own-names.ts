@@ -1,4 +1,6 @@
-/** Which of a home's names a command is about, and what to say where it does not list this home. */
+/**
+ * Selects which of the home's names a command acts as, and explains what to do if that name does not list this device.
+ */
 import { ClientError } from '../../core/errors.js'
 import { normalName } from '../../core/names/lookup.js'
 import { requestedCode as requestedOf } from '../../library/devices/device-requests.js'
@@ -7,19 +9,24 @@ import type { Home } from '../../store/home.js'
 import { UsageError } from '../exit-codes.js'
 
 /**
- * @param asked undefined: the only one
- * @throws UsageError when there is none, or more than one and none was asked for
+ * Returns the name to act as.
+ * @param input The name that the user gave. If undefined, the home's only name.
+ * @throws UsageError if the home lacks that name, has no name, or has several and none was given
  */
 export async function ownName(home: Home, asked: string | undefined): Promise<string> {
   return nameMeant(await namesIn(home), asked)
 }
 
-/** Each has a key there. */
+/** Returns the names for which the home has a key, sorted. */
 export async function namesIn(home: Home): Promise<readonly string[]> {
   return [...new Set((await home.keys.list()).map(({ name }) => name))].sort()
 }
 
-/** @param names of the home @throws UsageError as `ownName` */
+/**
+ * Selects the name to act as from a list.
+ * @param names The names of the home.
+ * @throws UsageError in the same cases as `resolveOwnName`
+ */
 export function nameMeant(names: readonly string[], asked: string | undefined): string {
   if (asked !== undefined) {
     const name = normalName(asked)
@@ -36,7 +43,9 @@ export function nameMeant(names: readonly string[], asked: string | undefined): 
   throw new UsageError(`You have several names: ${names.join(', ')}. Choose one with --as NAME`)
 }
 
-/** What to type where a name lists no device of this home. */
+/**
+ * Returns the error for a name whose registration lists no device of this home. Its message says which command to run.
+ */
 export async function unlistedError(home: Home, name: string): Promise<ClientError> {
   const code = await requestedCode(home, name)
   const advice =
@@ -46,7 +55,7 @@ export async function unlistedError(home: Home, name: string): Promise<ClientErr
   return new ClientError('not-owner', `This device has not been added to '${name}'. ${advice}`)
 }
 
-/** The code of a device key of this home that was made for the name; undefined: there is none. */
+/** Returns the device code of the key that this home created for the name, or undefined if there is no such key. */
 export async function requestedCode(home: Home, name: string): Promise<string | undefined> {
   const federationId = federationOf(home)
   return federationId && requestedOf({ keys: home.keys, federationId }, name)

@@ -1,4 +1,4 @@
-/** `words` and `recover`: a name on paper, and back. */
+/** The `words` and `recover` commands: show the 24-word recovery phrase of a name, and recover a name from it. */
 import { normalName } from '../../core/names/lookup.js'
 import { findWordsFault, ownerWordsCount, typedWords } from '../../library/devices/owner-words.js'
 import type { AnswerOf } from '../../rpc/server/methods.js'
@@ -15,9 +15,9 @@ import { reportDevices } from './devices.js'
 const wordsInRow = 4
 
 export interface WordsOptions {
-  /** undefined: the only one */
+  /** The name whose phrase is shown. If undefined, the home's only name. */
   readonly name: string | undefined
-  /** Also where somebody else than a person at a terminal reads them. */
+  /** Whether to print the phrase even if the output is not a terminal. */
   readonly print: boolean
 }
 
@@ -45,7 +45,7 @@ export async function showWords(
   })
 }
 
-/** In the order in which they are read. */
+/** Lays the numbered words out in rows, to be read from left to right. */
 function rowsOf(words: readonly string[]): string[] {
   const cells = words.map((word, i) => `${String(i + 1).padStart(2)} ${word.padEnd(10)}`)
   return cells.flatMap((_, i) => {
@@ -60,7 +60,11 @@ function rowsOf(words: readonly string[]): string[] {
   })
 }
 
-/** @param asked undefined: it stands beside the words, or this home knows it */
+/**
+ * Recovers a name from its recovery phrase.
+ * @param nameInput If undefined, the name comes from the `name:` line of the input or from this home, or else the user
+ *   is asked.
+ */
 export function recover(running: Running, asked: string | undefined): Promise<ExitCode> {
   const as = asked === undefined ? undefined : normalName(asked)
   return withCalls(running, { as, isNameless: true }, async (calls) => {
@@ -82,7 +86,10 @@ export function recover(running: Running, asked: string | undefined): Promise<Ex
   })
 }
 
-/** @throws UsageError */
+/**
+ * Sends the `recover` request. If the name is unknown, it prompts for the name and tries again.
+ * @throws UsageError
+ */
 async function bringBack(
   running: Running,
   { ask }: Pick<HomeCalls, 'ask'>,
@@ -98,14 +105,17 @@ async function bringBack(
 }
 
 interface Paper {
-  /** As `rookery words` prints it above the words. */
+  /** The name from the `name:` line that `rookery words` prints above the phrase. */
   readonly name?: string
   readonly words: string
 }
 
 const nameLine = /^\s*name:\s*(\S+)\s*$/im
 
-/** @throws UsageError, ClientError `aborted` */
+/**
+ * Reads the recovery phrase from the terminal or from stdin.
+ * @throws UsageError, ClientError `aborted`
+ */
 async function paperOf(running: Running): Promise<Paper> {
   const { terminal, feedback } = running
   feedback.done()
@@ -119,7 +129,7 @@ async function paperOf(running: Running): Promise<Paper> {
   return { ...(name && { name: normalName(name) }), words: text.replace(nameLine, '') }
 }
 
-/** Some at a time, as they stand on the paper. A line with a slip is typed again. */
+/** Prompts for the phrase, any number of words per line. A line with an unknown word must be typed again. */
 async function askForWords(running: Running): Promise<string> {
   running.feedback.show(`Type your ${ownerWordsCount} recovery words, on one or more lines.`)
   let text = ''
@@ -135,7 +145,10 @@ async function askForWords(running: Running): Promise<string> {
   return text
 }
 
-/** @throws UsageError */
+/**
+ * Prompts for the name to recover.
+ * @throws UsageError if there is no terminal or the answer is empty
+ */
 async function askForName(running: Running): Promise<string> {
   const sentence = 'Missing name. Use: rookery recover NAME'
   if (running.terminal.screen === undefined) throw new UsageError(sentence)

@@ -1,4 +1,4 @@
-/** `profile …`: what may be said about the display name and the picture that others see beside a name. */
+/** Defines the arguments and options of the `profile` commands, which set the display name and picture. */
 import { ours, required } from '../command-line.js'
 import type { CommandsContext } from '../commands-context.js'
 import type { GlobalArgv } from '../global-options.js'

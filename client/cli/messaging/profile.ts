@@ -1,4 +1,4 @@
-/** `profile`: what people see beside a name whom one writes to. */
+/** The `profile` commands: show and set the display name and picture that the user's recipients see beside the name. */
 import { resolve } from 'node:path'
 import { expandedPath } from '../../platform/files/folders.js'
 import type { ParametersOf } from '../../rpc/server/methods.js'
@@ -23,7 +23,7 @@ export function setDisplayName(running: Running, as: As, displayName: string): P
 }
 
 export function setPicture(running: Running, as: As, file: string): Promise<ExitCode> {
-  // Another process may read it, from another folder.
+  // Make the path absolute: the process that has the home open may have another working directory.
   return change(running, as, { picture: resolve(running.terminal.folder, expandedPath(file)) })
 }
 

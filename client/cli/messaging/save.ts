@@ -1,4 +1,4 @@
-/** `save`: brings files of messages to a folder. */
+/** The `save` command: downloads the files of messages into a folder. */
 import { randomBytes } from 'node:crypto'
 import { renameSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
@@ -17,11 +17,11 @@ import { fileWords } from './message-words.js'
 export interface SaveOptions {
   readonly as: string | undefined
   readonly group: string | undefined
-  /** Whose chat it is, unless there is a group, and then files: by their numbers or names. */
+  /** The positional arguments: the peer's name, unless `group` is given, and then file numbers or names. */
   readonly words: readonly string[]
-  /** A folder, or a path for one file; undefined: the folder that the user is in. */
+  /** The target folder, or the path for a single file. If undefined, the working directory. */
   readonly to: string | undefined
-  /** Replaces a file that is there. */
+  /** Whether to overwrite an existing file. */
   readonly force: boolean
 }
 
@@ -36,7 +36,7 @@ export async function save(running: Running, options: SaveOptions): Promise<Exit
   if (name !== undefined) normalName(name)
   const asked = group === undefined ? words.slice(1) : words
   const target = targetOf(running, options, asked.length)
-  // What has come is here, so that it does not log in: no home node sees who fetches which file.
+  // The messages are already stored here, so skip the login. That way no home node sees who downloads which file.
   return withCalls(running, { as, isOfflineToo: true, isWriting: true }, async (calls) => {
     const [conversation] = await conversationsMeant(calls, { name, group })
     const key = conversation?.key ?? ''
@@ -54,13 +54,16 @@ export async function save(running: Running, options: SaveOptions): Promise<Exit
 }
 
 interface Target {
-  /** As `saveFile` takes it. */
+  /** The folder or file path to pass to the `saveFile` request. */
   readonly path: string
-  /** There is a file, and it is to be replaced. */
+  /** Whether a file exists at the path and is to be overwritten. */
   readonly isReplaced: boolean
 }
 
-/** @throws HomeError `exists`, UsageError */
+/**
+ * Resolves and validates `--to`.
+ * @throws HomeError `exists`, UsageError
+ */
 function targetOf({ terminal }: Running, { to = '.', force }: SaveOptions, count: number): Target {
   const path = resolve(terminal.folder, to)
   const found = statSync(path, { throwIfNoEntry: false })
@@ -78,7 +81,10 @@ async function pageOf({ ask }: HomeCalls, conversation: string, before: number) 
   return (await ask('history', { conversation, before, limit: historyPageMax })).messages
 }
 
-/** @returns where it is */
+/**
+ * Downloads the file of a message.
+ * @returns The path of the saved file.
+ */
 async function saved(
   running: Running,
   calls: HomeCalls,
@@ -86,7 +92,7 @@ async function saved(
   { path, isReplaced }: Target,
 ): Promise<string> {
   running.feedback.doing(`Downloading ${file === undefined ? 'the file' : fileWords(file)}`)
-  // What is replaced stays until the other is there whole.
+  // Download to a temporary file, so that the existing file stays intact until the new one is complete.
   const beside = join(dirname(path), `.${randomBytes(6).toString('hex')}.part`)
   const done = await withFileProgress(running, calls, 'down', () =>
     calls.ask('saveFile', { key, path: isReplaced ? beside : path }),

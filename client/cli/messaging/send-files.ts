@@ -1,4 +1,4 @@
-/** `send --file`: a message for each file, the text with the first. */
+/** Implements `send --file`. Each file is a message of its own, and the caption goes with the first. */
 import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { fileWordsLengthMax } from '../../../proto/limits.js'
@@ -13,7 +13,11 @@ import { untilFilesLeft, withFileProgress } from './file-progress.js'
 
 export type SentFile = AnswerOf<'sendFile'>
 
-/** @returns their whole paths, once each was looked at @throws FileError, UsageError, ClientError `invalid-input` */
+/**
+ * Checks that each file can be sent.
+ * @returns The absolute paths.
+ * @throws FileError, UsageError, ClientError `invalid-input`
+ */
 export function filesToSend(
   { terminal }: Pick<Running, 'terminal'>,
   typed: readonly string[],
@@ -23,7 +27,7 @@ export function filesToSend(
   const whole = (path: string) => resolve(terminal.folder, expandedPath(path))
   const paths = typed.map(whole)
   for (const path of paths) expectSendableFile(path)
-  // A shell makes several words of `--file *.jpg`, and the second would be sent as a text.
+  // The shell expands `--file *.jpg` to several arguments, and all but the first would be sent as text.
   const [first] = words
   if (first !== undefined && words.every((word) => existsSync(whole(word)))) {
     const sentence = `'${first}' is also a file. To send several files, write --file before each. To send it as text, use stdin.`
@@ -32,7 +36,10 @@ export function filesToSend(
   return paths
 }
 
-/** @throws ClientError `invalid-input`: before anything is asked */
+/**
+ * Checks the length of a caption before any request is made.
+ * @throws ClientError `invalid-input`
+ */
 export function expectWordsBesideFile(text: string): void {
   if (text.length <= fileWordsLengthMax) return
   const sentence = `The caption is too long: ${text.length.toLocaleString('en')} characters, the limit with a file is ${fileWordsLengthMax.toLocaleString('en')}.`
@@ -42,11 +49,11 @@ export function expectWordsBesideFile(text: string): void {
 interface FilesToSend extends Pick<ParametersOf<'sendFile'>, 'wait' | 'keepDetails' | 'original'> {
   readonly paths: readonly string[]
   readonly text: string
-  /** A name, or the key of a group. */
+  /** The recipient: a name, or the key of a group. */
   readonly to: { readonly name: string } | { readonly group: string }
 }
 
-/** Each is waited for as long as it moves. */
+/** Sends the files one after another, and waits for each upload as long as it makes progress. */
 export async function sendFiles(
   running: Running,
   calls: HomeCalls,

@@ -1,4 +1,4 @@
-/** `send`: a text or files, and what became of them. */
+/** The `send` command: sends a message or files, and prints the delivery state. */
 import { normalName } from '../../core/names/lookup.js'
 import { enoughFor, reasonOf } from '../../library/chats/sending.js'
 import { expectSendable } from '../../messaging/content/sendable-text.js'
@@ -18,12 +18,15 @@ export type WaitFor = (typeof waitWords)[number]
 export interface SendOptions {
   readonly as: string | undefined
   readonly group: string | undefined
-  /** The recipient, unless there is a group, and then what is said: words, or `-` for stdin. */
+  /**
+   * The positional arguments: the recipient, unless `group` is given, and then the words of the message or `-` for
+   * stdin.
+   */
   readonly words: readonly string[]
   readonly wait: WaitFor
-  /** Paths, as typed. With a file there need be no text. */
+  /** The paths of the files, as typed. With a file, the text is optional. */
   readonly file?: readonly string[] | undefined
-  /** Of pictures: where they were taken, and the like. */
+  /** Whether to keep the metadata of pictures, such as the location where they were taken. */
   readonly keepDetails?: boolean
   readonly original?: boolean
 }
@@ -59,7 +62,10 @@ export async function send(running: Running, options: SendOptions): Promise<Exit
   })
 }
 
-/** @throws UsageError for nothing, ClientError `invalid-input` for too much */
+/**
+ * Returns the text of the message, from the arguments or from stdin.
+ * @throws UsageError if a required text is empty, ClientError `invalid-input` if it is too long
+ */
 async function textOf(
   { terminal }: Running,
   words: readonly string[],
@@ -76,7 +82,10 @@ async function textOf(
   return text
 }
 
-/** @param all one text, or each file */
+/**
+ * Prints the delivery states and returns the exit code.
+ * @param all The one text message, or a message for each file.
+ */
 function report(running: Running, all: readonly SentFile[], wait: WaitFor): ExitCode {
   running.feedback.done()
   const exitCode = worstOf(all.map((sent) => exitCodeOf(sent, wait)))
@@ -106,7 +115,7 @@ function report(running: Running, all: readonly SentFile[], wait: WaitFor): Exit
 function outcomeLines(sent: SentFile): string[] {
   const { state = 'waiting', deliveries = {}, upload } = sent
   const isGroup = Object.keys(deliveries).length > 1
-  // A text that waits takes its file along.
+  // If the message itself is still waiting, so is its file, and the upload state would add nothing.
   const ofFile = state === 'waiting' ? undefined : uploadWords(upload)
   return [
     [stateText(sent) ?? state, ofFile].filter((one) => one !== undefined).join(', '),
@@ -129,7 +138,7 @@ function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): Exi
   return isEnough ? exitCodes.ok : exitCodes.timeout
 }
 
-/** Of several messages: what somebody has to know first. */
+/** Returns the most serious of the exit codes of several messages. */
 function worstOf(codes: readonly ExitCode[]): ExitCode {
   const { failed, waiting, timeout, ok } = exitCodes
   return [failed, waiting, timeout].find((code) => codes.includes(code)) ?? ok

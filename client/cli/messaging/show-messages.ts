@@ -1,4 +1,4 @@
-/** Messages and conversations as data for programs and as lines for people. */
+/** Converts messages and conversations to JSON for programs, and to lines of text for the user. */
 import { base64 } from '@scure/base'
 import { showTime } from '../../core/show-time.js'
 import type { Progress } from '../../library/chats/sending.js'
@@ -40,7 +40,10 @@ export function messageData(message: Message) {
   }
 }
 
-/** Without what opens it: that is of no use to other programs, and would be in their logs. */
+/**
+ * Returns the metadata of a message's file without its decryption key. Other programs have no use for the key, and it
+ * would end up in their logs.
+ */
 function fileData({ file }: Message) {
   if (file === undefined) return undefined
   const { name, type, size, width, height, durationMs, preview } = file
@@ -86,7 +89,7 @@ export function joiningData({ key, title, names, askedAtMs, state }: Joining) {
   return { key, title, names, askedAt: showTime(askedAtMs), state }
 }
 
-/** What became of a text. */
+/** The fields of a message from which its status remark is made. */
 interface Remarked extends Progress {
   readonly isDoubtful?: boolean | undefined
   readonly isAfterRemoval?: boolean | undefined
@@ -94,7 +97,7 @@ interface Remarked extends Progress {
   readonly edited?: Progress | undefined
 }
 
-/** What lines say of a message. */
+/** The fields of a message that are needed to print it. */
 interface Told extends Noted, Remarked {
   readonly id: string
   readonly kind: Message['kind']
@@ -110,7 +113,7 @@ interface Noted extends Pick<Message, 'sender' | 'text'> {
   readonly names?: readonly string[] | undefined
 }
 
-/** One message; texts of several lines go on under their own beginning. */
+/** Formats one message. The further lines of a multi-line text are indented past the timestamp. */
 export function messageLines(message: Told): string[] {
   const [first = '', ...others] = sentenceOf(message).split('\n')
   const before = `${showMinute(shownAtMs(message))}  `
@@ -121,10 +124,13 @@ export function messageLines(message: Told): string[] {
   return lines.map((line, i) => (i === last ? [line, ...after].join('  ') : line))
 }
 
-/** What else a reader should know of a text; empty: nothing. */
+/**
+ * Formats the status remarks of a message, such as `edited` and its delivery state. The result is empty if there are
+ * none.
+ */
 export function remarkText(message: Remarked): string {
   const { edited, upload, isDoubtful } = message
-  // Where it was edited, what became of that tells more.
+  // For an edited message, the delivery state of the edit is more relevant than that of the original.
   const state = stateText(edited?.state === undefined ? message : { ...edited, isDoubtful })
   const removal = message.isAfterRemoval ? 'from a device that had just been removed' : undefined
   const remarks = [edited && 'edited', removal, state, uploadWords(upload)]
@@ -136,7 +142,7 @@ function sentenceOf(message: Told): string {
   return `${message.sender}: ${saidWords(message)}`
 }
 
-/** What happened, as a sentence. */
+/** Formats a system message, such as a change of the group's members, as a sentence. */
 export function noteText({ note, sender, direction, names = [], text }: Noted): string {
   const whom = names.join(', ')
   const because = text === '' ? '' : `: ${text}`
@@ -172,7 +178,10 @@ export function noteText({ note, sender, direction, names = [], text }: Noted): 
   return note === undefined ? text : sentences[note]
 }
 
-/** @param entry the rule of the group's link by which the member says that it let them in */
+/**
+ * Describes how members were added.
+ * @param entry The rule of the join link under which the adding member claims to have admitted them.
+ */
 function addedText(member: string, whom: string, entry: string): string {
   const sentences: Readonly<Record<string, string>> = {
     anybody: `${whom} joined with the group link, through ${member}.`,
@@ -182,7 +191,11 @@ function addedText(member: string, whom: string, entry: string): string {
   return sentences[entry] ?? `${member} added ${whom}.`
 }
 
-/** @param who has set it, if that is known @param reporter the member who passed it on */
+/**
+ * Describes a change of the timer for disappearing messages.
+ * @param who The member who set the timer, if known.
+ * @param reporter The member who passed the setting on.
+ */
 function lifetimeNote(
   who: string | undefined,
   reporter: string | undefined,
@@ -199,7 +212,7 @@ function lifetimeNote(
     : `${who} set messages to disappear after ${lifetimeText(lifetimeMs)}.`
 }
 
-/** Why a key has changed. */
+/** The explanation for each kind of key change. */
 export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
   rotated: 'the new key is signed with the old one',
   'devices-dropped':
@@ -207,13 +220,13 @@ export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
   'claimed-again': 'the name was retired and registered again, perhaps by somebody else',
 }
 
-/** What somebody has to know at once; undefined: nothing. */
+/** Returns the warning that the user must see at once for this event, if there is one. */
 export function warningOf(event: RookeryEvent): string | undefined {
   if (event.kind === 'warning') return event.sentence
   return event.kind === 'contact-changed' ? changeWarning(event.contact) : undefined
 }
 
-/** @returns undefined: the key of this contact is the one that was known */
+/** Returns the warning about a contact's changed key, or undefined if the key is still the trusted one. */
 export function changeWarning({
   name,
   state,
@@ -226,12 +239,15 @@ export function changeWarning({
   return `The key of '${name}' has changed: ${reason}. Compare the safety number (rookery contacts show ${name}), then: rookery contacts accept ${name}`
 }
 
-/** Of a note; empty where nobody knows. */
+/** Returns the explanation to append to a `key-changed` system message, or an empty string if the cause is unknown. */
 function reasonOf(text: string): string {
   return Object.hasOwn(keyChangeTexts, text) ? `: ${keyChangeTexts[text as KeyChange]}` : ''
 }
 
-/** How far a text of ours is, in words; of others, whether to doubt it. */
+/**
+ * Describes the delivery state of a sent message. For a received message, it returns a warning if the sender's new key
+ * had not been accepted.
+ */
 export function stateText({
   state,
   deliveries = {},
@@ -248,7 +264,7 @@ export function stateText({
   return `${state}, delivered to ${arrived} of ${all.length}${detail}`
 }
 
-/** Of each name that a text was for. */
+/** Formats the delivery state of a message for each recipient, one per line. */
 export function deliveryLines(deliveries: Readonly<Record<string, Delivery>>): string[] {
   return Object.entries(deliveries).map(([name, { state, reason }]) => {
     return `${name}: ${state}${reason === undefined ? '' : ` (${reason})`}`
@@ -264,7 +280,7 @@ export function headingOf(
   return `${titleOf(conversation)}${who}${request}`
 }
 
-/** By this computer's clock: `2026-11-29 14:05`. */
+/** Formats a time in this computer's time zone, such as `2026-11-29 14:05`. */
 function showMinute(timeMs: number): string {
   const date = new Date(timeMs)
   if (Number.isNaN(date.getTime())) return showTime(timeMs)

@@ -1,4 +1,4 @@
-/** How long texts stay, as people type and read it. */
+/** Parses and formats the lifetime of disappearing messages. */
 import { brief } from '../../../proto/basics/brief.js'
 import { durationOf } from '../../library/chats/titles.js'
 import { UsageError } from '../exit-codes.js'
@@ -11,7 +11,11 @@ const unitsMs: Readonly<Record<string, number>> = {
   w: 7 * 24 * hourMs,
 }
 
-/** @returns 0 for `off` @throws UsageError */
+/**
+ * Parses a lifetime such as `1d`.
+ * @returns The milliseconds, or 0 for `off`.
+ * @throws UsageError
+ */
 export function typedLifetimeMs(typed: string): number {
   if (typed.toLowerCase() === 'off') return 0
   const [, count = '', unit = ''] = /^(\d{1,6}) *([mhdw])$/i.exec(typed.trim()) ?? []
@@ -22,7 +26,7 @@ export function typedLifetimeMs(typed: string): number {
   )
 }
 
-/** `4 weeks` */
+/** Formats a lifetime, such as `4 weeks`. */
 export function lifetimeText(lifetimeMs: number): string {
   const { count, unit } = durationOf(lifetimeMs)
   return `${count} ${unit}${count === 1 ? '' : 's'}`

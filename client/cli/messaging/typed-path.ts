@@ -1,22 +1,26 @@
-/** A path that was typed or dropped into a chat, where no shell reads it. */
+/** Parses a path that was typed or dropped into the terminal chat, where no shell handles quotes and escapes. */
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expandedPath } from '../../platform/files/folders.js'
 
 export interface TypedPath {
-  /** Whole. */
+  /** The absolute path. */
   readonly path: string
-  /** What was typed after it. */
+  /** The text after the path, which is the file's caption. */
   readonly text: string
 }
 
-/** Terminals quote what is dropped on them, or put a backslash before each space. */
+/** Matches the first argument. Terminals either quote a dropped path or put a backslash before each space. */
 const first = /^(?:'([^']*)'|"([^"]*)"|((?:\\.|[^\s\\])+))\s*/s
 
-/** @param folder where paths begin that are not whole */
+/**
+ * Splits the input into a path and a caption.
+ * @param folder The base for relative paths.
+ */
 export function typedPath(typed: string, folder: string): TypedPath {
   const pathOf = (name: string) => resolve(folder, expandedPath(name))
-  // Names with spaces need no quotes when there is such a file, and Windows writes backslashes in paths.
+  // Try the whole input as a path first. Names with spaces then need no quotes, and the backslashes of Windows paths
+  // are kept.
   const whole = pathOf(typed)
   if (statSync(whole, { throwIfNoEntry: false }) !== undefined) return { path: whole, text: '' }
   const [begin = '', single, double, plain = ''] = first.exec(typed) ?? []

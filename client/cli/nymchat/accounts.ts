@@ -1,10 +1,13 @@
-/** Which account at a nymCHAT server is meant. */
+/** Selects the account at a nymCHAT server that a command acts as. */
 import { brief } from '../../../proto/basics/brief.js'
 import type { NymchatAccount } from '../../store/nymchat-memory.js'
 import { UsageError } from '../exit-codes.js'
 import { nameAtServer, nameMeant } from './names.js'
 
-/** @throws UsageError when there is none, or more than one and none was asked for */
+/**
+ * Returns the account with the given name, or the only account if no name is given.
+ * @throws UsageError if there is no such account, or there are several and no name was given
+ */
 export function accountOf(
   accounts: readonly NymchatAccount[],
   typed: string | undefined,

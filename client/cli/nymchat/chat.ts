@@ -1,4 +1,7 @@
-/** `chat`: one contact on the whole terminal, until the user leaves it. */
+/**
+ * The `chat` command at a nymCHAT server: shows the messages with one contact in a full-screen view until the user
+ * quits.
+ */
 import { openChat } from '../../tui/terminal/open-chat.js'
 import { readTyped } from '../../tui/terminal/typed.js'
 import type { ChatItem, ChatPort } from '../../tui/terminal/view.js'
@@ -9,7 +12,7 @@ import { nameAtServer } from './names.js'
 import type { TextData } from './requests.js'
 import { type NymchatCalls, type NymchatRunning, withNymchat } from './with-nymchat.js'
 
-/** Texts that are shown at first, and more of them at each step back. */
+/** The number of messages shown at first, and added each time the user scrolls past the oldest. */
 const pageTexts = 100
 const commandsText =
   'Commands: /help, /quit. To send a text that starts with a slash, type two slashes.'
@@ -49,7 +52,10 @@ export async function chat(running: NymchatRunning, asked: string): Promise<Exit
   })
 }
 
-/** @param typed whom somebody means */
+/**
+ * Opens the view of the messages with a contact.
+ * @param typed The contact's name as the user typed it.
+ */
 export async function openContactView(calls: NymchatCalls, typed: string): Promise<ContactView> {
   const { name } = await calls.ask('nymchat.recipient', { name: typed })
   const view = new ContactView(calls, name)
@@ -60,14 +66,14 @@ export async function openContactView(calls: NymchatCalls, typed: string): Promi
   return view
 }
 
-/** What the screen draws: texts with one contact. */
+/** Provides the messages with one contact to the chat screen. */
 class ContactView {
   readonly port: ChatPort
   readonly #calls: NymchatCalls
   readonly #peer: string
   readonly #listeners = new Set<() => void>()
   readonly #notices: ChatItem[] = []
-  /** So many of the last texts are shown. */
+  /** The number of newest messages to show. */
   #count = pageTexts
   #texts: readonly TextData[] = []
   #items: readonly ChatItem[] = []
@@ -108,16 +114,16 @@ class ContactView {
     await this.#mark(this.#texts)
   }
 
-  /** One that comes now: to read all of them again would take long. */
+  /** Appends a message that has just arrived. Reloading all messages would be slow. */
   take(text: TextData): void {
     if (this.#texts.some(({ place }) => place === text.place)) return
     this.#texts = [...this.#texts, text]
     this.#refresh()
-    // Whoever has the home open may have ended, which ends the chat, too.
+    // This can fail if the process that has the home open has exited, but then the chat ends anyway.
     this.#mark([text]).catch(() => {})
   }
 
-  /** What is drawn counts as shown. */
+  /** Marks the displayed messages as read. */
   async #mark(texts: readonly TextData[]): Promise<void> {
     const places = texts.filter(({ isNew }) => isNew).map(({ place }) => place)
     if (places.length > 0) await this.#calls.ask('nymchat.markRead', { places })

@@ -1,4 +1,4 @@
-/** The commands of a user of a nymCHAT server. Each gives its exit code; what goes wrong is thrown. */
+/** The commands for an account at a nymCHAT server. Each returns its exit code and throws on failure. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { untilAborted } from '../../core/waiting.js'
@@ -11,7 +11,7 @@ import { expectFittingServer, nameAtServer } from './names.js'
 import type { TextData } from './requests.js'
 import { type NymchatCalls, type NymchatRunning, withNymchat } from './with-nymchat.js'
 
-/** What `inbox --all` shows. */
+/** The number of messages that `inbox --all` shows. */
 const allMax = 50
 
 const directText = 'sent directly, without confirmation of delivery'
@@ -145,7 +145,10 @@ async function fetchAll({ feedback }: NymchatRunning, { ask }: NymchatCalls): Pr
   feedback.done()
 }
 
-/** A server that keeps messages takes them for arrived when it hears us some ten seconds after it gave them. */
+/**
+ * Acknowledges the fetched messages. A server that stores messages counts them as delivered if it hears from the client
+ * about ten seconds after it sent them.
+ */
 async function confirm({ feedback, signal }: NymchatRunning, { ask }: NymchatCalls): Promise<void> {
   feedback.doing('Confirming the messages')
   const { isConfirmed } = await ask('nymchat.confirm', {})
@@ -156,11 +159,11 @@ async function confirm({ feedback, signal }: NymchatRunning, { ask }: NymchatCal
   )
 }
 
-/** Prints what was not shown, and then texts as they come, until Ctrl-C. */
+/** Prints the unread messages, and then new ones as they arrive, until Ctrl-C. */
 async function showArrivals(running: NymchatRunning, calls: NymchatCalls): Promise<void> {
   const { ask, follow, name, signal } = calls
   let tail = Promise.resolve()
-  /** Of the last one that was shown: some texts are told twice. */
+  /** The position of the last printed message. It filters out messages that are reported twice. */
   let last = 0
   const show = (text: TextData) => {
     if (text.place <= last || signal.aborted) return
@@ -170,7 +173,7 @@ async function showArrivals(running: NymchatRunning, calls: NymchatCalls): Promi
       await running.terminal.written()
       await ask('nymchat.markRead', { places: [text.place] })
     })
-    // Told below, at the end.
+    // A failure is thrown when `tail` is awaited below.
     tail.catch(() => {})
   }
   const early: TextData[] = []
@@ -185,7 +188,7 @@ async function showArrivals(running: NymchatRunning, calls: NymchatCalls): Promi
   expectStoppedByUser({ signal })
 }
 
-/** What `--json` prints of a text. */
+/** Returns the fields of a message that `--json` prints. */
 function shownData({ place, isNew, isDirect, isVerified, outcome, ...text }: TextData) {
   const isOwn = text.direction === 'out'
   return { ...text, ...(isOwn ? { outcome: outcome ?? 'unknown' } : { isDirect, isVerified }) }
@@ -200,7 +203,9 @@ function textLines(one: TextData, own: string): string[] {
   return lines.map((line, i) => (i === lines.length - 1 ? line + state : line))
 }
 
-/** How far a text of ours is: nymCHAT tells nothing of its arrival. */
+/**
+ * Describes the state of a sent message. nymCHAT has no delivery receipts, so the state ends at the server's answer.
+ */
 export function outcomeText({ outcome, isDirect }: TextData): string {
   return outcome ?? (isDirect ? directText : 'maybe sent: the server did not answer')
 }

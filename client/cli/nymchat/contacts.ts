@@ -1,4 +1,6 @@
-/** `greet` and `contacts`: whom one knows at a nymCHAT server, and whether their keys are what they were. */
+/**
+ * The `greet` and `contacts` commands at a nymCHAT server: list contacts, and check whether their keys have changed.
+ */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -34,7 +36,7 @@ export function listContacts(running: NymchatRunning): Promise<ExitCode> {
   })
 }
 
-/** Asks the server for the key that it has now, and changes nothing. */
+/** Compares the contact's pinned key with the key that the server currently has. It changes nothing. */
 export function showContact(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const typed = nameAtServer(asked)
   return withNymchat(running, {}, async ({ ask }) => {
@@ -56,7 +58,7 @@ export function showContact(running: NymchatRunning, asked: string): Promise<Exi
   })
 }
 
-/** Takes the key that the server has for a name for the contact's, whatever was remembered. */
+/** Pins the key that the server currently has for the contact, replacing any earlier one. */
 export function acceptContact(running: NymchatRunning, asked: string): Promise<ExitCode> {
   const typed = nameAtServer(asked)
   return withNymchat(running, {}, async ({ ask }) => {

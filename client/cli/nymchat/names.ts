@@ -1,25 +1,37 @@
-/** Names at a nymCHAT server: its own rule is wider than ours, and `Bob` is another one than `bob` there. */
+/**
+ * Validates names at a nymCHAT server. Its rule is wider than Rookery's, and it is case-sensitive: `Bob` and `bob` are
+ * two names.
+ */
 import { nymchatFrameBytesMax } from '../../../proto/limits.js'
 import { copiedName } from '../../../proto/names/names.js'
 import { UsageError } from '../exit-codes.js'
 
 const nymchatName = /^[A-Za-z0-9_-]{1,64}$/
 
-/** What is typed as `@bob` is bob. @throws UsageError */
+/**
+ * Validates a name as the user typed it, and drops a leading `@`.
+ * @throws UsageError
+ */
 export function nameAtServer(typed: string): string {
   const name = copiedName(typed)
   if (nymchatName.test(name)) return name
   throw new UsageError('A name at a nymCHAT server can have up to 64 letters, digits, _ and -.')
 }
 
-/** The one of these that somebody means, who may not care for capital letters; the typed one when it is none. */
+/**
+ * Returns the known name that matches the input, ignoring letter case if exactly one matches that way. Otherwise it
+ * returns the input.
+ */
 export function nameMeant(typed: string, known: readonly string[]): string {
   if (known.includes(typed)) return typed
   const [only, ...others] = known.filter((one) => one.toLowerCase() === typed.toLowerCase())
   return only !== undefined && others.length === 0 ? only : typed
 }
 
-/** Each byte is two letters of what travels. @throws UsageError */
+/**
+ * Checks that a text fits into a nymCHAT frame, in which each byte is encoded as two characters.
+ * @throws UsageError
+ */
 export function expectFittingServer(text: string): void {
   const bytesMax = nymchatFrameBytesMax / 2
   if (Buffer.byteLength(text) <= bytesMax) return

@@ -1,4 +1,4 @@
-/** `rookery --nymchat ADDRESS …`: the command line of a user of a nymCHAT server. */
+/** Defines and runs the commands of `rookery --nymchat ADDRESS …`, for an account at a nymCHAT server. */
 import yargs from 'yargs'
 import { pastedAddress } from '../../../proto/invites/mixnet-address.js'
 import { named, ours, ownNamed, runCommandLine } from '../command-line.js'
@@ -18,7 +18,7 @@ import type { TypedLine } from '../typed-text.js'
 import * as commands from './commands.js'
 import type { NymchatRunning } from './with-nymchat.js'
 
-/** What is said before a command, as far as it matters here. */
+/** The parsed options that all nymCHAT commands share. */
 interface Said extends GlobalArguments {
   readonly nymchat?: string | undefined
   readonly as?: string | undefined
@@ -27,7 +27,7 @@ interface Said extends GlobalArguments {
 interface Context {
   readonly running: (options: Said) => NymchatRunning
   readonly run: (work: Promise<ExitCode>) => Promise<void>
-  /** Of the command that was said: yargs does not see it. */
+  /** The free text of the command, such as the message of `send`. It is split off before yargs parses the arguments. */
   readonly text: readonly string[]
 }
 
@@ -37,7 +37,7 @@ function nymchatOptions(words: readonly string[], env: Environment) {
   return ours(globalOptions(yargs([...words]), env), env)
 }
 
-/** As `runProgram`. */
+/** Runs one nymCHAT command line and returns its exit code, like `runProgram`. */
 export async function runNymchatProgram(
   { words, text }: TypedLine,
   surroundings: ProgramOptions,
@@ -66,7 +66,7 @@ export async function runNymchatProgram(
   const all = peopleCommands(talkCommands(accountCommands(options, context), context), context)
   await runCommandLine(all, {
     words,
-    // Without the program, so that it leaves room for what each command does.
+    // Omit `rookery` from the prefix, to leave room in the help for each command's description.
     scriptName: '--nymchat ADDRESS',
     helpCommand: 'rookery --nymchat ADDRESS --help',
     noCommand: 'Missing command. Try: lookup alice',

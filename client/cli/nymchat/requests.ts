@@ -1,4 +1,4 @@
-/** What may be asked of an account at a nymCHAT server. docs/serve.md has the table. */
+/** The JSON-RPC methods for an account at a nymCHAT server. docs/serve.md lists them. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { registrationErrors } from '../../../proto/nymchat/answers.js'
@@ -23,15 +23,18 @@ import type {
 } from '../../store/nymchat-memory.js'
 import { nameAtServer, nameMeant } from './names.js'
 
-/** An account of the home. */
+/** The account of the home that a request acts on. */
 export interface NymchatAsked {
   readonly account: NymchatAccount
   readonly memory: NymchatMemory
-  /** @throws HomeError `locked`: the home is open for something else */
+  /**
+   * Returns the account's connection to the server.
+   * @throws HomeError `locked` if the home is open for another account or for the federation
+   */
   online(): OnlineAccount
 }
 
-/** A server does not say how many messages wait: after so much silence none does. */
+/** A server does not report how many messages are waiting, so a fetch ends after this long without one. */
 const silenceMs = 4_000
 
 const request = requestsTo<NymchatAsked>()
@@ -153,7 +156,7 @@ export type NymchatAnswer<Name extends NymchatMethod> = Awaited<
 >
 export type TextData = ReturnType<typeof textData>
 
-/** As programs get it. */
+/** Converts a nymCHAT message to JSON. */
 export function textData(one: NymchatText) {
   const { place, peer, direction, text, atMs, isDirect, isVerified, outcome, isShown } = one
   const at = showTime(atMs)
@@ -180,7 +183,11 @@ function hexOf(keys: readonly Uint8Array[] | undefined): string[] {
   return (keys ?? []).map(bytesToHex)
 }
 
-/** An answer may have been lost: whether a taken name is ours, a login tells. @returns false: it was ours */
+/**
+ * Registers the name. If it is taken, the answer to an earlier attempt may have been lost, so a login checks whether it
+ * belongs to this account.
+ * @returns False if this account already had the name.
+ */
 async function registerOrOwn({ client }: OnlineAccount): Promise<boolean> {
   try {
     await client.register()
@@ -197,8 +204,8 @@ async function registerOrOwn({ client }: OnlineAccount): Promise<boolean> {
 }
 
 /**
- * Keeps a text, sends it, and notes what the server says.
- * @param isDirect past the server, which then says nothing
+ * Stores a message, sends it, and records the server's answer.
+ * @param isDirect Whether to send straight to the recipient. There is no answer then.
  * @throws NymchatError
  */
 export async function sendText(
@@ -221,7 +228,7 @@ export async function sendText(
     if (isDirect) await client.sendDirect(peer, { kind: 'chat', text })
     else await client.send(peer, { kind: 'chat', text })
   } catch (error) {
-    // After a time-out nobody knows.
+    // After a timeout the outcome is unknown, so it is not recorded as refused.
     const isRefused = error instanceof NymchatError && error.code !== 'timeout'
     if (isRefused) memory.change({ ...kept, outcome: 'refused' })
     throw error
@@ -232,16 +239,16 @@ export async function sendText(
   return sent
 }
 
-/** Of whom something is remembered. */
+/** Returns the names of all contacts and of all peers in the message history. */
 function namesKnown(memory: NymchatMemory): string[] {
   const contacts = memory.contactList().map(({ name }) => name)
   return [...new Set([...contacts, ...memory.texts().map(({ peer }) => peer)])]
 }
 
 /**
- * To whom something goes. Anybody may have the name `Bob` beside `bob`, and write to us first: another spelling is taken
- * for the one that is known only when nobody has it.
- * @throws NymchatError as `keyAtServer`
+ * Resolves the name that the user typed to a recipient. A stranger could register `Bob` beside `bob` and write to the
+ * user first. So a known name in another letter case is used only if the typed name is not registered.
+ * @throws NymchatError in the same cases as `keyAtServer`
  */
 export async function recipientMeant(
   { client, memory }: Pick<OnlineAccount, 'client' | 'memory'>,
@@ -252,7 +259,7 @@ export async function recipientMeant(
   return (await client.keyAtServer(typed)) === undefined ? known : typed
 }
 
-/** Resolves when no text has come for a while, or nobody waits any more. */
+/** Resolves when no message has arrived for `silenceMs`, or when the signal aborts. */
 async function untilSilent(online: OnlineAccount, signal: AbortSignal): Promise<void> {
   let lastMs = performance.now()
   const stop = online.onText(() => {

@@ -1,4 +1,7 @@
-/** `server`: which key a nymCHAT server signs with. No server tells its key: it is found out from its answers. */
+/**
+ * The `server` commands: show and accept the signing key of a nymCHAT server. A server does not publish its key, so the
+ * client recovers it from the signatures of its answers.
+ */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -17,7 +20,7 @@ export function showServer(running: NymchatRunning): Promise<ExitCode> {
   })
 }
 
-/** Logs in, and takes whoever answers at this address for the server. */
+/** Logs in, and trusts the key of whichever server answers at this address. */
 export function acceptServer(running: NymchatRunning): Promise<ExitCode> {
   return withNymchat(running, { forgetServerKeys: true }, async ({ ask }) => {
     const { serverKeys: former } = await ask('nymchat.server', {})

@@ -1,4 +1,4 @@
-/** Answers requests about accounts at nymCHAT servers, in the process that has the home open. */
+/** Answers JSON-RPC requests about nymCHAT accounts, in the process that has the home open. */
 
 import type { OnlineAccount } from '../../library/nymchat/online-account.js'
 import { needsHomeAlone } from '../../rpc/connection/home-elsewhere.js'
@@ -10,9 +10,9 @@ import type { Home } from '../../store/home.js'
 import { accountOf } from './accounts.js'
 import { type NymchatAsked, nymchatRequests, textData } from './requests.js'
 
-/** An account that is online in this process. */
+/** The nymCHAT account that is connected in this process. */
 export interface HeldAccount {
-  /** Mixnet address. */
+  /** The server's mixnet address. */
   readonly server: string
   readonly online: OnlineAccount
 }
@@ -20,7 +20,7 @@ export interface HeldAccount {
 interface Held {
   readonly home: Home
   readonly holder: string
-  /** Undefined: the home is open for the federation. */
+  /** The connected account. It is undefined if the home is open for the federation instead. */
   readonly nymchat: HeldAccount | undefined
 }
 
@@ -39,7 +39,7 @@ export function answerNymchat(connection: RpcConnection, held: Held): void {
   })
 }
 
-/** Every request says at which server, and may say as whom. */
+/** Selects the account of a request. The parameter `server` is required, and `as` is optional. */
 async function accountIn({ home, holder, nymchat }: Held, params: unknown) {
   const { server, as, ...rest } = isObject(params) ? params : {}
   const said = parametersOf({ server, as }, nymchatParameters)

@@ -1,4 +1,7 @@
-/** Asks an account at a nymCHAT server for one command: here, or through the process that has the home open. */
+/**
+ * Lets a command make requests for a nymCHAT account, either in this process or through the process that has the home
+ * open.
+ */
 import { openHomeForCommand } from '../../library/homes/opened-home.js'
 import {
   type AccountAtHome,
@@ -24,35 +27,38 @@ import {
 } from './requests.js'
 
 export interface NymchatRunning extends Running {
-  /** Mixnet address of the server. */
+  /** The server's mixnet address. */
   readonly server: string
-  /** Which of our names there; undefined: the only one. */
+  /** The user's name at that server. If undefined, the only one. */
   readonly as: string | undefined
 }
 
 export interface NymchatWanted {
-  /** A name that may be new here: home and key are made for it. */
+  /** The name to register. The home and the account's key are created if they do not exist. */
   readonly newName?: string | undefined
-  /** Whether what the home remembers is enough: then nobody is asked. */
+  /** Whether the command needs only stored data, and so does not connect. */
   readonly isOffline?: boolean
-  /** Whoever answers is taken for the server, and remembered as such. */
+  /** Whether to discard the pinned server key, and pin the key of whichever server answers. */
   readonly forgetServerKeys?: boolean
-  /** For a command that stays, as it was typed: others use the home through it meanwhile. */
+  /**
+   * The name of a long-running command, such as `rookery --nymchat chat`. If set, other processes can use the home
+   * through this one.
+   */
   readonly staysAs?: string | undefined
-  /** Gets warnings, instead of a line on stderr each. */
+  /** Receives warnings, which would otherwise be printed on stderr. */
   readonly onWarning?: (sentence: string) => void
 }
 
 export interface NymchatCalls {
-  /** Ours at the server. */
+  /** The user's name at the server. */
   readonly name: string
-  /** Fires when the command has to end: its user stops it, or the process ends that has the home open. */
+  /** Aborts when the command must end, because the user stopped it or the process that has the home open exited. */
   readonly signal: AbortSignal
   ask<Method extends NymchatMethod>(
     method: Method,
     params: NymchatParameters<Method>,
   ): Promise<NymchatAnswer<Method>>
-  /** Tells of every text that comes from now on. */
+  /** Subscribes to all further incoming messages. */
   follow(listener: (text: TextData) => void): Promise<void>
 }
 
@@ -75,7 +81,7 @@ function withOwn<T>(
 ): Promise<T> {
   const { newName, isOffline = false } = wanted
   return withHome(running, { create: newName !== undefined }, async (home) => {
-    // What is wrong is said before a key is made.
+    // Validate the mixnet options before a key is created.
     if (newName !== undefined) configurationOf(running, home)
     const accounts = await home.nymchat(running.server)
     const account =
@@ -122,7 +128,7 @@ async function withClient<T>(
   }
 }
 
-/** @param asked an account that this process has open */
+/** Creates the calls for an account that is open in this process. */
 export function callsTo(asked: NymchatAsked, signal: AbortSignal): NymchatCalls {
   const call = { signal, tell: () => {} }
   return {
@@ -170,7 +176,7 @@ async function sharing<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const { server, passphrase, signal } = running
-  // Loaded by those who need it: most commands do not.
+  // Imported lazily, because most commands do not share the home.
   const { shareHome } = await import('../../rpc/connection/share-home.js')
   const opened = await openHomeForCommand({
     home,

@@ -1,13 +1,16 @@
-/** `/vote` in a chat: shows a secret vote whose link somebody has sent, and votes in it. */
+/** The `/vote` command of the terminal chat: shows a poll whose link was sent in a message, and votes in it. */
 import { asTyped } from '../exit-codes.js'
 import type { HomeCalls } from '../home-calls.js'
 import { cardLines, choiceMeant, ownLines } from './polls.js'
 
-/** @returns what answers the command, for a text with a link and the choice that was typed, if any */
+/**
+ * Creates the handler of `/vote`. It takes the message with the link and the typed choice, if any, and returns the text
+ * to show.
+ */
 export function chatVoting(
   ask: HomeCalls['ask'],
 ): (text: string, typed: string) => Promise<string> {
-  /** Nobody votes for a number without having seen what it stands for. */
+  /** The links of the polls that were already shown. The user must have seen the choices before voting by number. */
   const shown = new Set<string>()
   return async (text, typed) => {
     const poll = await asTyped(() => ask('polls.open', { link: text }))

@@ -1,4 +1,4 @@
-/** `poll count`: by its link, when a poll is over, or offline with files of others. */
+/** The `poll count` command: counts a finished poll by its link, or offline from result files. */
 import { resolve } from 'node:path'
 import { counted } from '../../../proto/basics/count-with-noun.js'
 import { pollScheme } from '../../../proto/invites/poll-link.js'
@@ -15,16 +15,16 @@ import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
 import { table } from '../show.js'
 
-/** Of 100,000 ballots it has some 50 MB. */
+/** The size limit of a result file. One with 100,000 ballots has about 50 MB. */
 const fileBytesMax = 268_435_456
 
 export interface Counting {
   readonly as: string | undefined
-  /** A link, or files. */
+  /** Either one poll link, or the paths of result files. */
   readonly polls: readonly string[]
-  /** Where to write all that the count is made of. */
+  /** The path for a result file, which contains everything needed to verify the count. */
   readonly save: string | undefined
-  /** Replaces a file that is there. */
+  /** Whether to overwrite an existing file. */
   readonly force: boolean
 }
 

@@ -1,4 +1,4 @@
-/** `pass …`: one for each member and day, for a service that learns no names. */
+/** The `pass` commands. Each member can obtain one anonymous pass per day for a service, which learns no names. */
 import { resolve } from 'node:path'
 import { verifyPass } from '../../library/polls/verify-pass.js'
 import { expandedPath } from '../../platform/files/folders.js'
@@ -8,7 +8,7 @@ import { withCalls } from '../home-calls.js'
 import type { Running } from '../running.js'
 import { typedCount, typedDayMs } from './typed.js'
 
-/** More than any poll file in base64. */
+/** The size limit of a service file. It exceeds that of any poll file in base64. */
 const serviceBytesMax = 131_072
 
 export interface NewService {
@@ -18,7 +18,7 @@ export interface NewService {
   readonly age: string | undefined
 }
 
-/** Prints the file itself, so that it can be written to where the service reads it. */
+/** Creates a service and prints its file to stdout, so that the user can redirect it to where the service reads it. */
 export function createService(
   running: Running,
   { as, what, days: typedDays, age }: NewService,
@@ -69,7 +69,7 @@ export interface PassCheck {
   readonly pass: string
 }
 
-/** Asks nobody, and needs no home. */
+/** Verifies a pass. It needs no network and no home. */
 export async function checkPass(running: Running, { service, pass }: PassCheck): Promise<ExitCode> {
   const text = serviceIn(running, service)
   const id = await asTyped(() => verifyPass(text, pass))

@@ -1,4 +1,4 @@
-/** `poll create`, `show` and `vote`. */
+/** The commands `poll create`, `poll show` and `poll vote`. */
 
 import { brief } from '../../../proto/basics/brief.js'
 import { counted } from '../../../proto/basics/count-with-noun.js'
@@ -20,11 +20,11 @@ export interface NewPoll {
   readonly as: string | undefined
   readonly question: readonly string[]
   readonly choice: readonly string[]
-  /** The last day, as typed. */
+  /** The last day for voting, as the user typed it. */
   readonly until: string | undefined
-  /** In days. */
+  /** The minimum age, in days, of the names that can vote. */
   readonly age: string | undefined
-  /** Skips the confirmation after a warning. */
+  /** Whether to skip the confirmation after a warning. */
   readonly yes: boolean
 }
 
@@ -102,10 +102,10 @@ export function showPoll(
 export interface Vote {
   readonly as: string | undefined
   readonly link: string
-  /** A number from 1, or words. */
+  /** The choice: its number, counted from 1, or the words of its text. */
   readonly choice: readonly string[]
   readonly now: boolean
-  /** Nobody is asked whether it is meant. */
+  /** Whether to skip the confirmation. */
   readonly yes: boolean
 }
 
@@ -132,10 +132,13 @@ export function vote(
   })
 }
 
-/** How often the home is asked whether a ballot has come. */
+/** The interval at which the home is polled for the user's ballot. */
 const lookMs = 200
 
-/** With what has come of our ballot, which members are asked for now. */
+/**
+ * Opens a poll, and waits until the request for the user's ballot has an outcome, the poll is over, or the timeout
+ * passes.
+ */
 async function opened(running: Running, { ask }: HomeCalls, link: string): Promise<Poll> {
   const { feedback, signal, options } = running
   feedback.doing('Loading the poll')
@@ -151,10 +154,14 @@ async function opened(running: Running, { ask }: HomeCalls, link: string): Promi
   return poll
 }
 
-/** @returns its place, from 0 @throws UsageError */
+/**
+ * Finds the choice that the user typed by its text or number.
+ * @returns Its index, counted from 0.
+ * @throws UsageError
+ */
 export function choiceMeant({ choices }: Poll, typed: string): number {
   const isSame = (one: string) => one.trim().toLowerCase() === typed.trim().toLowerCase()
-  // A choice may itself be a number, as of a year.
+  // Match the text first, because a choice may itself be a number, such as a year.
   const byWords = choices.findIndex(isSame)
   if (byWords !== -1) return byWords
   const number = /^\d{1,2}$/.test(typed.trim()) ? Number(typed) : 0
@@ -167,7 +174,7 @@ function lastDayOf({ endsAt }: Pick<Poll, 'endsAt'>): string {
   return dayText(dayOf(Date.parse(endsAt) - 1))
 }
 
-/** `2027-01-31 14:05 (UTC)` */
+/** Formats an ISO time, such as `2027-01-31 14:05 (UTC)`. */
 function minuteOf(time: string): string {
   return `${time.slice(0, 16).replace('T', ' ')} (UTC)`
 }
@@ -181,7 +188,7 @@ function pollLines(running: Running, poll: Poll): string[] {
   return [...cardLines(poll), ...ownLines(running.options.typedHome, poll)]
 }
 
-/** What is asked, and what somebody should know before voting. */
+/** Formats the question and choices of a poll, and what the user should know before voting. */
 export function cardLines(poll: Poll): string[] {
   const { link, question, choices, organiser, isOver, ageDays } = poll
   return [
@@ -200,7 +207,7 @@ export function cardLines(poll: Poll): string[] {
   ]
 }
 
-/** What has become of our vote, and what to type next. */
+/** Formats the state of the user's vote, and the command to run next. */
 export function ownLines(typedHome: string | undefined, { own, choices, isOver }: Poll): string[] {
   const chosen = 'choice' in own ? `'${choices[own.choice]}'` : ''
   const said = (): string[] => {

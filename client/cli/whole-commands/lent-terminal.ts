@@ -1,4 +1,7 @@
-/** Lends the terminal of this process to its command, which runs in one of version 2cf1d87. */
+/**
+ * Lends this process's terminal over JSON-RPC to a process of version 2cf1d87, which has the home open and runs the
+ * command.
+ */
 
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
 import { leaveScreen } from '../../tui/terminal/other-screen.js'
@@ -7,9 +10,9 @@ import type { Screen, Terminal } from '../terminal.js'
 const showCursor = '\u001b[?25h'
 
 export interface TerminalService {
-  /** What the other process is told of it. */
+  /** The description of the terminal that is sent to the other process. */
   readonly facts: object
-  /** Gives the screen back. */
+  /** Restores the screen if the other process left it in raw mode. */
   close(): void
 }
 
@@ -51,7 +54,10 @@ function sizeOf({ output }: Screen) {
   return { columns: output.columns || 80, rows: output.rows || 24 }
 }
 
-/** @returns how to take it back */
+/**
+ * Lets the other process switch to raw mode and receive keys and size changes.
+ * @returns A function that restores the screen.
+ */
 function lendScreen(connection: RpcConnection, screen: Screen): () => void {
   const { input, output } = screen
   const onKeys = (chunk: Buffer | string) => connection.notify('keys', { text: chunk.toString() })
@@ -75,7 +81,7 @@ function lendScreen(connection: RpcConnection, screen: Screen): () => void {
     input.resume()
   })
   return () => {
-    // The other process has ended in the middle of it.
+    // The other process exited while it was using the screen.
     if (isLent) {
       giveBack()
       output.write(`${leaveScreen}${showCursor}`)

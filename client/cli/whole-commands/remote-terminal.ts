@@ -1,4 +1,4 @@
-/** The terminal of version 2cf1d87, whose command runs here. */
+/** A proxy for the terminal of a process of version 2cf1d87, whose command runs in this process. */
 import { PassThrough, Writable } from 'node:stream'
 import { ClientError } from '../../core/errors.js'
 import { OutputError } from '../../platform/files/stdout.js'
@@ -10,7 +10,10 @@ import type { Screen, Terminal } from '../terminal.js'
 
 type Facts = Readonly<Record<string, unknown>>
 
-/** Takes the keys and sizes of the screen from now on. @param facts as the other process tells them */
+/**
+ * Creates the proxy, and starts handling key and resize notifications.
+ * @param description The description of the terminal that the other process sent.
+ */
 export function remoteTerminal(connection: RpcConnection, facts: Facts): Terminal {
   const { folder, isFeedbackTerminal, screen } = facts
   let last: Promise<unknown> = Promise.resolve()
@@ -20,14 +23,14 @@ export function remoteTerminal(connection: RpcConnection, facts: Facts): Termina
     write(text) {
       const written = connection.request('write', { text })
       last = last.then(() => written)
-      // Told by `written`.
+      // A failure is reported by `written()`.
       for (const one of [written, last]) one.catch(() => undefined)
     },
     async written() {
       try {
         await last
       } catch {
-        // The other process says why, since it is its own.
+        // The other process prints the cause itself, because it owns the stream.
         throw new OutputError()
       }
     },
@@ -66,7 +69,7 @@ function passphraseErrorOf(error: unknown): Error {
   return new HomeError('passphrase', error.message)
 }
 
-/** As much of Node's terminal streams as a chat uses. */
+/** Emulates as much of the TTY streams of Node.js as the chat uses. */
 function remoteScreen(connection: RpcConnection, facts: Facts): Screen {
   const sizeIn = ({ columns, rows }: Facts) => ({ columns: Number(columns), rows: Number(rows) })
   const input = Object.assign(new PassThrough(), {

@@ -1,6 +1,7 @@
 /**
- * Version 2cf1d87 does not ask a home as today's commands do: it sends the whole command to the process that has the home
- * open, and lends it its terminal. The command runs here then, and asks as one of another process would.
+ * Runs commands on behalf of version 2cf1d87. That version makes no individual requests: it sends its whole command
+ * line to the process that has the home open, and lends its terminal. The command then runs in this process, and
+ * reaches the home through the socket like any other command.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { OutputError } from '../../platform/files/stdout.js'
@@ -11,17 +12,17 @@ import { runToExitCode } from '../reporting.js'
 import type { Surroundings } from '../running.js'
 import { remoteTerminal } from './remote-terminal.js'
 
-/** What does not stop in this time loses what it works with. */
+/** The time that running commands get to stop on shutdown. After that, the home is closed under them. */
 const endingMsMax = 1_000
 
 export interface WholeCommands {
-  /** Takes a command on this connection. */
+  /** Starts accepting a command on this connection. */
   serve(connection: RpcConnection): void
-  /** Ends all that are under way, which are told so. */
+  /** Aborts all running commands with the error `ended`. */
   close(): Promise<void>
 }
 
-/** @param here with the folder of the home */
+/** @param environment The environment for the commands, including the folder of the home. */
 export function createWholeCommands(
   here: Pick<Surroundings, 'version' | 'home' | 'ways'>,
 ): WholeCommands {

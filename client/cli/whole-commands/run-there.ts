@@ -1,6 +1,6 @@
 /**
- * Where a process of version 2cf1d87 has the home open, it runs the whole command, at the terminal of this one: it does not
- * answer the requests of today's commands.
+ * Sends the whole command line to a process of version 2cf1d87 that has the home open, and lends it this terminal. That
+ * version does not answer the individual requests of current commands.
  */
 import type { Socket } from 'node:net'
 import { OutputError } from '../../platform/files/stdout.js'
@@ -11,11 +11,12 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import type { ProgramOptions } from '../program.js'
 import { lendTerminal } from './lent-terminal.js'
 
-/** What 2cf1d87 calls itself. It runs commands of its own version only. */
+/** The version number that 2cf1d87 reports. It runs only commands that claim the same version. */
 const versionThere = '0.1.0'
 
 /**
- * @returns its exit code; undefined: it was not begun, because the other process is about to end
+ * Runs a command line in the other process.
+ * @returns The exit code, or undefined if the command did not start because that process is exiting.
  * @throws HomeError `ended`, `locked`
  */
 export async function runElsewhere(

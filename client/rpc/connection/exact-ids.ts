@@ -1,14 +1,15 @@
 /**
- * Ids as they were written: programs count in nanoseconds or draw 64 bits, and a number of JavaScript has 53.
- * `JSON.parse` gives the source of each number (ECMA-262, "JSON.parse source text access"), and `JSON.rawJSON` writes it.
+ * Preserves numeric JSON-RPC ids exactly. Programs may use nanosecond timestamps or random 64-bit ids, but a JavaScript
+ * number has only 53 bits. `JSON.parse` provides the source text of each number (ECMA-262, "JSON.parse source text
+ * access"), and `JSON.rawJSON` writes it back.
  */
 
 interface ParseContext {
-  /** Of numbers, texts, true, false and null. */
+  /** The source text of the value. Only primitive values have one. */
   readonly source?: string
 }
 
-/** TypeScript 5.9 does not know these yet. */
+/** The parts of the JSON API that TypeScript 5.9 does not declare yet. */
 interface ExactJson {
   parse(
     text: string,
@@ -21,11 +22,17 @@ const exactJson = JSON as unknown as ExactJson
 
 export interface ParsedLine {
   readonly content: unknown
-  /** The id of a message in it, to be written as it came; undefined: it is no number. */
+  /**
+   * Returns the id of a message in this line as raw JSON, exactly as it was received. Returns undefined if the id is
+   * not a number.
+   */
   idOf(message: object): object | undefined
 }
 
-/** @throws SyntaxError */
+/**
+ * Parses a line of JSON, and records the source text of its numeric ids.
+ * @throws SyntaxError
+ */
 export function parseLine(line: string): ParsedLine {
   const ids = new WeakMap<object, string>()
   const content = exactJson.parse(line, function revive(key, value, { source }) {

@@ -1,4 +1,7 @@
-/** A home that another process has open: a command waits until it is free, or asks that process. */
+/**
+ * Handles a home that another process has open: the command either waits until the home is free, or sends its requests
+ * to that process.
+ */
 import type { Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Feedback } from '../../cli/feedback.js'
@@ -9,7 +12,7 @@ import { defaultHome } from '../../store/home.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteFacts } from './remote-calls.js'
 
-/** Another process keeps the home open, and answers at this socket. */
+/** Signals that another process keeps the home open and answers requests at this socket. */
 export class HomeElsewhere extends Error {
   override readonly name = 'HomeElsewhere'
   constructor(readonly socket: Socket) {
@@ -17,7 +20,7 @@ export class HomeElsewhere extends Error {
   }
 }
 
-/** What is needed of a command. */
+/** The part of a command's context that is needed to wait for the home. */
 interface Waiting {
   readonly options: { readonly home?: string | undefined; readonly timeoutMs: number }
   readonly feedback: Feedback
@@ -26,7 +29,10 @@ interface Waiting {
 
 const lookAgainMs = 100
 
-/** Waits for a process that has the home for a moment. @throws HomeElsewhere, HomeError, ClientError `aborted` */
+/**
+ * Opens the home, and retries until the timeout while a short-lived command has it locked.
+ * @throws HomeElsewhere if the other process offers a socket; HomeError, ClientError `aborted`
+ */
 export async function untilFree<Opened>(
   { options, feedback, signal }: Waiting,
   open: () => Promise<Opened>,
@@ -49,8 +55,9 @@ export async function untilFree<Opened>(
 }
 
 /**
- * Does something with the home in this process, or else through the one that has it open.
- * @throws HomeElsewhere: that one is of an earlier version, and takes the whole command
+ * Runs `local` with the home open in this process. If another process has it open, it runs `viaRemote` against that
+ * process instead.
+ * @throws HomeElsewhere if that process is an older version, which accepts only whole command lines
  */
 export async function hereOrThere<T>(
   waiting: Waiting,
@@ -63,7 +70,7 @@ export async function hereOrThere<T>(
       return await writingTo(folder, here)
     } catch (error) {
       if (!(error instanceof HomeElsewhere)) throw error
-      // Loaded by those who need it: most commands do not.
+      // Imported lazily, because most commands open the home themselves.
       const { openRemoteCalls } = await import('./remote-calls.js')
       const remote = await openRemoteCalls(error.socket, waiting)
       if (remote !== undefined) {
@@ -79,7 +86,10 @@ export async function hereOrThere<T>(
   }
 }
 
-/** @param what needs the home: `rookery init` */
+/**
+ * Returns the error for a command that needs exclusive access while another process has the home open.
+ * @param what The command, such as `rookery init`.
+ */
 export function needsHomeAlone(
   what: string,
   { holder, process }: Pick<RemoteFacts, 'holder' | 'process'>,

@@ -1,4 +1,7 @@
-/** Unix sockets for the owner only, and the one in a home by which other processes use it while it is open. */
+/**
+ * Unix sockets that only their owner can open, including the one in a home, through which other processes use the home
+ * while it is open.
+ */
 import { chmodSync, lstatSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -7,10 +10,10 @@ import { brief } from '../../../proto/basics/brief.js'
 import { UsageError } from '../../cli/exit-codes.js'
 import { HomeError } from '../../store/errors.js'
 
-/** The room for a path in a socket's address, without its closing zero: Linux, and everything else. */
+/** The maximum length of a socket path without its terminating zero: 107 bytes on Linux, and 103 elsewhere. */
 const pathBytesMax = process.platform === 'linux' ? 107 : 103
 
-/** Why programs cannot connect to a socket by its path, and what helps; undefined: they can. */
+/** Returns a message with advice if the path is too long for programs to connect to, and otherwise undefined. */
 export function unreachableSocket(path: string): string | undefined {
   const length = Buffer.byteLength(path)
   if (length <= pathBytesMax) return undefined
@@ -23,13 +26,16 @@ export function homeSocketPath(folder: string): string {
 
 export interface OpenSocket {
   readonly path: string
-  /** Takes no more connections; those that are there are their owners' business. */
+  /**
+   * Stops accepting connections and removes the socket. Existing connections stay open until their owners close them.
+   */
   close(): void
 }
 
 /**
- * Listens at a path, as nobody else does: a socket that a dead process has left is replaced.
- * @throws HomeError `exists`: something else is there, or a process that listens; UsageError: its name is too long
+ * Listens at a path. A stale socket that a dead process left behind is replaced.
+ * @throws HomeError `exists` if the path is not a socket or another process listens there; UsageError if the socket's
+ *   name is too long
  */
 export async function openSocket(
   asked: string,
@@ -39,7 +45,7 @@ export async function openSocket(
   await expectFree(path)
   const server = createServer({ allowHalfOpen: true }, onConnection)
   await withShortPath(path, (short) => {
-    // Never open to others, not even for a moment.
+    // Set the umask while binding, so that other users can never open the socket, not even briefly.
     const before = process.umask(0o177)
     const listening = new Promise<void>((done, fail) => {
       server.once('error', fail)
@@ -61,7 +67,7 @@ export async function openSocket(
   }
 }
 
-/** @returns undefined: nobody listens there */
+/** Connects to a socket. Returns undefined if no process listens there. */
 export async function connectSocket(path: string): Promise<Socket | undefined> {
   if (lstatSync(path, { throwIfNoEntry: false })?.isSocket() !== true) return undefined
   return withShortPath(
@@ -91,7 +97,10 @@ async function expectFree(path: string): Promise<void> {
   rmSync(path, { force: true })
 }
 
-/** A longer path is gone by a link in a folder of our own, which lives as long as that takes. */
+/**
+ * Calls `use` with a path that fits into a socket address. A longer path is reached through a symbolic link in a
+ * temporary folder, which is removed afterwards.
+ */
 async function withShortPath<T>(path: string, use: (short: string) => Promise<T>): Promise<T> {
   if (Buffer.byteLength(path) <= pathBytesMax) return use(path)
   const folder = mkdtempSync(join(tmpdir(), 'rookery-'))

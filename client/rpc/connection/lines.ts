@@ -1,13 +1,17 @@
-/** Lines of UTF-8 in a stream of bytes, up to a length. */
+/** Splits a byte stream into UTF-8 lines of limited length. */
 import type { Readable } from 'node:stream'
 
 export interface LineEvents {
   readonly onLine: (line: string) => void
-  /** A line is too long, or no UTF-8. It is left out, and the next one is read. */
+  /** Called for a line that is too long or is not UTF-8. The line is skipped, and reading continues with the next. */
   readonly onBadLine: (reason: string) => void
 }
 
-/** @param bytesMax of a line without its end @returns how to stop */
+/**
+ * Starts reading lines.
+ * @param bytesMax The maximum length of a line, without its line ending.
+ * @returns A function that stops reading.
+ */
 export function readLines(
   input: Readable,
   bytesMax: number,
@@ -43,7 +47,7 @@ export function readLines(
     }
     add(chunk.subarray(from))
   }
-  // The last line may lack its end.
+  // The last line may have no line ending.
   const onEnd = () => {
     if (length > 0) end()
   }

@@ -1,4 +1,4 @@
-/** Requests of a command to the process that keeps its home open. */
+/** The JSON-RPC client with which a command makes requests to the process that keeps its home open. */
 import type { Socket } from 'node:net'
 import { JSONRPCErrorException } from 'json-rpc-2.0'
 import { ToldError } from '../../cli/exit-codes.js'
@@ -9,34 +9,47 @@ import { type HomeEvent, homeEventKinds } from '../server/home-events.js'
 import { isObject, openRpc, type RpcConnection, socketStreams } from './rpc-connection.js'
 import { endedError, rpcErrorOf } from './rpc-errors.js'
 
-/** What a process tells of the home that it keeps open. */
+/** The description of the open home that the other process returns for `settings`. */
 export interface RemoteFacts {
-  /** As it was typed: `rookery serve`. */
+  /** The command that has the home open, such as `rookery serve`. */
   readonly holder: string
   readonly process: number
   readonly invite: string | undefined
-  /** JSON, for `storedMixnet`. */
+  /** The stored mixnet configuration as JSON, which `storedMixnet` parses. */
   readonly mixnet: string | undefined
-  /** Of the home. */
+  /** The names of the home. */
   readonly names: readonly string[]
   readonly isOnline: boolean
-  /** It is at a nymCHAT server instead, with this name. */
+  /** The server and account name, if the process is connected to a nymCHAT server instead of the federation. */
   readonly nymchat?: { readonly server: string; readonly name: string } | undefined
 }
 
 export interface RemoteCalls extends RemoteFacts {
-  /** Fires when the command has to end: its user stops it, or the other process ends, which is the reason then. */
+  /**
+   * Aborts when the command must end: either the user stopped it, or the other process exited, in which case the reason
+   * is a HomeError.
+   */
   readonly signal: AbortSignal
-  /** What is asked after the user has stopped it belongs to an orderly end. @throws ToldError, ClientError `aborted`, HomeError `ended` */
+  /**
+   * Makes a request. One made after the user has stopped the command is not aborted, because it is part of a graceful
+   * shutdown.
+   * @throws RemoteError, ClientError `aborted`, HomeError `ended`
+   */
   request(method: string, params: object): Promise<unknown>
-  /** Takes notifications of one method. */
+  /** Sets the listener for the notifications of one method. */
   hear(method: string, listener: (params: unknown) => void): void
-  /** Tells what happens in the home from now on. @param as of which name; undefined: the one that speaks */
+  /**
+   * Subscribes to all further events of the home.
+   * @param as The name whose events are wanted. If undefined, the active name.
+   */
   follow(as: string | undefined, listener: (event: HomeEvent) => void): Promise<void>
   close(): void
 }
 
-/** @returns undefined: the process ends, or is of a version that takes whole commands only */
+/**
+ * Connects to the other process.
+ * @returns Undefined if it is exiting, or is an older version that accepts only whole command lines.
+ */
 export async function openRemoteCalls(
   socket: Socket,
   { signal, feedback }: { readonly signal: AbortSignal; readonly feedback: Feedback },
@@ -84,7 +97,10 @@ export async function openRemoteCalls(
   }
 }
 
-/** @returns undefined: they are of an earlier version, which tells less */
+/**
+ * Parses the result of `settings`. Returns undefined if it comes from an older version, which lacks the required
+ * fields.
+ */
 function factsIn(told: unknown): RemoteFacts | undefined {
   if (!isObject(told) || !('holder' in told) || !Array.isArray(told.names)) return undefined
   const textIn = (value: unknown) => (typeof value === 'string' ? value : undefined)

@@ -1,6 +1,6 @@
 /**
- * JSON-RPC 2.0 over a pair of streams, a line for each message, in both directions. `json-rpc-2.0` calls the methods and
- * keeps the questions; what is no message of that protocol is answered here, as its specification says.
+ * Bidirectional JSON-RPC 2.0 over a pair of streams, with one message per line. The `json-rpc-2.0` package dispatches
+ * methods and tracks pending requests. Malformed input is answered here, as the specification requires.
  */
 import type { Socket } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
@@ -23,7 +23,7 @@ import { readLines } from './lines.js'
 export interface RpcStreams {
   readonly input: Readable
   readonly output: Writable
-  /** Lets what was written leave, and closes the way. */
+  /** Flushes the output and closes the streams. */
   end(): void
 }
 
@@ -32,31 +32,43 @@ export function socketStreams(socket: Socket): RpcStreams {
 }
 
 export interface RpcOptions {
-  /** Of one message that comes in. */
+  /** The maximum length of an incoming message. */
   readonly lineBytesMax: number
-  /** What the other side is told when a method throws. */
+  /** Converts an error that a method throws to the error response for the other side. */
   readonly errorOf: (error: unknown) => Pick<JSONRPCErrorException, 'code' | 'message' | 'data'>
 }
 
-/** Answers a request, or takes a notification, whose result is dropped. */
+/** Handles a request or a notification. For a notification, the result is dropped. */
 export type RpcMethod = (params: unknown) => unknown
 
 export interface RpcConnection {
-  /** Aborted when nothing can be said any more. */
+  /** Aborts when the connection is closed and nothing more can be sent. */
   readonly signal: AbortSignal
-  /** Aborted when the other side says nothing more. It gets its answers, and then the connection is closed. */
+  /**
+   * Aborts when the other side has stopped sending. Its pending requests are still answered, and then the connection is
+   * closed.
+   */
   readonly lastHeard: AbortSignal
   method(name: string, answer: RpcMethod): void
-  /** @throws JSONRPCErrorException as the other side has answered, or when it has gone */
+  /**
+   * Sends a request and resolves to its result.
+   * @throws JSONRPCErrorException for an error response, or if the connection closes first
+   */
   request(method: string, params?: object): Promise<unknown>
   notify(method: string, params?: object): void
-  /** The same; resolves when it has been written. @throws Error: the connection ended before */
+  /**
+   * Sends a notification like `notify`, and resolves once it has been written.
+   * @throws Error if the connection closes first
+   */
   tell(method: string, params: object): Promise<void>
-  /** Lets what was written leave. Safe to call twice. */
+  /** Flushes the output and closes the connection. It is safe to call twice. */
   close(): void
 }
 
-/** Who reads nothing for so long loses the connection, and not the memory of this process. */
+/**
+ * The maximum amount of buffered output. A peer that stops reading is disconnected, so that it cannot exhaust this
+ * process's memory.
+ */
 const waitingBytesMax = 64 * 1024 * 1024
 
 export function openRpc(streams: RpcStreams, options: RpcOptions): RpcConnection {
@@ -67,7 +79,7 @@ class StreamConnection implements RpcConnection {
   readonly #streams: RpcStreams
   readonly #closing = new AbortController()
   readonly #lastHeard = new AbortController()
-  /** Lines that are being answered. */
+  /** The incoming lines that are still being handled. */
   readonly #answering = new Set<Promise<void>>()
   readonly #server = new JSONRPCServer({ errorListener: () => {} })
   readonly #client = new JSONRPCClient((message) => this.#write(message))
@@ -192,7 +204,7 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Why this is no request, or undefined. */
+/** Returns the reason why a message is not a valid request, or undefined if it is valid. */
 function requestFault(message: unknown): string | undefined {
   if (!isObject(message)) return 'A request must be an object.'
   const { jsonrpc, method, params, id } = message

@@ -1,11 +1,14 @@
-/** What a JSON-RPC client is told when a method fails: the codes of that protocol, and our own stable one in `data`. */
+/**
+ * Converts errors to JSON-RPC error responses, with the protocol's numeric code and Rookery's stable code in
+ * `data.code`.
+ */
 import { JSONRPCErrorCode, JSONRPCErrorException } from 'json-rpc-2.0'
 import { failureOf } from '../../cli/exit-codes.js'
 import { HomeError } from '../../store/errors.js'
 
-/** Of what is in order by the protocol and failed all the same. */
+/** The JSON-RPC error code for a valid request that failed. */
 export const failedCode = -32_000
-/** What whoever asked can put right in the request. */
+/** The error codes that the caller can fix by changing the request. They are reported as "Invalid params". */
 const wrongParameters: readonly string[] = ['usage', 'invalid-input', 'invalid-name']
 
 export function rpcErrorOf(error: unknown): JSONRPCErrorException {
@@ -21,7 +24,7 @@ export function rpcErrorOf(error: unknown): JSONRPCErrorException {
   return new JSONRPCErrorException(message, rpcCode, { code, ...details })
 }
 
-/** For a command that asked a process which is no more. */
+/** Returns the error for a command whose request was cut off because the process that had the home open exited. */
 export function endedError(): HomeError {
   const sentence =
     'The process that ran this command has ended. Check whether the command took effect before you repeat it.'

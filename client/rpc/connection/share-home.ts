@@ -1,4 +1,4 @@
-/** Lets others use the home that this process keeps open: other commands of `rookery`, and programs. */
+/** Lets other `rookery` commands and other programs use the home that this process keeps open. */
 import type { Socket } from 'node:net'
 import type { Running } from '../../cli/running.js'
 import { createWholeCommands } from '../../cli/whole-commands/run-here.js'
@@ -7,19 +7,22 @@ import { homeSocketPath, openSocket } from './home-socket.js'
 import { openRpc, type RpcConnection, type RpcStreams, socketStreams } from './rpc-connection.js'
 import { rpcErrorOf } from './rpc-errors.js'
 
-/** Also for a text that a command has read from stdin. */
+/** The maximum length of a request. It is large enough for a message that a command has read from stdin. */
 export const lineBytesMax = 8 * 1024 * 1024
 
 export interface Sharing {
-  /** Undefined: the home's folder takes no socket. */
+  /** The path of the home's socket, or undefined if it could not be created. */
   readonly socketPath: string | undefined
-  /** Takes what is asked here, too. */
+  /** Serves requests on these streams, in addition to the home's socket. */
   answer(streams: RpcStreams): RpcConnection
-  /** Ends the connections of others. */
+  /** Closes the socket and all connections. */
   close(): Promise<void>
 }
 
-/** Where the home's folder takes no socket, this is told, and other commands wait. */
+/**
+ * Starts serving the home at its socket. If the socket cannot be created, a warning is printed and other commands must
+ * wait for the home.
+ */
 export async function shareHome(running: Running, shared: SharedHome): Promise<Sharing> {
   const programs = createProgramService(shared)
   const { folder } = shared.opened.home

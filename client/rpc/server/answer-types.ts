@@ -1,4 +1,4 @@
-/** What programs are answered and told, as types: `answer-schemas.ts` is made from them. */
+/** The types of all JSON-RPC results and notifications. `answer-schemas.ts` is generated from them. */
 import type {
   contactData,
   deviceData,
@@ -18,7 +18,7 @@ import type { settingsData } from './program-service.js'
 
 type Nothing = Readonly<Record<never, never>>
 
-/** By method. */
+/** The result type of each method. */
 export type Answers = { readonly [Name in Method]: AnswerOf<Name> } & {
   readonly [Name in NymchatMethod]: NymchatAnswer<Name>
 } & {
@@ -29,7 +29,7 @@ export type Answers = { readonly [Name in Method]: AnswerOf<Name> } & {
   readonly 'nymchat.subscribe': Nothing
 }
 
-/** By method. */
+/** The parameter type of each notification. */
 export type Notifications = {
   readonly [Event in HomeEvent as Event['kind']]: Event['data']
 } & {
@@ -38,7 +38,10 @@ export type Notifications = {
   readonly 'nymchat.text': TextData
 }
 
-/** That are in several answers, by the names that the manual gives them. What others are in stands first. */
+/**
+ * The objects that occur in several results, under the names that the manual gives them. An object is listed before
+ * those that contain it.
+ */
 export interface Objects {
   readonly registration: ReturnType<typeof certificateData>
   readonly node: ReturnType<typeof placeData>

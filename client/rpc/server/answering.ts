@@ -1,4 +1,7 @@
-/** Answers requests at a connection, with the names of a home that is open. */
+/**
+ * Registers the methods of an open home on a JSON-RPC connection, and handles the common parameters `as` and
+ * `progress`.
+ */
 
 import type { Told } from '../../cli/feedback.js'
 import { ownName } from '../../cli/messaging/own-names.js'
@@ -10,10 +13,16 @@ import { requests } from './methods.js'
 import { parametersOf } from './parameters.js'
 import type { Asked, Call } from './request.js'
 
-/** Gives what a request works with. @param as a name of the home; undefined: the one that speaks */
+/**
+ * Returns the home and the library instance for a request.
+ * @param as A name of the home. If undefined, the active name.
+ */
 export type Open = (as?: string) => Promise<Asked>
 
-/** @param name speaks unless another one is asked for; undefined: the only one, or none */
+/**
+ * Creates the function that provides each request with its context.
+ * @param name The active name for requests without `as`. If undefined, the home's only name, or none.
+ */
 export function activeNamesOf(
   { home, activeName }: Pick<OpenedHome, 'home' | 'activeName'>,
   name: string | undefined,
@@ -24,7 +33,7 @@ export function activeNamesOf(
   }
 }
 
-/** The same as their methods, from a connection. */
+/** Registers every method in `requests` on a connection. */
 export function answerRequests(connection: RpcConnection, open: Open): void {
   for (const [name, { answer }] of Object.entries(requests)) {
     answerAt(connection, name, async (params, call) => {
@@ -34,14 +43,16 @@ export function answerRequests(connection: RpcConnection, open: Open): void {
   }
 }
 
-/** Every request may say which name speaks. */
+/** Splits off the parameter `as`, with which any request can select the active name. */
 function activeNameIn(params: unknown) {
   if (!isObject(params) || params.as === undefined) return { as: undefined, rest: params }
   const { as, ...rest } = params
   return { as: parametersOf({ as }, activeNameParameters).as, rest }
 }
 
-/** Whoever asks may want to be told meanwhile what is done. */
+/**
+ * Registers one method. A caller that passes `progress: true` receives `progress` notifications while the method runs.
+ */
 export function answerAt(
   connection: RpcConnection,
   method: string,

@@ -1,4 +1,7 @@
-/** Who has asked for what is being done, where several share a connection: what it tells meanwhile is for that one. */
+/**
+ * Tracks which caller a piece of asynchronous work belongs to. Several callers share one library instance, and each
+ * should receive only the progress of its own requests.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { type Feedback, toldOf } from '../../cli/feedback.js'
 import type { RookeryEvent } from '../../library/rookery.js'
@@ -10,7 +13,10 @@ export function askedBy<T>(asker: Call, work: () => Promise<T>): Promise<T> {
   return asking.run(asker, work)
 }
 
-/** @param feedback of this process, for what nobody has asked for */
+/**
+ * Sends an event as a progress update to the caller of the current request.
+ * @param feedback This process's own output, which gets the update if there is no such caller.
+ */
 export function tellAsker(feedback: Pick<Feedback, 'tell'>, event: RookeryEvent): void {
   const asker = asking.getStore()
   const isThere = asker !== undefined && !asker.signal.aborted

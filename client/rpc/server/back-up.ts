@@ -1,4 +1,4 @@
-/** Writes a backup of a home into a file: whole, or not at all. */
+/** Writes a backup of a home to a file atomically. */
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -10,16 +10,19 @@ import { HomeError } from '../../store/errors.js'
 import type { Home } from '../../store/home.js'
 import type { Call } from './request.js'
 
-/** Each tells another process, too. */
+/** The number of messages between progress updates. Each update may be a notification to another process. */
 const toldEach = 100
 
 export interface BackupPlace {
   readonly path: string
-  /** Whether it replaces a file that is there. */
+  /** Whether to overwrite an existing file. */
   readonly replace: boolean
 }
 
-/** @throws HomeError `exists` */
+/**
+ * Checks that the target does not exist, or is a regular file that may be overwritten.
+ * @throws HomeError `exists`
+ */
 export function expectFree({ path, replace }: BackupPlace): void {
   const found = statSync(path, { throwIfNoEntry: false })
   if (found === undefined) return
@@ -29,7 +32,11 @@ export function expectFree({ path, replace }: BackupPlace): void {
     throw new HomeError('exists', `${path} already exists. To overwrite it, add --force.`)
 }
 
-/** @param passphrase of the backup @returns what is in it */
+/**
+ * Writes the backup.
+ * @param passphrase The passphrase that encrypts the backup.
+ * @returns A summary of its content.
+ */
 export async function backUp(
   home: Home,
   place: BackupPlace,
@@ -59,7 +66,7 @@ export async function backUp(
   }
 }
 
-/** The same parts, and what they were once they have gone by. */
+/** Passes the parts of a backup through, and records its header and the number of messages for the summary. */
 function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) => void) {
   let facts: BackupFacts | undefined
   let messages = 0
@@ -77,7 +84,10 @@ function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) 
   return { parts: parts(), told }
 }
 
-/** For everybody to read, in the same way. @throws HomeError `exists` */
+/**
+ * Writes a world-readable text file atomically.
+ * @throws HomeError `exists`
+ */
 export async function writeTextAt(place: BackupPlace, text: string): Promise<void> {
   const { path } = place
   expectFree(place)
@@ -87,7 +97,10 @@ export async function writeTextAt(place: BackupPlace, text: string): Promise<voi
   await writingTo(dirname(path), () => writeDurably(path, content(), 0o666))
 }
 
-/** Whole, or not at all: beside it first, and then in its place. @returns how many bytes */
+/**
+ * Writes a file atomically: the content goes to a temporary file, which is synced and then renamed.
+ * @returns The number of bytes written.
+ */
 async function writeDurably(
   path: string,
   content: AsyncIterable<Uint8Array>,

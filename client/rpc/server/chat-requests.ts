@@ -1,4 +1,4 @@
-/** Requests of who shows a conversation to a person. */
+/** The methods that a chat user interface needs: retrying a message, and loading and saving drafts. */
 import { base64url } from '@scure/base'
 import { text } from './parameters.js'
 import { type Asked, request } from './request.js'
@@ -24,7 +24,9 @@ export const chatRequests = {
   }),
 }
 
-/** Where the home keeps what was typed and not sent. */
+/**
+ * Returns the key of the setting that holds a conversation's unsent draft, and the vault and label to encrypt it with.
+ */
 async function draftPlace({ home, rookery }: Asked, conversation: string) {
   const label = `draft ${rookery.name} ${conversation}`
   const vault = await home.keys.vault()

@@ -1,11 +1,11 @@
-/** What every request may say beside its own parameters, and the requests that the process itself answers, not the home. */
+/** The parameters that requests share, and those of the methods that the serving process handles itself. */
 import { optional, text, yesOrNo } from './parameters.js'
 
-/** Which name speaks. */
+/** The parameter that selects the active name. */
 export const activeNameParameters = { as: optional(text) }
-/** Whether whoever asks is told meanwhile what is done. */
+/** The parameter with which the caller asks for progress notifications. */
 export const progressParameters = { progress: optional(yesOrNo) }
-/** Of those about an account at a nymCHAT server. */
+/** The parameters that select an account at a nymCHAT server. */
 export const nymchatParameters = { server: text, as: optional(text) }
 
 export const processRequests = {

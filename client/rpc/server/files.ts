@@ -1,4 +1,4 @@
-/** Files of messages, for programs and commands that name them by their paths. */
+/** Sends and saves the files of messages for programs and commands, which refer to them by path. */
 import {
   accessSync,
   closeSync,
@@ -22,8 +22,8 @@ import { pictureSize } from '../../platform/files/picture-size.js'
 import { reasonOf } from '../../platform/files/reading.js'
 
 /**
- * Looks before anybody is asked. What comes from a pipe or a device is no file: its end may never come.
- * @throws FileError, and ClientError `invalid-input` when it is too large
+ * Checks a file before any request is made. Pipes and devices are refused, because they may never end.
+ * @throws FileError, or ClientError `invalid-input` if the file is too large
  */
 export function expectSendableFile(path: string): void {
   const size = sizeOf(path)
@@ -34,7 +34,9 @@ export function expectSendableFile(path: string): void {
   expectSize(size)
 }
 
-/** @returns undefined: it is no file, and no folder */
+/**
+ * Returns the size of a readable regular file, or undefined for a special file such as a pipe. It throws for a folder.
+ */
 function sizeOf(path: string): number | undefined {
   try {
     const facts = statSync(path)
@@ -48,10 +50,13 @@ function sizeOf(path: string): number | undefined {
   throw new FileError('unreadable', `${path} is a folder. To send it, create a ZIP file.`)
 }
 
-/** Cameras write much before the size. */
+/** The number of bytes that are searched for a picture's dimensions. Cameras put a lot of metadata before them. */
 const headBytes = 262_144
 
-/** What is told of a file beside its content, unless somebody says something else. @throws as `expectSendableFile` */
+/**
+ * Returns the default metadata of a file: its name, and the dimensions if it is a picture.
+ * @throws The errors of `assertSendableFile`
+ */
 function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'height'> {
   const path = expandedPath(typed)
   expectSendableFile(path)
@@ -67,11 +72,14 @@ function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'heigh
 
 interface Attaching extends SendFileOptions {
   readonly path: string
-  /** A picture goes with all its pixels. */
+  /** Whether to send a picture at full size. */
   readonly original?: boolean
 }
 
-/** What `sendFile` of the library takes. A picture is made smaller, unless its sender has said how it is to go. */
+/**
+ * Returns the arguments for the library's `sendFile`. A picture is scaled down, unless the sender passed `original`,
+ * `keepDetails` or a preview.
+ */
 export async function fileToSend({
   path,
   original = false,
@@ -89,7 +97,7 @@ export async function fileToSend({
   return [picture.content, { ...options, ...picture.options, name }]
 }
 
-/** @returns undefined: it is a picture that cannot be drawn here, as a WebP or a GIF */
+/** Scales a picture down. Returns undefined for a format that cannot be decoded here, such as WebP or GIF. */
 async function smallerAt(path: string): Promise<PictureToSend | undefined> {
   try {
     return await pictureToSend(fileAt(path))
@@ -99,7 +107,10 @@ async function smallerAt(path: string): Promise<PictureToSend | undefined> {
   }
 }
 
-/** Opened when somebody reads it: otherwise nobody would hear that it is not there. */
+/**
+ * Streams a file. It is opened only on the first read, because an earlier error such as a missing file would have no
+ * listener.
+ */
 export async function* fileAt(path: string): AsyncGenerator<Uint8Array, void, undefined> {
   yield* createReadStream(expandedPath(path))
 }
@@ -111,7 +122,7 @@ export async function saveFileOf(
   const path = expandedPath(typed)
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
   const folder = isFolder ? path : dirname(resolve(path))
-  // Whoever writes a slash at the end means a folder.
+  // A trailing slash means that the path is a folder.
   if (!isFolder && (/[/\\]$/.test(path) || !statSync(folder, { throwIfNoEntry: false }))) {
     const missing = /[/\\]$/.test(path) ? path : folder
     throw new ClientError('invalid-input', `The folder ${missing} does not exist.`)

@@ -1,4 +1,4 @@
-/** Requests about the roles of a group, its link, and requests to join it. */
+/** The methods for a group's roles, join link and join requests. */
 
 import { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
 import { groupEntries } from '../../messaging/content/group-door.js'

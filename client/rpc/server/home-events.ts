@@ -1,4 +1,4 @@
-/** What happens in a home, as programs and commands are told of it: docs/serve.md has the table. */
+/** The events of a home, as programs and commands receive them. docs/serve.md lists them. */
 
 import { contactData, historyData, homeData, pollData } from '../../cli/answer-data.js'
 import { conversationData, joiningData } from '../../cli/messaging/show-messages.js'
@@ -8,7 +8,7 @@ import { placedData, progressData } from './methods.js'
 
 export type HomeEvent = NonNullable<ReturnType<typeof homeEventOf>>
 
-/** By the names of their notifications: the compiler finds one that is missing here. */
+/** The method names of all event notifications. The type makes the compiler report a missing one. */
 export const homeEventKinds: Readonly<Record<HomeEvent['kind'], true>> = {
   message: true,
   'state-change': true,
@@ -26,7 +26,9 @@ export const homeEventKinds: Readonly<Record<HomeEvent['kind'], true>> = {
   warning: true,
 }
 
-/** @returns undefined: it is about a request, and not about the home */
+/**
+ * Converts a library event to a notification. Returns undefined for an event that reports the progress of a request.
+ */
 export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'conversation'>) {
   switch (event.kind) {
     case 'message':
@@ -64,7 +66,10 @@ export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'con
   }
 }
 
-/** Tells all that happens from now on. Messages stay new. @returns how to stop */
+/**
+ * Subscribes to all further events of the home, without marking messages as read.
+ * @returns A function that unsubscribes.
+ */
 export async function followHome(
   rookery: Pick<Rookery, 'messenger' | 'onEvent'>,
   tell: (event: HomeEvent) => void,

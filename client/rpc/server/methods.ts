@@ -1,4 +1,4 @@
-/** What programs may ask of a home that is open. docs/serve.md has the table. */
+/** The table of JSON-RPC methods of an open home. docs/serve.md lists them. */
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import {
   contactData,
@@ -311,7 +311,8 @@ export const requests = {
   ),
 
   'contacts.list': request({}, async (_, { rookery }) => {
-    // Also in a home that was restored, and speaks for nobody yet.
+    // Use the list of conversations instead of the messenger, so that this also works in a restored home without an
+    // active name.
     const conversations = await rookery.conversations()
     const conversation = (key: string) => conversations.find((one) => one.key === key)
     const contacts = await rookery.contacts.list()
@@ -376,7 +377,7 @@ export type Method = keyof typeof requests
 export type ParametersOf<Name extends Method> = Parameters<(typeof requests)[Name]['kinds']>
 export type AnswerOf<Name extends Method> = Awaited<ReturnType<(typeof requests)[Name]['answer']>>
 
-/** With its place, which `history` takes as `before`. */
+/** Converts a message to JSON, including its position `place`, which `history` accepts as `before`. */
 export function placedData(message: Message) {
   return { ...messageData(message), place: message.place }
 }

@@ -1,4 +1,4 @@
-/** Requests about names and nodes of the federation. */
+/** The methods for names and for the nodes of the federation. */
 import { newestOf } from '../../../proto/members/manifest.js'
 import { nameFault } from '../../../proto/names/names.js'
 import { settledHomeData } from '../../cli/answer-data.js'
@@ -89,13 +89,16 @@ async function changeName(
   return { ...certificateData(certificate, client.manifests), changed, ...back }
 }
 
-/** A name that speaks already knows the home nodes that it had before. */
+/**
+ * Updates the home nodes of the active name after it was registered again, because its messenger still uses the
+ * previous ones.
+ */
 async function followHomes(rookery: Rookery, asked: string): Promise<void> {
   if (rookery.name !== normalName(asked) || rookery.homes.length === 0) return
   try {
     await (await rookery.messenger()).syncHomes()
   } catch (error) {
-    // The name is registered all the same, and logging in tells what is wrong.
+    // The registration has succeeded regardless, and the next login reports the problem.
     if (!isPassing(error)) throw error
   }
 }

@@ -1,4 +1,4 @@
-/** The parameters of a request: by name, and checked before anything is done. */
+/** Declares and validates the named parameters of JSON-RPC methods. */
 import { base64 } from '@scure/base'
 import { Check, type XStatic } from 'typebox/schema'
 import { brief } from '../../../proto/basics/brief.js'
@@ -7,14 +7,14 @@ import { isObject } from '../connection/rpc-connection.js'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 
-/** What a parameter may be. */
+/** The type of a parameter, with its validator. */
 export interface Kind<Value> {
-  /** For who got it wrong: `text`. */
+  /** A description for error messages, such as `text`. */
   readonly what: string
-  /** The same for programs, as JSON Schema: `take` takes what it allows. */
+  /** The JSON Schema that is published for programs. It allows exactly the values that `take` accepts. */
   readonly schema: JsonSchema
   readonly isOptional?: boolean
-  /** @returns undefined: it is something else */
+  /** Validates and converts a value. Returns undefined if it is invalid. */
   take(value: unknown): Value | undefined
 }
 
@@ -36,7 +36,10 @@ export type Parameters<Of extends Kinds> = {
   >
 }
 
-/** Returns the kind of the values that a JSON Schema allows. TypeBox checks them, so the published schema cannot differ from the check. */
+/**
+ * Returns the parameter type for a JSON Schema. TypeBox validates against the same schema, so the published schema
+ * cannot differ from the check.
+ */
 function kindOf<const Schema extends JsonSchema>(
   what: string,
   schema: Schema,
@@ -55,7 +58,10 @@ export const texts: Kind<readonly string[]> = kindOf('a list of texts', {
   items: { type: 'string' },
 })
 
-/** The decoder checks the value, because the pattern would overflow the stack for a large file. */
+/**
+ * Bytes in base64. The decoder validates the value, because matching the pattern would overflow the stack for a large
+ * file.
+ */
 export const bytes: Kind<Uint8Array> = {
   what: 'bytes in base64',
   schema: {
@@ -103,10 +109,14 @@ export function optional<Value>(kind: Kind<Value>): Optional<Value> {
   return { ...kind, isOptional: true }
 }
 
-/** How long the answer may take. */
+/** The optional parameter that limits how long a request may take, up to one day. */
 export const timeoutMs = optional(wholeNumber(1, 86_400_000))
 
-/** @param params as they came; undefined: none @throws UsageError */
+/**
+ * Validates the parameters of a request, and refuses unknown ones.
+ * @param params The parameters as received, or undefined if there are none.
+ * @throws UsageError
+ */
 export function parametersOf<Of extends Kinds>(params: unknown, kinds: Of): Parameters<Of> {
   const given = params ?? {}
   if (!isObject(given)) throw new UsageError('Give the parameters by name, in an object.')

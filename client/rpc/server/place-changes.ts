@@ -1,4 +1,7 @@
-/** Changes of the devices and home nodes of a name: nodes and devices are said as people name them. */
+/**
+ * Changes the devices and home nodes of a name. The caller refers to them as a user would: by number, code, address or
+ * key prefix.
+ */
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { deviceData, settledHomeData } from '../../cli/answer-data.js'
 import { deviceMeant } from '../../cli/messaging/device-meant.js'
@@ -12,7 +15,10 @@ import type { HomeState } from '../../messaging/mail/mail.js'
 type Told = Required<Pick<ChangeOptions, 'onRegistered'>>
 type Registered = Parameters<Told['onRegistered']>
 
-/** @returns the registration that holds then, and whether it had to be changed */
+/**
+ * Runs a change and captures its last `onRegistered` call.
+ * @returns The resulting registration, whether it changed, and the change's own result.
+ */
 async function registeredBy<Result>(change: (told: Told) => Promise<Result>) {
   const told: Registered[] = []
   const result = await change({ onRegistered: (...registered) => void told.push(registered) })
@@ -34,14 +40,21 @@ async function changeHomeNodes(change: (told: Told) => Promise<readonly HomeStat
   return { name: registration.name, changed, homeNodes, homes: result.map(settledHomeData) }
 }
 
-/** @param code of the device @throws ClientError, as the library does */
+/**
+ * Adds a device.
+ * @param code The device code from `devices.request`.
+ * @throws ClientError from the library
+ */
 export async function addDevice(rookery: Rookery, code: string, call: CallOptions) {
   const { key } = parseDeviceCode(code, hexToBytes(rookery.federationId))
   const added = await changeDevices((told) => rookery.devices.add(code, { ...call, ...told }))
   return { ...added, device: bytesToHex(key) }
 }
 
-/** @throws UsageError when none or several are meant; ClientError, as the library does */
+/**
+ * Removes a device.
+ * @throws UsageError if no device or several match; ClientError from the library
+ */
 export async function removeDevice(rookery: Rookery, asked: string, call: CallOptions) {
   const federationId = hexToBytes(rookery.federationId)
   const said = isDeviceCode(asked) ? parseDeviceCode(asked, federationId).key : asked
@@ -55,7 +68,11 @@ export async function removeDevice(rookery: Rookery, asked: string, call: CallOp
   return { ...removed, device: bytesToHex(device) }
 }
 
-/** @param asked as `removeDevice` takes it @throws UsageError; ClientError, as the library does */
+/**
+ * Returns the key of one of the user's devices.
+ * @param input The device's number, code, or the first digits of its key or fingerprint.
+ * @throws UsageError; ClientError from the library
+ */
 export async function otherDevice(rookery: Rookery, asked: string, call: CallOptions) {
   const federationId = hexToBytes(rookery.federationId)
   const said = isDeviceCode(asked) ? parseDeviceCode(asked, federationId).key : asked
@@ -64,7 +81,11 @@ export async function otherDevice(rookery: Rookery, asked: string, call: CallOpt
   return new Uint8Array(deviceMeant(keys, said, rookery.name ?? ''))
 }
 
-/** @param asked members; none: some that answer are drawn @throws UsageError; ClientError, as the library does */
+/**
+ * Adds home nodes.
+ * @param input The members to add. If empty, random members that answer are chosen.
+ * @throws UsageError; ClientError from the library
+ */
 export async function addHomeNodes(rookery: Rookery, asked: readonly string[], call: CallOptions) {
   const client = clientOf(rookery)
   const nodes: Uint8Array[] = []
@@ -72,7 +93,10 @@ export async function addHomeNodes(rookery: Rookery, asked: readonly string[], c
   return changeHomeNodes((told) => rookery.homeNodes.add({ nodes, ...call, ...told }))
 }
 
-/** @throws UsageError; ClientError, as the library does */
+/**
+ * Removes a home node.
+ * @throws UsageError; ClientError from the library
+ */
 export async function removeHomeNode(rookery: Rookery, asked: string, call: LeavingOptions) {
   const client = clientOf(rookery)
   const pick = (homes: readonly Uint8Array[]) => homeNodeMeant(client, homes, asked)
@@ -81,11 +105,14 @@ export async function removeHomeNode(rookery: Rookery, asked: string, call: Leav
 
 interface Move {
   readonly from: string
-  /** Undefined: one that answers is drawn. */
+  /** The new home node. If undefined, a random member that answers. */
   readonly to: string | undefined
 }
 
-/** @throws UsageError; ClientError, as the library does */
+/**
+ * Replaces one home node with another.
+ * @throws UsageError; ClientError from the library
+ */
 export async function moveHomeNode(rookery: Rookery, { from, to }: Move, call: LeavingOptions) {
   const client = clientOf(rookery)
   const next = to === undefined ? {} : { to: await memberMeant(client, to, call) }
@@ -93,7 +120,10 @@ export async function moveHomeNode(rookery: Rookery, { from, to }: Move, call: L
   return changeHomeNodes((told) => rookery.homeNodes.move(pick, { ...next, ...call, ...told }))
 }
 
-/** @throws ClientError `unreachable`: nobody can be asked */
+/**
+ * Returns the client for requests to nodes.
+ * @throws ClientError `unreachable` if the home is offline
+ */
 export function clientOf({ client }: Pick<Rookery, 'client'>): Client {
   if (client !== undefined) return client
   throw new ClientError('unreachable', 'No node can be reached right now.')

@@ -1,4 +1,4 @@
-/** Requests about votes, and about passes for services. */
+/** The methods for polls and for service passes. */
 import { resolve } from 'node:path'
 import { dayOf, dayText } from '../../../proto/basics/days.js'
 import { ageDaysMax, choicesMax, passDaysMax } from '../../../proto/limits.js'

@@ -1,4 +1,4 @@
-/** Display names and pictures, as programs ask for them. */
+/** Reads and changes display names and profile pictures for JSON-RPC callers. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { smallPicture } from '../../library/chats/small-picture.js'
 import type { Rookery } from '../../library/rookery.js'
@@ -7,7 +7,7 @@ import { fileAt } from './files.js'
 
 export interface ChangeWanted {
   readonly displayName?: string | undefined
-  /** Where it is; empty: none any more. */
+  /** The path of the picture file. An empty string removes the picture. */
   readonly picture?: string | undefined
 }
 
@@ -40,7 +40,10 @@ export async function pictureData(rookery: Rookery, name: string) {
   return { name, picture: picture === undefined ? '' : Buffer.from(picture).toString('base64') }
 }
 
-/** @returns what contacts call themselves, for objects that are about them */
+/**
+ * Loads the profiles of all contacts.
+ * @returns A function that gives the profile fields to add to a contact's JSON.
+ */
 export async function profileDataOf(
   rookery: Rookery,
 ): Promise<(contact: Pick<Contact, 'name'>) => Partial<Profile>> {

@@ -1,4 +1,4 @@
-/** Answers programs and commands, with what is open in this process. */
+/** Serves all JSON-RPC methods to programs and commands, with the home that is open in this process. */
 import { resolve } from 'node:path'
 import { namesIn } from '../../cli/messaging/own-names.js'
 import { answerNymchat, type HeldAccount } from '../../cli/nymchat/service.js'
@@ -14,14 +14,14 @@ import { followHome, type HomeEvent } from './home-events.js'
 import { parametersOf } from './parameters.js'
 import { createSubscriptions, type Subscriptions } from './subscriptions.js'
 
-/** A home that this process keeps open, and lets others use. */
+/** A home that this process keeps open and shares with other processes. */
 export interface SharedHome {
   readonly opened: OpenedHome
-  /** What has it open, as it was typed: `rookery login --stay`. */
+  /** The command that has the home open, such as `rookery login --stay`. */
   readonly holder: string
-  /** The name that speaks for programs; undefined: the only one there is. */
+  /** The name that requests act as by default. If undefined, the home's only name. */
   readonly activeName?: string | undefined
-  /** It is at a nymCHAT server instead, and reaches nobody else. */
+  /** The connected nymCHAT account, if any. The process is then not connected to the federation. */
   readonly nymchat?: HeldAccount | undefined
 }
 
@@ -64,7 +64,7 @@ export function createProgramService(shared: SharedHome): ProgramService {
       connection.method('subscribe', async (params) => {
         const { as, markRead = true } = parametersOf(params, processRequests.subscribe)
         const { rookery } = await open(as)
-        // Without a name there is nothing to hear.
+        // This throws if there is no active name, in which case there would be no events.
         await rookery.messenger()
         const wanted = markRead ? subscriptionsOf(rookery) : undefined
         if (wanted !== undefined && wanted === subscribed) return {}
@@ -85,7 +85,7 @@ export function createProgramService(shared: SharedHome): ProgramService {
   }
 }
 
-/** What has the home open, and how it is set up. */
+/** Returns the result of `settings`: the home's configuration, and the process that has it open. */
 export async function settingsData({ opened, holder, nymchat }: SharedHome) {
   return {
     ...settingsOf(opened.home),

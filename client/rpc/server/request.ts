@@ -1,30 +1,33 @@
-/** One request that an open home answers: its parameters are checked before anything is done. */
+/** Defines a JSON-RPC method of an open home. Its parameters are validated before its handler runs. */
 
 import type { Told } from '../../cli/feedback.js'
 import type { Rookery } from '../../library/rookery.js'
 import type { Home } from '../../store/home.js'
 import { type Kinds, type Parameters, parametersOf } from './parameters.js'
 
-/** What most requests work with. */
+/** The library instance and home that most requests act on. */
 export interface Asked {
   readonly rookery: Rookery
   readonly home: Home
 }
 
 export interface Call {
-  /** Aborted when nobody waits for the answer. */
+  /** Aborts when the caller no longer waits for the result. */
   readonly signal: AbortSignal
-  /** Gets what is done meanwhile. */
+  /** Receives the progress updates of the request. */
   readonly tell: (told: Told) => void
 }
 
 export interface Request<Of extends Kinds, Answer extends object, From> {
   readonly kinds: Of
-  /** @throws UsageError when the parameters are others */
+  /**
+   * Validates the parameters and runs the handler.
+   * @throws UsageError if the parameters are invalid
+   */
   readonly answer: (params: unknown, asked: From, call: Call) => Promise<Answer>
 }
 
-/** Makes requests that work with something of this kind. */
+/** Returns a function that defines methods whose handlers receive a context of type `From`. */
 export function requestsTo<From>() {
   return <Of extends Kinds, Answer extends object>(
     kinds: Of,

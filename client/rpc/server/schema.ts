@@ -1,4 +1,4 @@
-/** What `rookery serve` answers, for programs: an OpenRPC document, from the same table by which it checks requests. */
+/** Builds the OpenRPC document of `rookery serve` from the same tables that validate the requests. */
 
 import { type ExitCode, exitCodes } from '../../cli/exit-codes.js'
 import { nymchatRequests } from '../../cli/nymchat/requests.js'
@@ -15,7 +15,7 @@ import {
 import { requests } from './methods.js'
 import type { Kinds } from './parameters.js'
 
-/** @returns JSON, by https://spec.open-rpc.org */
+/** Returns the document as JSON, as specified at https://spec.open-rpc.org */
 export function serviceSchema() {
   const common = { ...activeNameParameters, ...progressParameters }
   const ofServer = { ...nymchatParameters, ...progressParameters }
@@ -35,7 +35,7 @@ export function serviceSchema() {
     info: { title: 'rookery serve', version },
     methods: methods.map(([name, kinds]) => methodSchema(name, kinds)),
     components: { schemas: objectSchemas },
-    // OpenRPC has no word for them.
+    // OpenRPC cannot describe notifications from the server, so they go into an extension field.
     'x-notifications': Object.entries(notificationSchemas).map(([name, params]) => ({
       name,
       params,
@@ -66,7 +66,7 @@ function methodSchema(name: string, kinds: Kinds) {
   }
 }
 
-/** Opens no home. */
+/** Prints the document. It does not open a home. */
 export async function printSchema({ print }: Pick<Running, 'print'>): Promise<ExitCode> {
   const schema = serviceSchema()
   print(schema, JSON.stringify(schema, undefined, 2).split('\n'))

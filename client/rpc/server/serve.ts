@@ -1,4 +1,4 @@
-/** `serve`: answers programs in any language, by JSON-RPC, until it is stopped. */
+/** The `serve` command: runs a JSON-RPC server for programs in any language, until it is stopped. */
 import type { Socket } from 'node:net'
 import { resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
@@ -22,9 +22,9 @@ import { type Sharing, shareHome } from '../connection/share-home.js'
 
 export interface ServeOptions {
   readonly as: string | undefined
-  /** A path beside that of the home's own socket. */
+  /** The path of a socket to listen at in addition to the home's own. */
   readonly socket: string | undefined
-  /** Answers one program, at stdin and stdout. */
+  /** Whether to serve one program over stdin and stdout. */
   readonly stdio: boolean
 }
 
@@ -35,7 +35,7 @@ export async function serve(running: Running, options: ServeOptions): Promise<Ex
   if (options.stdio) {
     return serveHome(running, options).catch((error: unknown) => {
       if (!(error instanceof HomeElsewhere)) throw error
-      // Whoever has the home open answers programs, too.
+      // The process that has the home open also serves JSON-RPC, so relay stdin and stdout to its socket.
       return relay(running, error.socket)
     })
   }
@@ -85,7 +85,10 @@ function serveHome(running: Running, { as, socket, stdio }: ServeOptions): Promi
   })
 }
 
-/** @returns undefined: there is none yet, and `register` claims one @throws UsageError when there are several */
+/**
+ * Returns the name to serve as, or undefined if the home has none yet. The `register` method can then claim one.
+ * @throws UsageError if there are several names and `as` selects none
+ */
 async function activeNameOf(home: Home, as: string | undefined): Promise<string | undefined> {
   const hasNone = (await home.keys.list()).length === 0
   return hasNone && as === undefined ? undefined : ownName(home, as)
@@ -105,7 +108,7 @@ async function answerAtSocket(
   await untilAborted(signal)
 }
 
-/** Until stdin ends and everything is answered. */
+/** Serves stdin and stdout until stdin ends and all requests are answered. */
 async function answerAtStdio({ signal }: Running, shared: Sharing): Promise<void> {
   const connection = shared.answer(ownStreams())
   connection.notify('ready', {})

@@ -1,4 +1,4 @@
-/** Tells programs what happens, once they have asked for that. */
+/** Sends the events of a home to the programs that have subscribed. */
 import type { MessagesOptions, Rookery, RookeryEvent } from '../../library/rookery.js'
 import type { Message } from '../../messaging/events.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
@@ -10,14 +10,15 @@ export interface Subscriptions {
   remove(connection: RpcConnection): void
 }
 
-/** What they hear. */
+/** The source of events and messages: the library instance of one name. */
 interface ActiveName extends Pick<Rookery, 'messenger' | 'onEvent'> {
   readonly messages: (options: MessagesOptions) => AsyncIterable<Message>
 }
 
 /**
- * All that are subscribed hear the same. A message that came while nobody was is told to the next one. Once it has been
- * written to one of them it counts as shown: `rookery inbox` is another way to read it.
+ * Creates the subscriptions of one name. All subscribers receive the same events. A message that arrived while there
+ * was no subscriber goes to the next one. Once a message has been written to any subscriber, it is marked as read, as
+ * it would be by `rookery inbox`.
  */
 export function createSubscriptions(rookery: ActiveName): Subscriptions {
   const subscribed = new Set<RpcConnection>()
@@ -29,12 +30,15 @@ export function createSubscriptions(rookery: ActiveName): Subscriptions {
 
   async function tellMessages(signal: AbortSignal): Promise<void> {
     for await (const message of rookery.messages({ notes: true, signal })) {
-      // It is not dealt with, and stays for the next one.
+      // Leaving the loop keeps this message unread for the next subscriber.
       if (signal.aborted || !(await isHeard(placedData(message)))) return
     }
   }
 
-  /** Tells a message. @returns false: nobody has got it, and nobody is left */
+  /**
+   * Sends a message to all subscribers.
+   * @returns False if it could not be written to any, and none is left.
+   */
   async function isHeard(message: object): Promise<boolean> {
     const told = new Set<RpcConnection>()
     for (;;) {
@@ -45,7 +49,7 @@ export function createSubscriptions(rookery: ActiveName): Subscriptions {
         await Promise.any(others.map((one) => one.tell('message', message)))
         return true
       } catch {
-        // Their connections have ended.
+        // All of these connections have closed.
         for (const one of others) remove(one)
       }
     }
@@ -63,7 +67,7 @@ export function createSubscriptions(rookery: ActiveName): Subscriptions {
   }
 
   async function tellEvent(event: RookeryEvent): Promise<void> {
-    // Messages come from above, each until somebody has got it.
+    // Messages are sent by `forwardMessages` instead, which keeps each one until a subscriber has received it.
     const told =
       event.kind === 'message' ? undefined : homeEventOf(event, await rookery.messenger())
     if (told !== undefined) tell(told.kind, told.data)

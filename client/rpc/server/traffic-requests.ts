@@ -1,4 +1,4 @@
-/** Requests about the traffic mode and the data used. */
+/** The methods for the traffic mode and the amount of data used. */
 import { ClientError } from '../../core/errors.js'
 import type { Traffic } from '../../library/rookery.js'
 import { type TrafficMode, trafficModes } from '../../mixnet/traffic-modes.js'

@@ -1,10 +1,14 @@
-/** A text that the user has chosen, to do something with it: one is marked, and commands are about that one. */
+/** Message selection in the chat. The selected message is marked, and slash commands apply to it. */
 import type { Line, Look } from './lay-out.js'
 import type { Anchor } from './scrolling.js'
 import type { ChatItem } from './view.js'
 import type { Piece } from './wrap.js'
 
-/** @param by up is negative @returns undefined: none any more, since it went below the newest */
+/**
+ * Moves the selection by one message.
+ * @param by -1 for up, 1 for down.
+ * @returns The key of the selected message, or undefined if the selection moved past the newest.
+ */
 export function nextChoice(
   items: readonly ChatItem[],
   chosen: string | undefined,
@@ -20,12 +24,17 @@ export function isOf(line: Line, item: string): boolean {
   return line.isSaid && line.key.startsWith(`${item}/`)
 }
 
-/** Where one has to be to see an item: there already, or with it as the lowest. */
+/**
+ * Returns a scroll anchor at which an item is visible: the current anchor if it already is, and otherwise one with the
+ * item at the bottom.
+ */
 export function anchorFor(lines: readonly Line[], item: string, anchor: Anchor): Anchor {
   return lines.some((line) => isOf(line, item)) ? anchor : { item, line: '' }
 }
 
-/** The mark stands beside its time, so that it is seen without colours, too. */
+/**
+ * Marks the lines of the selected message with `>` beside the time, so that the selection is visible without colours.
+ */
 export function markedPieces(line: Line, chosen: string | undefined): readonly Piece<Look>[] {
   const [time, ...others] = line.pieces
   if (chosen === undefined || time === undefined || !isOf(line, chosen)) return line.pieces

@@ -1,4 +1,4 @@
-/** What is being typed, as rows of the screen: those around the cursor, when there are too many for all. */
+/** Renders the input editor as screen rows. If it has too many, only those around the cursor are shown. */
 import type { Editor } from './editor.js'
 import type { Row, RowLook } from './painter.js'
 import { cut, firstGrapheme } from './width.js'
@@ -38,7 +38,7 @@ export function editorRows(editor: Editor, columns: number): readonly Row[] {
   })
 }
 
-/** As many lines on both sides of the cursor as could be in sight: others are not measured. */
+/** Returns as many lines on each side of the cursor as could be visible, so that the others need not be measured. */
 function linesAround({ text, cursor }: Editor) {
   let begin = cursor
   let end = cursor

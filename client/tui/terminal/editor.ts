@@ -1,10 +1,10 @@
-/** What is being typed: a text and the place of the cursor in it, changed by one key at a time. */
+/** The input editor of the chat: a text and a cursor position, which each key transforms into a new state. */
 import type { Key } from './keyboard.js'
 import { firstGrapheme, graphemesOf, harmlessText } from './width.js'
 
 export interface Editor {
   readonly text: string
-  /** In UTF-16 units, never within a grapheme. */
+  /** The cursor's offset in UTF-16 code units. It is never inside a grapheme. */
   readonly cursor: number
 }
 
@@ -14,7 +14,9 @@ export function editorWith(text: string): Editor {
   return { text, cursor: text.length }
 }
 
-/** @returns undefined: the key is none of an editor's, or there is no line where it leads */
+/**
+ * Applies a key. Returns undefined if it is not an editing key, or would move above the first line or below the last.
+ */
 export function edit(editor: Editor, key: Key): Editor | undefined {
   if (key.kind === 'text') return insert(editor, key.text)
   switch (key.name) {
@@ -58,11 +60,14 @@ function at({ text }: Editor, cursor: number): Editor {
 function insert({ text, cursor }: Editor, typed: string): Editor {
   const shown = harmlessText(typed)
   const joined = text.slice(0, cursor) + shown + text.slice(cursor)
-  // A joiner or an accent may have made one character of two.
+  // An inserted joiner or accent may have merged two graphemes, which would leave the cursor inside one.
   return { text: joined, cursor: snap(joined, cursor + shown.length) }
 }
 
-/** To the end of the character that it is in, which is never longer than its line. */
+/**
+ * Moves an offset to the end of the grapheme that contains it. Only its line is segmented, because a grapheme never
+ * spans lines.
+ */
 function snap(text: string, cursor: number): number {
   let end = lineBegin({ text, cursor })
   for (const grapheme of graphemesOf(text.slice(end, lineEnd({ text, cursor })))) {
@@ -99,7 +104,10 @@ function lineEnd({ text, cursor }: Editor): number {
   return end === -1 ? text.length : end
 }
 
-/** Step by step: a search for what ends at the cursor would begin at each character. */
+/**
+ * Returns the start of the word before the cursor. It scans backwards, because a regular expression anchored at the
+ * cursor would be tried from every character.
+ */
 function wordBegin({ text, cursor }: Editor): number {
   let begin = text.slice(0, cursor).trimEnd().length
   while (begin > 0 && !isSpace(text[begin - 1])) begin--
@@ -126,7 +134,7 @@ function placeBelow(editor: Editor): number {
   return placeInLine(editor.text, lineEnd(editor) + 1, columnOf(editor))
 }
 
-/** How many characters are before the cursor in its line. */
+/** Returns the number of graphemes before the cursor in its line. */
 function columnOf(editor: Editor): number {
   return graphemesOf(editor.text.slice(lineBegin(editor), editor.cursor)).length
 }

@@ -1,4 +1,4 @@
-/** What the keys of a terminal mean to a chat. */
+/** Maps the keys of a terminal to the actions of the chat. */
 import { emitKeypressEvents } from 'node:readline'
 
 export type KeyName =
@@ -30,11 +30,14 @@ export type Key =
   | { readonly kind: 'key'; readonly name: KeyName }
 
 export interface Keyboard {
-  /** @returns how to stop */
+  /**
+   * Adds a key listener.
+   * @returns A function that removes it.
+   */
   onKey(listener: (key: Key) => void): () => void
 }
 
-/** As Node's readline tells them. */
+/** A key as the readline module of Node.js reports it. */
 interface Keypress {
   readonly name?: string
   readonly ctrl?: boolean
@@ -43,7 +46,7 @@ interface Keypress {
 
 const plainKeys: Readonly<Record<string, KeyName>> = {
   return: 'send',
-  // Ctrl-J: a terminal's Enter is a carriage return, so that a line feed is a key of its own.
+  // This is Ctrl-J. A terminal sends a carriage return for Enter, so a line feed is a separate key.
   enter: 'new-line',
   backspace: 'backspace',
   delete: 'delete',
@@ -86,13 +89,13 @@ const metaKeys: Readonly<Record<string, KeyName>> = {
   down: 'choose-below',
   b: 'word-left',
   f: 'word-right',
-  // Esc alone, which is told half a second later: it could begin another key.
+  // A lone Esc. It is reported half a second late, because it could be the start of an escape sequence.
   escape: 'latest',
 }
 
 /**
- * Reads keys of a terminal in raw mode with bracketed paste: what is pasted is text, its line ends too, so that
- * it is not sent before it was looked at.
+ * Reads keys from a terminal in raw mode with bracketed paste. Pasted input, including its line endings, is treated as
+ * text, so that it is not sent before the user has seen it.
  */
 export function readKeyboard(input: NodeJS.ReadableStream): Keyboard {
   emitKeypressEvents(input)

@@ -1,37 +1,40 @@
-/** The lines of a conversation, for so many columns: each text is laid out when it first comes into sight. */
+/** Lays out a conversation as lines of a given width. Each message is laid out when it first becomes visible. */
 import type { ChatItem } from './view.js'
 import { cut, harmlessLine, harmlessText, widthOf } from './width.js'
 import { cutRow, type Piece, wrap } from './wrap.js'
 
-/** How a piece of a line looks; what each means in colours is the business of `painter.ts`. */
+/** The style of a span of text. `painter.ts` maps the styles to colours. */
 export type Look = 'plain' | 'quiet' | 'alarm' | 'own' | 'peer-0' | 'peer-1' | 'peer-2' | 'peer-3'
 
 const peerLooks = ['peer-0', 'peer-1', 'peer-2', 'peer-3'] as const
 
 export interface Line {
-  /** Unlike any other of the same items. */
+  /** A key that is unique among the lines of the conversation. */
   readonly key: string
-  /** False: a day begins. */
+  /** True for a line of an item, and false for the separator at the start of a day. */
   readonly isSaid: boolean
   readonly pieces: readonly Piece<Look>[]
 }
 
-/** Texts stand behind their time. */
+/** The width of the time column, after which the text begins. */
 const indent = 6
 
 export interface Layout {
   readonly columns: number
-  /** Of an IANA time zone; undefined: this computer's. */
+  /** An IANA time zone. If undefined, this computer's. */
   readonly timeZone: string | undefined
 }
 
 export interface LaidOut {
   readonly items: readonly ChatItem[]
-  /** Of the item at this place, after the day if it is the first of it; at least one. */
+  /**
+   * Returns the lines of the item at this index, of which there is at least one. The first item of a day is preceded by
+   * a date separator.
+   */
   linesAt(index: number): readonly Line[]
 }
 
-/** Lines of items stay as they are while the item and the layout do: laid out once. */
+/** Creates the layout function. It caches the lines of each item until the item, the width or the time zone changes. */
 export function createLayOut(): (items: readonly ChatItem[], layout: Layout) => LaidOut {
   let made = new WeakMap<ChatItem, readonly Line[]>()
   let madeFor: Layout | undefined
@@ -73,7 +76,7 @@ function linesOf(item: ChatItem, { columns }: Layout, time: string): readonly Li
 function piecesOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): Piece<Look>[] {
   if (kind !== 'text') return [{ text: harmlessText(text), look: isAlarming ? 'alarm' : 'quiet' }]
   const who = isOwn ? 'own' : peerLook(sender)
-  // Its first line stands above the others, where these are indented.
+  // If the text has indented lines, start it on a new line, so that its first line aligns with the others.
   const gap = /\n[ \t]/.test(text) ? '\n' : ' '
   return [
     { text: harmlessLine(sender), look: who },
@@ -84,7 +87,7 @@ function piecesOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): P
   ]
 }
 
-/** A name keeps its colour. */
+/** Derives a colour from a name, so that each sender always has the same one. */
 function peerLook(name: string): Look {
   let sum = 0
   for (const unit of name) sum = (sum * 31 + (unit.codePointAt(0) ?? 0)) % 65_521

@@ -1,4 +1,4 @@
-/** A chat on a real terminal: its other screen, keys one by one, and everything as it was afterwards. */
+/** Runs the chat on a real terminal: it switches to the alternate screen and raw mode, and restores both afterwards. */
 import type { Screen } from '../../cli/terminal.js'
 import { readKeyboard } from './keyboard.js'
 import { enterScreen, leaveScreen } from './other-screen.js'
@@ -16,7 +16,10 @@ export interface OpenChatOptions
 /** Keys are reported at most this often, since each report may be a request to another process. */
 const activityMs = 1_000
 
-/** @returns what was still in the editor */
+/**
+ * Runs the chat until the user quits.
+ * @returns The unsent text that was left in the editor.
+ */
 export async function openChat(options: OpenChatOptions): Promise<string> {
   const { input, output, colourDepth, signal, port, sentenceOf, firstText } = options
   const terminal = {

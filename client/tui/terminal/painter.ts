@@ -1,6 +1,6 @@
 /**
- * Puts rows on a terminal's screen. Each stands at its own place, and what is wider there than we think is cut off at the
- * edge (`other-screen.ts`): whatever a terminal makes of a character, the other rows stay where they are.
+ * Draws rows on the terminal. Each row is positioned explicitly, and one that is wider than expected is cut off at the
+ * edge (see `alternate-screen.ts`). So however a terminal renders a character, the other rows stay in place.
  */
 import type { Look } from './lay-out.js'
 import type { Piece } from './wrap.js'
@@ -9,8 +9,8 @@ export type RowLook = Look | 'title' | 'cursor'
 export type Row = readonly Piece<RowLook>[]
 
 /**
- * SGR codes where there are 256 colours. Each of these can be read on black and on white (a contrast of 4 at least); the
- * first sixteen are another colour in each theme.
+ * The SGR codes for terminals with 256 colours. Each colour is legible on both black and white, with a contrast of at
+ * least 4. The first sixteen colours are avoided, because they differ between themes.
  */
 export const manyColours: Readonly<Record<RowLook, string>> = {
   plain: '',
@@ -45,13 +45,13 @@ const keepPlace = `${esc}7`
 const goToPlace = `${esc}8`
 
 export interface Painter {
-  /** All rows of the screen. */
+  /** Draws the whole screen, given as rows. Only the rows that changed are written. */
   paint(rows: readonly Row[]): void
-  /** The screen may show anything now: everything is drawn anew the next time. */
+  /** Discards the record of what is on the screen, so that the next `paint` redraws everything. */
   forget(): void
 }
 
-/** @param colourDepth in bits, as Node.js tells it; 1: none */
+/** @param colourDepth The colour depth in bits, as Node.js reports it. 1 means no colours. */
 export function createPainter(write: (text: string) => void, colourDepth: number): Painter {
   const codes = colourDepth >= 8 ? manyColours : colourDepth > 1 ? fewColours : undefined
   let shown: readonly string[] | undefined
@@ -77,7 +77,7 @@ function paintedPiece(
   { text, look }: Piece<RowLook>,
   codes: Readonly<Record<RowLook, string>> | undefined,
 ): string {
-  // The terminal's own cursor: input methods and screen readers follow it.
+  // Put the terminal's real cursor here, because input methods and screen readers follow it.
   if (look === 'cursor') return keepPlace + text
   const code = codes?.[look] ?? ''
   return code === '' || text === '' ? text : `${esc}[${code}m${text}${esc}[m`

@@ -1,6 +1,6 @@
 /**
- * Shows a picture on the whole terminal, by the protocols of iTerm2 and Kitty. Which one a terminal knows is asked when somebody
- * wants to see one, by questions that every terminal answers or leaves out; the screen is drawn anew afterwards.
+ * Shows a picture full-screen with the image protocol of iTerm2 or Kitty. The terminal is identified only when the user
+ * wants to see a picture, with queries that every terminal either answers or ignores. The chat is redrawn afterwards.
  */
 import { base64 } from '@scure/base'
 import type { Screen } from '../../cli/terminal.js'
@@ -9,25 +9,34 @@ import { mediaTypeOf } from '../../messaging/files/media-type.js'
 import { pictureSize } from '../../platform/files/picture-size.js'
 
 const esc = '\u001b'
-/** XTVERSION: what it is called. DA1: every terminal answers that, and answers in turn. */
+/**
+ * Two queries: XTVERSION asks for the terminal's name. Every terminal answers DA1, and answers in order, so that reply
+ * marks the end.
+ */
 const questions = `${esc}[>0q${esc}[c`
 const lastAnswer = new RegExp(`${esc}\\[\\?[\\d;]*c`)
 const answerMsMax = 2_000
 
 type Protocol = 'iterm2' | 'kitty'
 
-/** Several know both; that of iTerm2 takes pictures of more kinds. */
+/**
+ * The protocol for each terminal. For those that support both, iTerm2's is preferred, because it accepts more image
+ * formats.
+ */
 const protocols: readonly (readonly [terminal: RegExp, protocol: Protocol])[] = [
   [/>\|(?:iTerm2|WezTerm|Konsole|mintty)/i, 'iterm2'],
   [/>\|(?:kitty|ghostty)/i, 'kitty'],
 ]
 
-/** What one write to Kitty's protocol may hold. */
+/** The maximum payload of one escape sequence in Kitty's protocol. */
 const kittyChunk = 4_096
 
 type Ends = Pick<Screen, 'input' | 'output'>
 
-/** Resolves when a key was pressed, or `gone` fires. @throws ClientError `refused`: this terminal cannot show it */
+/**
+ * Shows a picture, and resolves when a key is pressed or `gone` aborts.
+ * @throws ClientError `refused` if this terminal cannot show it
+ */
 export async function showPicture(
   { input, output }: Ends,
   content: Uint8Array,
@@ -52,7 +61,7 @@ export async function showPicture(
   output.write(`${esc}[2J${esc}[H${drawing[protocol](content, size)}`)
   output.write(`${esc}[${size.rows + 2};1HPress any key to go back.`)
   await key
-  // Kitty keeps pictures apart from the text that it clears.
+  // Kitty does not remove pictures when the text is cleared, so delete it explicitly.
   if (protocol === 'kitty') output.write(`${esc}_Ga=d,q=2${esc}\\`)
 }
 
@@ -81,7 +90,10 @@ const drawing: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => st
   },
 }
 
-/** A cell is about twice as high as it is wide; the other side follows. */
+/**
+ * Returns Kitty's size parameter for the dimension that limits the picture; the other follows from the aspect ratio. A
+ * cell is about twice as high as it is wide.
+ */
 function fitting(png: Uint8Array, { columns, rows }: Size): string {
   const { width, height } = pictureSize(png) ?? { width: 1, height: 1 }
   return width * rows * 2 > height * columns ? `c=${columns}` : `r=${rows}`

@@ -1,4 +1,4 @@
-/** The screen of a chat: who it is with, what was said, what is being typed. */
+/** The chat screen: a title bar, the messages and the input editor. It handles keys and draws each frame. */
 import { anchorFor, markedPieces, nextChoice } from './choosing.js'
 import { type Editor, edit, editorWith, emptyEditor } from './editor.js'
 import { editorRows } from './editor-rows.js'
@@ -12,7 +12,10 @@ import { wrap } from './wrap.js'
 
 export interface Terminal {
   size(): { readonly columns: number; readonly rows: number }
-  /** @returns how to stop */
+  /**
+   * Adds a resize listener.
+   * @returns A function that removes it.
+   */
   onResize(listener: () => void): () => void
 }
 
@@ -21,28 +24,35 @@ export interface ScreenProps {
   readonly keyboard: Keyboard
   readonly terminal: Terminal
   readonly painter: Painter
-  /** Of an IANA time zone; undefined: this computer's. */
+  /** An IANA time zone. If undefined, this computer's. */
   readonly timeZone?: string | undefined
-  /** What was being typed when the chat was left. */
+  /** The editor's initial text: the draft from when the chat was last closed. */
   readonly firstText?: string
-  /** The sentence to show for what a submission failed with; undefined: a bug, which ends the chat. */
+  /** Returns the message to show for a failed submission, or undefined if the error is a bug, which ends the chat. */
   readonly sentenceOf: (error: unknown) => string | undefined
-  /** Ends the chat as Ctrl-C does. */
+  /** Ends the chat when it aborts, as Ctrl-C does. */
   readonly signal: AbortSignal
-  /** Called once. @param text that is still in the editor @param bug what ended the chat against the user's will */
+  /**
+   * Called once when the chat ends.
+   * @param text The unsent text that was left in the editor.
+   * @param bug The unexpected error that ended the chat, if any.
+   */
   readonly onEnd: (text: string, bug?: unknown) => void
-  /** Has the terminal to itself until it resolves. @throws why it cannot be shown */
+  /**
+   * Shows a picture, and has exclusive use of the terminal until it resolves.
+   * @throws An error that says why the picture cannot be shown
+   */
   readonly showPicture?: (picture: Uint8Array, gone?: AbortSignal) => Promise<void>
 }
 
 interface State {
   readonly editor: Editor
   readonly anchor: Anchor
-  /** Key of the text that commands are about. */
+  /** The key of the selected message, to which slash commands apply. */
   readonly chosen?: string | undefined
-  /** Key of the text that is being changed in the editor. */
+  /** The key of the message that is being edited. */
   readonly edited?: string | undefined
-  /** Why the last submission failed. */
+  /** The error message of the last failed submission, or an empty string. */
   readonly alarm: string
 }
 
@@ -51,16 +61,19 @@ interface Submitted {
   readonly about: About
 }
 
-/** Quickly typed again, and in the way of the next one. */
+/**
+ * Matches a command without arguments. If it fails, it is not put back into the editor: it is quick to retype, and
+ * would be in the way.
+ */
 const bareCommand = /^\/[a-z]+\s*$/
 
 const alarmRowsMax = 3
 
-/** Goes on until `onEnd` is called. */
+/** Starts the chat screen, which runs until it calls `onEnd`. */
 export function showChat(props: ScreenProps): void {
   const { port, keyboard, terminal, timeZone, signal, painter, onEnd } = props
   let state: State = { editor: editorWith(props.firstText ?? ''), anchor: undefined, alarm: '' }
-  /** What was submitted and is not known to be safe, the oldest first. */
+  /** The submissions that are not yet known to be saved, oldest first. */
   const unsent: Submitted[] = []
   let isDue = false
   let isEnding = false
@@ -76,11 +89,14 @@ export function showChat(props: ScreenProps): void {
     if (hasEnded) return
     hasEnded = true
     for (const stop of stops) stop()
-    // A text that is being changed is said already.
+    // An unfinished edit is not returned as a draft, because its message was already sent.
     const typed = state.edited === undefined ? state.editor.text : ''
     onEnd(joined([...unsent.filter(({ about }) => !about.edited), { text: typed }]), bug)
   }
-  /** Waits for what was submitted, which may come back into the editor. Whoever insists does not wait. */
+  /**
+   * Ends the chat once the pending submissions are done, since a failed one returns to the editor. A second call ends
+   * it immediately.
+   */
   const end = (bug?: unknown) => {
     const hasToWait = bug === undefined && unsent.length > 0 && !isEnding
     isEnding = true
@@ -95,7 +111,7 @@ export function showChat(props: ScreenProps): void {
       end(error)
     }
   }
-  /** Whatever comes at once is drawn once. */
+  /** Schedules a redraw. Changes in the same turn of the event loop are drawn together. */
   const redraw = () => {
     if (!isDue) setImmediate(draw)
     isDue = true
@@ -159,9 +175,9 @@ function joined(typed: readonly Pick<Submitted, 'text'>[]): string {
 interface Frame {
   readonly rows: readonly Row[]
   readonly laidOut: LaidOut
-  /** In sight. */
+  /** The visible lines of the conversation. */
   readonly lines: readonly Line[]
-  /** Of the conversation. */
+  /** The number of rows available for the conversation. */
   readonly height: number
   readonly isAtTop: boolean
   readonly hasOlder: boolean
@@ -188,7 +204,7 @@ function frameOf(
     ...typed,
   ]
   return {
-    // What is typed stays in sight on the lowest of terminals.
+    // Cut from the top, so that the editor stays visible even in a very short terminal.
     rows: rowsAll.slice(-rows),
     laidOut,
     lines,
@@ -208,7 +224,7 @@ function headerRow({ title, status }: ChatView, columns: number): Row {
   ]
 }
 
-/** What one can do now, other than write. */
+/** Returns the hint for the status line: the keys while editing, or the commands for the selected message. */
 function hintOf(
   { items }: ChatView,
   chosen: string | undefined,
@@ -231,11 +247,11 @@ interface Acting {
   change(changes: Partial<State>): void
   drawAnew(): void
   end(bug?: unknown): void
-  /** Leaves the terminal to a picture. */
+  /** Hands the terminal over to a picture, and redraws the chat afterwards. */
   cover(picture: Uint8Array, gone?: AbortSignal): Promise<void>
-  /** The first is being sent, the others wait for it. */
+  /** The queue of submissions. The first is being sent, and the others wait for it. */
   readonly unsent: Submitted[]
-  /** Told when nothing is being sent any more. */
+  /** Called when the queue of submissions has become empty. */
   onSent(): void
 }
 
@@ -248,7 +264,7 @@ function createActing(
     if (sentence === undefined) end(error)
     else change({ alarm: harmlessLine(sentence) })
   }
-  /** One after the other: what fails comes back with all that was written after it. */
+  /** Submits inputs one at a time. If one fails, it returns to the editor together with everything typed after it. */
   const submit = async (text: string) => {
     const { chosen, edited, anchor } = state()
     const isAboutOne = chosen !== undefined || edited !== undefined

@@ -1,20 +1,20 @@
 /**
- * Which lines of a conversation are in sight. What comes in does not move what is being read. Looked at are only the
- * lines around it: others need not be laid out.
+ * Determines which lines of a conversation are visible. New messages do not move the lines that the user is reading.
+ * Only the items near the visible area are examined, so the others need no layout.
  */
 import type { LaidOut, Line } from './lay-out.js'
 
-/** The lowest line in sight; undefined: the newest, whatever comes. */
+/** The scroll position, as the lowest visible line. Undefined means that the view follows the newest message. */
 export type Anchor = { readonly item: string; readonly line: string } | undefined
 
 export interface Sight {
   readonly lines: readonly Line[]
-  /** How many texts and notes are below. */
+  /** The number of items below the visible area. */
   readonly below: number
   readonly isAtTop: boolean
 }
 
-/** A line, by the place of its item and its own place in that. */
+/** The position of a line: the index of its item, and its index within that item. */
 interface Place {
   readonly item: number
   readonly line: number
@@ -36,7 +36,11 @@ export function inSight(laidOut: LaidOut, anchor: Anchor, height: number): Sight
   return { lines, below, isAtTop: item < 0 && line <= 0 }
 }
 
-/** @param by lines; up is negative @returns where one is then */
+/**
+ * Scrolls the view.
+ * @param by The number of lines, negative for up.
+ * @returns The new anchor.
+ */
 export function scrolled(laidOut: LaidOut, anchor: Anchor, height: number, by: number): Anchor {
   const { items, linesAt } = laidOut
   const wanted = moved(laidOut, lowest(laidOut, anchor, height), by)
@@ -53,11 +57,11 @@ function lowest(laidOut: LaidOut, anchor: Anchor, height: number): Place {
   if (item === -1) return { item: newest, line: linesAt(newest).length - 1 }
   const lines = linesAt(item)
   const line = lines.findLastIndex(({ key }) => key === anchor?.line)
-  // Lines may be longer now, and fewer.
+  // The anchor's line may no longer exist: after a resize, the item can have fewer lines.
   return notTooHigh(laidOut, { item, line: line === -1 ? lines.length - 1 : line }, height)
 }
 
-/** The screen is full, if there is enough to fill it. */
+/** Moves a position down as far as needed for the screen to be full, if there are enough lines. */
 function notTooHigh(laidOut: LaidOut, place: Place, height: number): Place {
   let missing = height - 1 - place.line
   for (let item = place.item - 1; item >= 0 && missing > 0; item--) {
@@ -66,7 +70,7 @@ function notTooHigh(laidOut: LaidOut, place: Place, height: number): Place {
   return missing > 0 ? moved(laidOut, place, missing) : place
 }
 
-/** Not beyond the first and the last line. */
+/** Moves a position by a number of lines, but not beyond the first or last line. */
 function moved({ items, linesAt }: LaidOut, { item, line }: Place, by: number): Place {
   let to = line + by
   let at = item

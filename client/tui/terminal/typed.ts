@@ -1,19 +1,22 @@
-/** What was typed into a chat: a command, or a text as it was written. */
+/** Parses the input of the chat as either a slash command or a message. */
 
 export type Typed =
   | {
       readonly kind: 'command'
       readonly word: string
       readonly argument: string | undefined
-      /** All that follows the word. */
+      /** Everything after the command word. */
       readonly rest: string
     }
   | { readonly kind: 'text'; readonly text: string }
 
-/** These take a text, which may have several lines. */
+/** Matches the commands that take a text, which may have several lines. */
 const withText = /^\/(?:edit|file)\s/
 
-/** Other commands are one line, and their word has one slash: paths and comments of programs are texts. */
+/**
+ * Parses the input. Apart from `/edit` and `/file`, a command is a single line. Its word has exactly one slash, so that
+ * file paths and code comments are sent as messages.
+ */
 export function readTyped(typed: string): Typed {
   const whole = typed.trimEnd()
   const text = whole.replace(/^\n+/, '')

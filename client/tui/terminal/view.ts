@@ -1,65 +1,71 @@
-/** What the chat shows, and what it can ask for: all that its screen knows of messages. */
+/** The interface between the chat screen and a conversation. The screen knows nothing else about messages. */
 
-/** One text or note of a conversation; a later state of it is another object. */
+/** One entry in the chat. Items are immutable: a change produces a new object. */
 export interface ChatItem {
   readonly key: string
-  /** note: something that happened in the conversation; notice: something that only this screen says. */
+  /**
+   * The kind of entry: `text` is a message, `note` is a system message of the conversation, and `notice` exists only on
+   * this screen.
+   */
   readonly kind: 'text' | 'note' | 'notice'
   readonly isOwn: boolean
-  /** Who said it; empty for a notice. */
+  /** The sender's name, or an empty string for a notice. */
   readonly sender: string
-  /** As others wrote it: the screen takes out what would move the cursor. */
+  /** The unsanitised text. The screen removes characters that could move the cursor. */
   readonly text: string
-  /** Milliseconds since 1970. */
+  /** The time of the item, in milliseconds since 1970. */
   readonly atMs: number
-  /** What became of it, in words: `stored`. */
+  /** The status to show after the text, such as `stored`. */
   readonly state?: string
-  /** What can be done with it, for who has chosen it: `/edit  /delete`. */
+  /** The commands to show while the item is selected, such as `/edit  /delete`. */
   readonly actions?: string
-  /** The reader should look at it: it failed, or may be from somebody else. */
+  /** Whether to highlight the item as a warning, for example because it failed or its sender is in doubt. */
   readonly isAlarming: boolean
 }
 
 export interface ChatView {
-  /** With whom: `bob`, or the title of a group and who is in it. */
+  /** The title: the peer's name, or the title and members of a group. */
   readonly title: string
-  /** How we are connected, in a few words. */
+  /** The connection state, in a few words. */
   readonly status: string
-  /** Oldest first. */
+  /** The loaded items, oldest first. */
   readonly items: readonly ChatItem[]
-  /** Whether there is more before the first item. */
+  /** Whether there are older items to load. */
   readonly hasOlder: boolean
 }
 
-/** What a submission is about. */
+/** The message that a submission applies to. */
 export interface About {
-  /** Key of the item that the user has chosen. */
+  /** The key of the selected item. */
   readonly chosen?: string | undefined
-  /** Key of the text of which this is the new wording. */
+  /** The key of the message that is being edited. The submission is its new text. */
   readonly edited?: string | undefined
 }
 
-/** What a submission asks of the screen. */
+/** The instruction for the screen after a submission. */
 export type Wish =
   | 'stay'
   | 'quit'
-  /** Marks an item. */
+  /** Selects an item. */
   | { readonly choose: string }
-  /** Puts a text into the editor, to be changed. */
+  /** Puts a message into the editor for editing. */
   | { readonly edit: string; readonly text: string }
   /** Shows a picture until a key is pressed, or until `gone` reports that its message was deleted or has expired. */
   | { readonly picture: Uint8Array; readonly gone?: AbortSignal }
 
-/** A conversation as its screen sees it. */
+/** A conversation, as the chat screen uses it. */
 export interface ChatPort {
   view(): ChatView
-  /** @returns how to stop */
+  /**
+   * Adds a listener for changes of the view.
+   * @returns A function that removes it.
+   */
   onChange(listener: () => void): () => void
   /**
-   * Takes what was typed: a text, or a command if it begins with `/`.
-   * @throws whatever stopped it: then it stays in the editor
+   * Handles submitted input: a message, or a command if it begins with `/`.
+   * @throws Any error that prevented it. The input then returns to the editor.
    */
   submit(text: string, about?: About): Promise<Wish>
-  /** Loads what was said before. */
+  /** Loads the next page of older messages. */
   older(): Promise<void>
 }

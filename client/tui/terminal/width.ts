@@ -1,18 +1,18 @@
 /**
- * How many columns text takes on a terminal. Terminals disagree about what is neither a letter nor wide in East Asia: © and
- * ❤ have one column or two, a family of emoji two or two for each member. Counted is the most, so that no terminal
- * cuts off what stands at the end of a full line.
+ * Measures the width of text in terminal columns. Terminals disagree about characters that are neither letters nor East
+ * Asian wide: © and ❤ take one column or two, and a family emoji takes two, or two per member. The largest width is
+ * assumed, so that no terminal cuts off the end of a full line.
  */
 import { eastAsianWidth } from 'get-east-asian-width'
 import { forTerminal } from '../../cli/plain-text.js'
 import { showable } from '../../messaging/content/showable.js'
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' })
-/** Each is a character of its own, one column wide. */
+/** Matches printable ASCII, in which each character is one grapheme and one column wide. */
 const ascii = /^[ -~]*$/
 const invisible = /^\p{Default_Ignorable_Code_Point}+$/u
 
-/** What a reader takes for one character, whatever it is made of; what is invisible belongs to what is before it. */
+/** Splits text into user-perceived characters. Invisible characters are attached to the preceding one. */
 export function graphemesOf(text: string): string[] {
   if (ascii.test(text)) return [...text]
   const found: string[] = []
@@ -24,7 +24,7 @@ export function graphemesOf(text: string): string[] {
   return found
 }
 
-/** @returns nothing of nothing */
+/** Returns the first grapheme, or an empty string for an empty text. */
 export function firstGrapheme(text: string): string {
   let first = ''
   for (const { segment } of segmenter.segment(text)) {
@@ -38,11 +38,11 @@ function isJoined(last: string, segment: string): boolean {
   return last !== '\n' && invisible.test(segment)
 }
 
-/** Marks above and below, and what completes a Korean syllable. */
+/** Matches characters without width: invisible ones, combining marks, and the jamo that complete a Korean syllable. */
 const withoutWidth =
   /[\p{Default_Ignorable_Code_Point}\p{Cc}\p{Mn}\p{Me}\u1160-\u11ff\ud7b0-\ud7ff]/u
 const pictured = /\p{Extended_Pictographic}/u
-/** Makes a key of a digit, which some terminals show as an emoji. */
+/** The combining mark that turns a digit into a keycap, which some terminals show as an emoji. */
 const keycap = '\u20e3'
 
 export function widthOf(text: string): number {
@@ -60,17 +60,17 @@ function columnsOf(character: string): number {
   return eastAsianWidth(character.codePointAt(0) ?? 0)
 }
 
-/** One line, nothing in it that could move a cursor or turn the direction of writing. */
+/** Sanitises text to one line, without characters that could move the cursor or reverse the writing direction. */
 export function harmlessLine(text: string): string {
   return forTerminal(showable(text, 'line'))
 }
 
-/** The same of a text that may have several lines. */
+/** Sanitises text like `toSafeLine`, but keeps its line breaks. */
 export function harmlessText(text: string): string {
   return forTerminal(showable(text, 'paragraphs'))
 }
 
-/** Cuts to so many columns; an ellipsis says so. */
+/** Truncates text to a number of columns, and marks the cut with an ellipsis. */
 export function cut(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text
   let kept = ''

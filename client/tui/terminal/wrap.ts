@@ -1,4 +1,4 @@
-/** Where the lines of a text break on a terminal. */
+/** Wraps styled text into terminal lines. */
 import { graphemesOf, widthOf } from './width.js'
 
 export interface Piece<Look> {
@@ -10,14 +10,14 @@ interface Cell<Look> extends Piece<Look> {
   readonly width: number
 }
 
-/** As many as editors show of a tab. */
+/** The width of a tab stop, as is common in editors. */
 const tabColumns = 4
-/** Khmer, Thai and others write no spaces, and may tell with it where a word ends. */
+/** The zero-width space. Khmer, Thai and other scripts without spaces may use it to mark the end of a word. */
 const wordEnd = '\u200b'
 
 /**
- * Breaks pieces into lines of so many columns. Line feeds begin new lines, tabs go to the next stop.
- * @param at words: at spaces where there are any, and the space that a line broke at is left out
+ * Wraps spans into lines of a given width. A line feed starts a new line, and a tab advances to the next tab stop.
+ * @param at With `words`, lines break at spaces where possible, and the space at a break is dropped.
  */
 export function wrap<Look>(
   pieces: readonly Piece<Look>[],
@@ -57,21 +57,24 @@ export function wrap<Look>(
   return lines.map(joined)
 }
 
-/** @param before columns of the line so far */
+/**
+ * Measures a grapheme, and expands a tab to spaces.
+ * @param before The width of the line so far.
+ */
 function cellOf<Look>(grapheme: string, look: Look, before: number): Cell<Look> {
   if (!grapheme.startsWith('\t')) return { text: grapheme, look, width: widthOf(grapheme) }
   const width = tabColumns - (before % tabColumns)
   return { text: ' '.repeat(width), look, width }
 }
 
-/** A tab is several. */
+/** Whether a cell is a space, or a tab that was expanded to several spaces. */
 function isSpace<Look>({ text }: Cell<Look>): boolean {
   return text.startsWith(' ')
 }
 
 /**
- * Takes the word that a line ends with off it, and the space before that; nothing when the word is longer than
- * words are, as in writings without spaces.
+ * Removes the last word and the space before it from a line, and returns the word. It removes nothing if the word is
+ * wider than `columnsMax`, as in scripts without spaces.
  */
 function afterLastWord<Look>(line: Cell<Look>[], columnsMax: number): Cell<Look>[] {
   const last = line.findLastIndex((cell) => isSpace(cell) || cell.text.endsWith(wordEnd))
@@ -97,7 +100,7 @@ function joined<Look>(line: readonly Cell<Look>[]): Piece<Look>[] {
   return pieces
 }
 
-/** A row as it is, or what fits of it. */
+/** Returns a row unchanged if it fits, and otherwise the part that fits. */
 export function cutRow<Look>(row: readonly Piece<Look>[], columns: number): readonly Piece<Look>[] {
   const width = row.reduce((sum, { text }) => sum + widthOf(text), 0)
   return width <= columns ? row : (wrap(row, columns, 'anywhere')[0] ?? [])
