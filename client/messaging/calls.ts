@@ -1,4 +1,4 @@
-/** What the calls of a messenger do; `messenger.ts` documents them. */
+/** Implements the methods of a `Messenger`, which `messenger.ts` documents. */
 
 import { ClientError } from '../core/errors.js'
 import {
@@ -44,26 +44,29 @@ import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/message-store.js'
 import { expectEmoji, expectName, expectReason, expectText } from './user-input.js'
 
-/** What a text answers, and its id where its writer chooses it. */
+/** Options for sending a message. */
 export interface WriteOptions {
-  /** `id` of the message that this one answers. */
+  /** The `id` of the message that this one replies to. */
   readonly replyTo?: string
   /**
-   * 16 random bytes in hex, which become the `id` of the text: who does not know whether it was written asks again, and it is
-   * written once. Drawn when absent.
+   * The `id` of the new message: 16 random bytes in hex. A caller that does not know whether a call succeeded can
+   * repeat it with the same id, and the message is sent only once. By default a random id is chosen.
    */
   readonly id?: string
-  /** What waits at a node for whoever reads the text, which may be empty then. Who has an earlier program reads that there is one. */
+  /**
+   * An attachment, which recipients download from a node. With a file, the text may be empty. Older clients show a hint
+   * that there is a file.
+   */
   readonly file?: AttachedFile
-  /** Of a file that no node has yet: `noteUpload` says how it goes on. */
+  /** The upload state of `file`, if no node has all of it yet. Report later changes with `noteUpload`. */
   readonly upload?: Upload
 }
 
-/** Which part of a conversation `history` gives: the newest messages when nothing is said. */
+/** Selects the page of a conversation that `history` returns. The default is the newest messages. */
 export interface HistoryOptions {
-  /** Only what stands before it: `place` of a message. */
+  /** Returns only messages before this position. Pass the `place` of a message. */
   readonly before?: number
-  /** 50 when absent, at most 200. */
+  /** The maximum number of messages: 50 by default, and at most 200. */
   readonly limit?: number
 }
 
@@ -113,7 +116,10 @@ export function writing(parts: MessengerParts, seekHomes: () => void) {
   }
 }
 
-/** The newest first, without those whose time is over. @param before a place */
+/**
+ * Returns history rows, newest first, and skips expired messages.
+ * @param before Only rows before this position are returned.
+ */
 async function shownRows(
   parts: MessengerParts,
   conversation: string,
@@ -132,7 +138,10 @@ async function shownRows(
   return shown
 }
 
-/** Whoever looks often does not ask each time. */
+/**
+ * Creates the `attend` method. It asks our other devices for their messages at most once in `attendMs`, however often
+ * it is called.
+ */
 function attending(parts: MessengerParts): () => Promise<void> {
   let askedAtMs = Number.NEGATIVE_INFINITY
   return async () => {

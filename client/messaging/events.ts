@@ -1,4 +1,4 @@
-/** What a messenger shows to its user: conversations, messages, contacts, and what happens to them. */
+/** The types that a messenger exposes to its user: conversations, messages, contacts, and the events about them. */
 import type { AttachedFile } from './content/attached-file.js'
 import type { GroupEntry } from './content/group-door.js'
 import type { HomeState } from './mail/mail.js'
@@ -12,104 +12,124 @@ import type {
   Upload,
 } from './store/message-store.js'
 
-/** What somebody thinks of a text. */
+/** One user's emoji reaction to a message. */
 export interface Reaction {
   readonly name: string
   readonly emoji: string
 }
 
-/** What its writer has made of a text since. */
+/** The edit history of a message. */
 export interface EditedText {
-  /** When it was last edited, by the writer's clock. */
+  /** When the message was last edited, by its author's clock. */
   readonly atMs: number
-  /** What it was before, as far as that is known here; the first one first. */
+  /** The earlier versions that this device knows, oldest first. */
   readonly earlier: readonly { readonly text: string; readonly atMs: number }[]
-  /** How far the last edit is, where it was made; `state` of the message is about the text itself. */
+  /**
+   * The delivery state of the last edit, on the device that made it. The `state` of the message refers to the original.
+   */
   readonly state?: DeliveryState
   readonly deliveries?: Readonly<Record<string, Delivery>>
 }
 
-/** A text, or a note about what happened in a conversation (`kind`). */
+/**
+ * A message in a conversation: either a user's text, or a system message (`kind: 'note'`) that records an event such as
+ * a new member.
+ */
 export interface Message {
-  /** Unlike any other, over all conversations. */
+  /** The key of the message, which is unique across all conversations. */
   readonly key: string
-  /** As its sender chose it, hex: what `replyTo` of another one says. */
+  /** The id that the sender chose, in hex. The `replyTo` of other messages refers to it. */
   readonly id: string
   readonly conversation: string
   readonly kind: 'text' | 'note'
   readonly direction: 'in' | 'out'
   readonly sender: string
   readonly text: string
-  /** Of a note: what happened, and to whom. */
+  /** For a system message, the kind of event. `names` lists the users that it concerns. */
   readonly note?: NoteKind
   readonly names?: readonly string[]
-  /** Id of the message that this one answers; it may not be here. */
+  /** The `id` of the message that this one replies to. This device may not have that message. */
   readonly replyTo?: string
-  /** It waits at a node, and has to be fetched; `text` may be empty. */
+  /** The attachment, which is stored at a node and must be downloaded separately. With a file, `text` may be empty. */
   readonly file?: AttachedFile
-  /** Of our own texts, until a node has the whole file. */
+  /** The upload state of our own attachment. Absent once a node has the whole file. */
   readonly upload?: Upload
-  /** By the sender's clock. */
+  /** The time of sending by the sender's clock, in ms since 1970. */
   readonly sentAtMs: number
   readonly arrivedAtMs: number
-  /** Where it stands among the messages of its conversation. */
+  /** The position of the message in its conversation. Later messages have higher positions. */
   readonly place: number
-  /** Of our own texts: the least far of its `deliveries`. */
+  /** For our own messages, the least advanced state among `deliveries`. */
   readonly state?: DeliveryState
   readonly deliveries?: Readonly<Record<string, Delivery>>
-  /** It came while the sender's key was changed and not accepted: perhaps it is from somebody else. */
+  /**
+   * Whether the message arrived while its sender had a changed key that the user had not accepted. It may then be from
+   * a different person.
+   */
   readonly isDoubtful: boolean
-  /** It arrived within 15 minutes after its sender's device was removed from the name or the group. Absent: no. */
+  /** True if the message arrived within 15 minutes after its sender's device was removed from the name or the group. */
   readonly isAfterRemoval?: boolean
-  /** Another device of ours has brought it along: that its sender wrote it is known by the word of that device alone. */
+  /**
+   * True if the message was copied from another of our devices by a history transfer. Only that device vouches for who
+   * wrote it.
+   */
   readonly isBrought?: boolean
-  /** Absent: `text` is what was said first. */
+  /** The edit history. Absent if `text` is still the original. */
   readonly edited?: EditedText
-  /** One of each name, in their order. Absent: none. */
+  /** The reactions, at most one per name, sorted by name. Absent if there are none. */
   readonly reactions?: readonly Reaction[]
 }
 
-/** What is said with one other name, or in a group. */
+/** A direct conversation with one other name (`kind: 'pair'`), or a group. */
 export interface Conversation {
-  /** `@name` for two, a number in hex for a group. */
+  /** The key of the conversation: `@name` for a direct conversation, and an id in hex for a group. */
   readonly key: string
   readonly kind: 'pair' | 'group'
-  /** Of a group. */
+  /** The title of a group. Empty for a direct conversation. */
   readonly title: string
-  /** Who made it. */
+  /** The name that created the conversation. */
   readonly creator: string
-  /** Of a group that others made: who brought us into it. */
+  /** The member who added us, for a group that another user created. */
   readonly inviter?: string
   readonly standing: Standing
-  /** With `removed`: nobody has removed us. This device is new, and a member will add it to the group. */
+  /**
+   * True if `standing` is `removed` only because this device is new. Our name is still a member, and a member will add
+   * this device.
+   */
   readonly isAwaited?: boolean
-  /** Names, without our own, in order. */
+  /** The names of the other members, sorted. Our own name is not included. */
   readonly members: readonly string[]
-  /** Devices of our own name in it, this one included. */
+  /** The number of our own devices in the conversation, including this one. */
   readonly ownDevices: number
-  /** The conversation that goes on instead. */
+  /** The key of the conversation that has replaced this one. */
   readonly successor?: string
-  /** Changes of the group that are not decided yet. */
+  /** The number of our changes to the group that are not confirmed yet. */
   readonly changesWaiting: number
-  /** The user has put it away. */
+  /** Whether the user has archived the conversation. */
   readonly isArchived: boolean
-  /** The user wants no notifications of it. Its messages come all the same. Absent: no. */
+  /** True if the user wants no notifications for this conversation. Its messages still arrive. */
   readonly isMuted?: boolean
-  /** The user wants it above the others. Absent: no. */
+  /** True if the user wants this conversation listed above the others. */
   readonly isPinned?: boolean
-  /** So long texts stay that are written in it now; 0: for good. */
+  /** How long new messages in this conversation are kept before they disappear, or 0 if they never do. */
   readonly lifetimeMs: number
-  /** Who comes in by the group's link. Absent: there is no link. */
+  /** The rule for admitting people who have the group's join link. Absent if there is no link. */
   readonly entry?: GroupEntry
-  /** Who asks to come in, the first one first. Absent: nobody. */
+  /** The pending join requests, oldest first. Absent if there are none. */
   readonly knocks?: readonly Knocking[]
-  /** Absent: there are no admins, and every member may do everything. */
+  /**
+   * The admins, and the rights of the other members. Absent if the group has no admins, in which case every member may
+   * do everything.
+   */
   readonly roles?: GroupRoles
 }
 
 /** The admins of a group, and the rights of its other members. Its lists include our own name. */
 export interface GroupRoles {
-  /** Admins remove members, change roles, manage the link, recreate the group, and delete any message. */
+  /**
+   * The names of the admins. They can remove members, change roles, manage the link, recreate the group, and delete any
+   * message.
+   */
   readonly admins: readonly string[]
   /** The rights that the other members have too. */
   readonly rights: readonly MemberRight[]
@@ -117,175 +137,201 @@ export interface GroupRoles {
   readonly olderClients: readonly string[]
 }
 
-/** How the user has marked a conversation. What is absent stays as it is. */
+/** The settings that `mark` changes for a conversation. A setting that is absent keeps its value. */
 export interface ConversationMarks {
-  /** No notifications. */
+  /** Whether to suppress notifications for the conversation. */
   readonly isMuted?: boolean
-  /** Above the others. */
+  /** Whether to list the conversation above the others. */
   readonly isPinned?: boolean
 }
 
-/** Somebody who has a group's link and asks to be let in. */
+/** A pending join request from a user who has the group's link. */
 export interface Knocking {
   readonly name: string
   readonly atMs: number
-  /** A member lets it in, which is not decided yet. */
+  /** Whether a member has approved the request, and the change of the group still awaits confirmation. */
   readonly isComing: boolean
 }
 
-/** A group that we have asked to come into. Once a member lets us in, it is a conversation. */
+/** Our own request to join a group through its link. Once a member admits us, the group becomes a conversation. */
 export interface Joining {
-  /** Of the link, and not of the conversation. */
+  /** The key of the request. It is derived from the link, and differs from the key of the conversation. */
   readonly key: string
-  /** What the link says that it is called. */
+  /** The title of the group, as the link states it. */
   readonly title: string
-  /** Members who were asked. */
+  /** The members to whom the request was sent. */
   readonly names: readonly string[]
   readonly askedAtMs: number
   /**
-   * unanswered: nobody has let us in for a week, and a member still can; withdrawn: nobody comes in by this link any more;
-   * not-in-group: none of those who were asked is in the group.
+   * The state of the request.
+   * - `asked`: it awaits an answer.
+   * - `unanswered`: no member has admitted us within a week, although one still can.
+   * - `withdrawn`: the link no longer admits anyone.
+   * - `not-in-group`: none of the members who were asked is still in the group.
    */
   readonly state: 'asked' | 'unanswered' | 'withdrawn' | 'not-in-group'
 }
 
-/** A name that we wrote to or heard of, with the key that it had then and the one that it has now. */
+/**
+ * A name that we have written to or heard from, with the owner key that the user trusts and the one that the name has
+ * now.
+ */
 export interface Contact {
   readonly name: string
-  /** changed: another owner key holds the name than the one that was known. */
+  /** `changed` if the name's current owner key differs from the trusted one, and otherwise `known`. */
   readonly state: 'known' | 'changed'
-  /** The key that is trusted, SEC1 compressed. */
+  /** The owner key that the user trusts, SEC1 compressed. */
   readonly trustedKey: Uint8Array
-  /** The key of the newest registration seen. */
+  /** The owner key in the newest registration that this device has seen. */
   readonly ownerKey: Uint8Array
   readonly firstSeenMs: number
-  /** Of a changed one: why, as far as that can be known. */
+  /** Why the key has changed, if `state` is `changed` and the reason can be determined. */
   readonly keyChange?: KeyChange
-  /** Nothing that it writes to us alone is shown. */
+  /** Whether the user has blocked the contact. Its direct messages are then hidden. */
   readonly isBlocked: boolean
 }
 
-/** What keeps old messages from going on. */
+/** The reason why a history transfer is waiting or has failed. */
 export type HistoryTrouble =
   | 'offline'
-  /** The other device cannot be told anything: no conversation has let it in yet. */
+  /** The other device cannot be reached, because it has not been added to any conversation yet. */
   | 'not-in-chats'
   | 'earlier-program'
-  /** The other device does not run, as far as one sees here: of who sends, and of who takes. */
+  /**
+   * The other device seems not to be running. The sending device reports `not-taken`, and the receiving device
+   * `nothing-sent`.
+   */
   | 'not-taken'
   | 'nothing-sent'
   | 'nodes-full'
-  /** Of this device. */
+  /** The disk of this device is full. */
   | 'disk-full'
-  /** As much is at the nodes as leaves room for pictures. */
+  /** The transfer has used its share of the space at the home nodes. It pauses to leave the rest for pictures. */
   | 'half-sent'
-  /** The other device. */
+  /** The other device was removed from our name. */
   | 'removed'
-  /** Nobody took them while nodes kept them. */
+  /** The other device did not download the messages before the nodes deleted them. */
   | 'expired'
 
-/** How far old messages are that one device of a name brings along to another. */
+/** The progress of a history transfer, which copies old messages from one device of a name to another. */
 export interface HistoryProgress {
   readonly kind: 'history-progress'
-  /** Key of our other device. */
+  /** The key of our other device. */
   readonly device: Uint8Array
-  /** out: from here to it; in: from it to here. */
+  /** `out` if this device sends the messages, and `in` if it receives them. */
   readonly direction: 'in' | 'out'
   /**
-   * waiting: for the other device, a node, or room: `reason` says for what; stopped: by the user, on either device; failed: `reason` says
-   * why. Nothing follows after done, stopped and failed.
+   * The state of the transfer. No further event follows `done`, `stopped` or `failed`.
+   * - `waiting`: it waits for the other device, a node or free space, as `reason` explains.
+   * - `going`: it is in progress.
+   * - `stopped`: the user has cancelled it on either device.
+   * - `failed`: `reason` says why.
    */
   readonly state: 'waiting' | 'going' | 'done' | 'stopped' | 'failed'
-  /** That the new device has. */
+  /** The number of messages that the receiving device has so far. */
   readonly doneMessages: number
-  /** About how many there are. */
+  /** The estimated total number of messages. */
   readonly messages: number
-  /** About how long it will take. Absent: nobody knows yet. */
+  /** The estimated remaining time. Absent until it can be estimated. */
   readonly remainingMs?: number
-  /** A sentence. */
+  /** Why the transfer is waiting or has failed, as an English sentence. */
   readonly reason?: string
-  /** The same for who translates it. Absent: a node has said `reason`. */
+  /** The same reason as a code, for programs that translate it. Absent if `reason` comes from a node. */
   readonly trouble?: HistoryTrouble
 }
 
-/** What a contact calls itself, and how it looks: by its own word. Show it beside `name`, never instead. */
+/**
+ * The display name and picture that a contact has chosen. They are not verified, so show them beside `name`, never
+ * instead of it.
+ */
 export interface Profile {
   readonly name: string
-  /** Absent: there is none, or it is `hidden`. */
+  /** The display name. Absent if the contact has none, or if it is `hidden`. */
   readonly displayName?: string
-  /** Why the display name is not given. */
+  /** Why the display name is withheld, if it is. */
   readonly hidden?: HiddenDisplayName
-  /** Of the picture: another one when it changes. Absent: there is none. */
+  /** An id of the picture, which changes whenever the picture does. Absent if there is no picture. */
   readonly picture?: string
 }
 
 /**
- * characters: it has some that could deceive, or are no part of names; registered: it is written as registered names are;
- * alike: one could take it for a contact.
+ * The reason why a display name is withheld.
+ * - `characters`: it has characters that could deceive, or that do not belong in names.
+ * - `registered`: it is spelled like a registered name.
+ * - `alike`: it could be mistaken for the contact that `alike` names.
  */
 export type HiddenDisplayName =
   | { readonly why: 'characters' | 'registered' }
   | { readonly why: 'alike'; readonly alike: string }
 
-/** What contacts get of ours. */
+/** Our own profile, as our contacts receive it. */
 export interface OwnProfile {
-  /** Empty: none. */
+  /** The display name, or an empty string for none. */
   readonly displayName: string
-  /** A small JPEG. */
+  /** The profile picture, a small JPEG. */
   readonly picture?: Uint8Array
 }
 
-/** What a `warning` is about. */
+/** The kind of problem that a `warning` event reports. */
 export type WarningCode =
-  /** A message that cannot be decrypted, or is of a later program. */
+  /** A message cannot be decrypted, or needs a newer client. */
   | 'unreadable'
-  /** A Welcome that was not followed, and why. */
+  /** This device did not join a group to which it was invited. The warning says why. */
   | 'not-joined'
-  /** Messages that waited too long for what they needed. */
+  /** Messages were dropped after waiting too long for what they depend on, such as a commit. */
   | 'given-up'
-  /** A group cannot go on as it is; `recreate` can. */
+  /** A group cannot continue in its present state. `recreate` moves the conversation to a new group. */
   | 'group-stuck'
-  /** A change of a member does not count: it had no place in the order, or the member's role does not allow it. */
+  /**
+   * A member's change of a group was undone, because the sequencer did not confirm it or the member's role does not
+   * allow it.
+   */
   | 'change-undone'
-  /** Somebody could not be added or removed. */
+  /** A member could not be added or removed. */
   | 'not-changed'
-  /** Something failed that is tried again. */
+  /** An operation has failed, and will be retried. */
   | 'trouble'
-  /** The memory of messages failed: nothing more is sent or taken. */
+  /** The message store has failed. Nothing more is sent or received. */
   | 'memory'
-  /** The name does not list this device now: what is here can be read, and nothing comes in. */
+  /** The name does not currently list this device. Stored messages can be read, but no new ones arrive. */
   | 'not-listed'
 
-/** What happens in conversations, by `kind`. */
+/** An event that a messenger emits. `kind` identifies it. */
 export type MessengerEvent =
-  /** A text or note is new in its conversation. */
+  /** A new message or system message was added to a conversation. */
   | { readonly kind: 'message'; readonly message: Message }
   | {
       readonly kind: 'state-change'
       readonly conversation: string
       readonly message: Message
     }
-  /** Its writer has edited or deleted it, or it has other reactions. */
+  /** A message was edited or deleted, or its reactions have changed. */
   | {
       readonly kind: 'message-changed'
       readonly conversation: string
       readonly message: Message
     }
-  /** A message has expired, or had a file and belonged to a dismissed request. `id` is what `replyTo` of another one says. */
+  /**
+   * A message has expired, or had a file and belonged to a dismissed request. `id` is the value that `replyTo` of other
+   * messages refers to.
+   */
   | {
       readonly kind: 'message-removed'
       readonly conversation: string
       readonly key: string
       readonly id: string
     }
-  /** The user has deleted it, here or on another device of his. What was said since is still there. */
+  /** The user has deleted a conversation, on this device or another one. Messages that arrived since then are kept. */
   | { readonly kind: 'conversation-deleted'; readonly conversation: string }
   | { readonly kind: 'contact-changed'; readonly contact: Contact }
-  /** What a name calls itself, or our own does on another device of ours. */
+  /** The profile of a contact has changed, or our own was changed on another of our devices. */
   | { readonly kind: 'profile-changed'; readonly name: string }
   | { readonly kind: 'group-changed'; readonly conversation: Conversation }
   | HistoryProgress
-  /** A member has answered that a link is of no use. */
+  /**
+   * The state of one of our join requests has changed, for example because a member has answered that the link is no
+   * longer valid.
+   */
   | { readonly kind: 'joining-changed'; readonly joining: Joining }
   | { readonly kind: 'home-state'; readonly homes: readonly HomeState[] }
   | {

@@ -1,6 +1,7 @@
 /**
- * A messenger: conversations of one name on one device. `openMessenger` puts its parts together; README.md says
- * what it promises, with an example that runs.
+ * The `Messenger` interface, which holds the conversations of one name on one device, and `openMessenger`, which
+ * assembles it. README.md describes the layout of this folder. docs/library.md has an example, under "Conversations:
+ * `openMessenger`".
  */
 import type { RingPlace } from '../../proto/requests/rings.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
@@ -51,202 +52,286 @@ import { openWorkers } from './workers.js'
 export type { HistoryOptions, WriteOptions } from './calls.js'
 
 export interface MessengerOptions {
-  /** In normal form; a certified registration lists the device. */
+  /** Our name, in normal form. Its certified registration must list the device. */
   readonly name: string
-  /** 32 bytes. */
+  /** The id of the federation: 32 bytes. */
   readonly federationId: Uint8Array
-  /** Of this device: its signer, and the opener of what is sealed for it. */
+  /** This device's signer, and the HPKE opener for envelopes that are sealed for it. */
   readonly device: { readonly signer: Signer; readonly opener: Opener }
   readonly mail: Mail
-  /** Called once; the messenger closes what it gives. */
+  /** Opens our mailbox. The messenger calls it once, and closes the result. */
   readonly openMailbox: (options: MailboxOptions) => Promise<Mailbox>
-  /** For this name and device alone, and for one messenger at a time. */
+  /** The message store. It must belong to this name and device alone, and only one messenger may use it at a time. */
   readonly memory: MessageMemory
   readonly signatures: Signatures
   readonly clock: Clock
-  /** The time by the nodes' clocks, ms since 1970, by which texts are dated: `clock.nowMs` when absent. */
+  /**
+   * Returns the time by the nodes' clocks, in ms since 1970, with which messages are dated. The default is
+   * `clock.nowMs`.
+   */
   readonly timeMs?: () => number
-  /** The earliest time that it can be while nobody knows whether the clock was set: `timeMs` when absent. */
+  /**
+   * Returns a lower bound of the current time, for when it is unknown whether the local clock was changed. The default
+   * is `timeMs`.
+   */
   readonly earliestTimeMs?: () => number
   readonly random: RandomBytes
   readonly onEvent?: (event: MessengerEvent) => void
-  /** Direct mode, off by default: contacts learn our mixnet address, and write to it without a node between. */
+  /**
+   * Turns on direct mode, which is off by default. Contacts then learn our mixnet address, and send to it without a
+   * node in between.
+   */
   readonly isDirect?: boolean
-  /** Times that differ from the default. */
+  /** Overrides for the default timings. */
   readonly pace?: Partial<Timings>
 }
 
 /**
- * The conversations of one name on one device. `messenger()` of a Rookery gives it, for what a Rookery has no call for.
+ * The conversations of one name on one device. `messenger()` of a Rookery returns it, for operations that the Rookery
+ * itself does not offer.
  *
- * What resolves is durable. What throws has changed nothing; ClientError `memory`, `closed` may come from every call,
- * those of asking nodes from what says that it asks.
+ * When a call resolves, its changes are saved durably. When it throws, nothing has changed. Every call may throw
+ * ClientError `memory` (the store has failed) or `closed`. Calls that contact nodes may also throw the errors of node
+ * requests.
  */
 export interface Messenger extends BringsMessages {
   readonly name: string
   /**
-   * Writes to a name. The first text makes the conversation; whether it can be made is told by the state of the
-   * text (`failed`, with a reason), since nobody need be reachable now.
-   * @throws ClientError `invalid-name`, `invalid-input` (the text is empty or too long), `key-changed`, `refused` (too many
-   *   texts are on their way)
+   * Sends a message to a name. The first message creates the conversation. The call does not wait for the network: if
+   * the conversation cannot be created, the message later gets the state `failed`, with a reason.
+   * @throws ClientError `invalid-name`, `invalid-input` (the text is empty or too long), `key-changed`, `refused` (too
+   *   many messages are unsent)
    */
   send(to: string, text: string, options?: WriteOptions): Promise<Message>
-  /** @throws as `send`; ClientError `unknown-name` (no such group), `refused` (we are not in it) */
+  /**
+   * Sends a message to a group.
+   * @throws ClientError as `send` does, and `unknown-name` (no such group), `refused` (we are not a member)
+   */
   sendGroup(conversation: string, text: string, options?: WriteOptions): Promise<Message>
   /**
-   * Reacts to a text, with one emoji, or takes that back: the last reaction of each name counts. It leaves after some minutes, as
-   * receipts do. Who has an earlier program does not see it.
-   * @param key of the message
-   * @param emoji empty: no reaction any more
-   * @throws ClientError `unknown-name` (there is no such text), `invalid-input`, `key-changed`, `refused`
+   * Reacts to a message with one emoji, or withdraws our reaction. Only the last reaction of each name counts. Like a
+   * receipt, a reaction is sent after some minutes. Older clients do not show it.
+   * @param key The key of the message.
+   * @param emoji The emoji, or an empty string to withdraw the reaction.
+   * @throws ClientError `unknown-name` (no such message), `invalid-input`, `key-changed`, `refused`
    */
   react(key: string, emoji: string): Promise<Message>
   /**
-   * Gives a text of ours other words, for all who got it; the earlier ones stay readable. Who has an earlier program gets a
-   * further text: "Edited: …". @param key of the message
-   * @throws ClientError as `react`; `refused` (somebody else wrote it)
+   * Replaces the text of one of our messages for all its recipients. The earlier versions stay readable. Older clients
+   * get an additional message that begins with "Edited:".
+   * @param key The key of the message.
+   * @throws ClientError as `react` does, and `refused` if the message is not ours
    */
   edit(key: string, text: string): Promise<Message>
   /**
-   * Puts a note in the place of a text of ours, or as an admin of any text, everywhere. What others have read or saved cannot be taken back, and who has an
-   * earlier program keeps the text. @throws ClientError as `edit`
+   * Replaces a message with a deletion notice for all members. It must be our own message, unless we are an admin. This
+   * cannot take back what others have read or saved, and older clients keep the message.
+   * @throws ClientError as `edit` does
    */
   deleteForAll(key: string): Promise<Message>
-  /** Sends a text again to whom it failed or expired. @param key of the message */
+  /**
+   * Resends a message to the recipients for whom it has failed or expired.
+   * @param key The key of the message.
+   */
   retry(key: string): Promise<void>
-  /** Shows with a text of ours how its file stands; undefined: a node has all of it. @param key of the message */
+  /**
+   * Records the upload state of the file in one of our messages.
+   * @param key The key of the message.
+   * @param upload The state, or undefined once a node has the whole file.
+   */
   noteUpload(key: string, upload: Upload | undefined): Promise<void>
-  /** Asks what became of the texts of a conversation that have no receipt yet; `state-change` tells. */
+  /**
+   * Asks nodes for the delivery state of a conversation's messages that have no receipt yet. `state-change` events
+   * report the results.
+   */
   checkDeliveries(conversation: string): Promise<void>
-  /** The newest ones, oldest first. */
+  /** Returns one page of a conversation's messages, oldest first. By default it is the newest page. */
   history(conversation: string, options?: HistoryOptions): Promise<readonly Message[]>
-  /** Only the texts, the newest first: for a search. */
+  /**
+   * Returns one page of a conversation's message texts for searching, newest first. It omits system messages and
+   * metadata.
+   */
   texts(conversation: string, options?: TextsOptions): Promise<TextPage>
-  /** @param key of a message @returns undefined: it is not here */
+  /** Returns the message with this key, or undefined if this device does not have it. */
   message(key: string): Promise<Message | undefined>
   conversations(): readonly Conversation[]
   conversation(key: string): Conversation | undefined
   contacts(): readonly Contact[]
-  /** Trusts the key that holds a contact's name now. */
+  /** Accepts a contact's changed key: trusts the owner key that the name has now. */
   accept(name: string): Promise<void>
-  /** Sixty digits to compare with a contact. @throws ClientError `unknown-name` */
+  /**
+   * Returns the safety number: sixty digits to compare with the contact.
+   * @throws ClientError `unknown-name`
+   */
   safetyNumber(name: string): string
   /**
-   * Whether all devices that a text to a name is for are known here, so that it can be written without fetching first. Asks
-   * nodes for the name. @throws ClientError `unknown-name`, and those of asking nodes
+   * Whether this device already knows all devices that a message to the name must reach, so that it can send without
+   * fetching first. It contacts nodes to look the name up.
+   * @throws ClientError `unknown-name`, and the errors of node requests
    */
   isCurrentWith(name: string): Promise<boolean>
   /**
-   * Somebody looks at this device: our other devices send it at once what we wrote there, which would wait for minutes
-   * otherwise.
+   * Marks this device as being in use. Our other devices then send it their copies of our messages at once, instead of
+   * after some minutes.
    */
   attend(): Promise<void>
   /**
-   * The program will end soon: reactions leave, and what we wrote here leaves for our other devices.
-   * @param withinMs some seconds when absent
+   * Sends the delayed reactions, and the delayed copies of our messages for our other devices. Call it when the program
+   * is about to end.
+   * @param withinMs The time within which the copies are sent. The default is some seconds.
    */
   hurry(withinMs?: number): Promise<void>
-  /** Asks for the newest registration of a contact. @throws ClientError of asking nodes */
+  /**
+   * Looks up the newest registration of a contact, and returns the updated contact.
+   * @throws ClientError the errors of node requests
+   */
   checkContact(name: string): Promise<Contact | undefined>
-  /** Takes up a conversation that a stranger began. */
+  /** Accepts a message request: a conversation that a stranger has started. */
   acceptRequest(conversation: string): Promise<void>
-  /** Forgets a conversation that a stranger began, and its texts. Whoever writes again is a new request. */
+  /** Deletes a message request and its messages. If the stranger writes again, that is a new request. */
   dismissRequest(conversation: string): Promise<void>
   /**
-   * Puts a conversation away, on this device alone. @param archived until-text: it comes back with the next text; undefined: now
+   * Archives or unarchives a conversation, on this device only.
+   * @param archived `until-text` archives it until the next message, `always` even beyond that, and undefined
+   *   unarchives it.
    * @throws ClientError `unknown-name`
    */
   archive(conversation: string, archived: 'until-text' | 'always' | undefined): Promise<void>
-  /** Mutes or pins it, on this device alone. @throws ClientError `unknown-name` */
+  /**
+   * Mutes or pins a conversation, or undoes that, on this device only.
+   * @throws ClientError `unknown-name`
+   */
   mark(conversation: string, marks: ConversationMarks): Promise<void>
   /**
-   * So long texts stay that anybody writes there from now on: ours after they have left, those of others after somebody has read them
-   * on a device. Who has an earlier program keeps them. @param lifetimeMs 0: for good; or a minute to four weeks, in whole seconds
+   * Sets how long new messages in this conversation are kept before they disappear. The timer of our own message starts
+   * when it is sent, and that of a received one when the user reads it on any device. Older clients keep the messages.
+   * @param lifetimeMs One minute to four weeks, in whole seconds, or 0 to keep messages indefinitely.
    * @throws ClientError `unknown-name`, `invalid-input`, `refused`, `key-changed`
    */
   setLifetime(conversation: string, lifetimeMs: number): Promise<void>
-  /** Somebody has read these messages here: from now on the time of those counts that go. @param keys of messages */
+  /**
+   * Records that the user has read these messages on this device, which starts the timers of the disappearing ones.
+   * @param keys The keys of the messages.
+   */
   noteShown(keys: readonly string[]): Promise<void>
   /**
-   * Removes a conversation with all that was said and its files, here and on our other devices, and leaves a group first. What has
-   * not left yet is not sent. Others keep what they have. What somebody writes later opens it anew.
+   * Deletes a conversation with all its messages and files, on this device and our other ones. A group is left first.
+   * Unsent messages are discarded, and the other members keep their copies. A later message opens the conversation
+   * again.
    * @throws ClientError `unknown-name`
    */
   deleteConversation(conversation: string): Promise<void>
   /**
-   * Shows nothing that a name writes to us alone, and follows it into no group. It learns that its texts are held.
-   * @throws ClientError `unknown-name` for who is no contact
+   * Blocks a contact: hides its direct messages, and declines its group invitations. The contact sees its messages as
+   * `held`.
+   * @throws ClientError `unknown-name` if the name is not a contact
    */
   block(name: string): Promise<Contact>
-  /** Texts that were held come again. @throws ClientError as `block` */
+  /**
+   * Unblocks a contact, which then resends its held messages.
+   * @throws ClientError as `block` does
+   */
   unblock(name: string): Promise<Contact>
-  /** What contacts call themselves: those whom we have accepted, and who have told us. */
+  /** Returns the profiles of the contacts whom the user has accepted and who have sent one. */
   profiles(): readonly Profile[]
-  /** The picture of a contact's profile, or our own: a small JPEG. */
+  /** Returns the profile picture of a contact, or our own, as a small JPEG. Undefined if there is none. */
   profilePicture(name: string): Promise<Uint8Array | undefined>
   ownProfile(): Promise<OwnProfile>
   /**
-   * Contacts learn it with the next text or receipt that they get from us, our other devices some minutes later.
-   * @throws ClientError `invalid-input`: it could be taken for another name, or the picture is no small JPEG
+   * Changes our display name or picture. Contacts get the change with our next message or receipt, and our other
+   * devices after some minutes.
+   * @throws ClientError `invalid-input` if the display name could be mistaken for another name, or the picture is not a
+   *   small JPEG
    */
   setProfile(change: ProfileChange): Promise<OwnProfile>
   /**
-   * A group with everybody in it at once, or none. Asks nodes.
-   * @returns the key of its conversation
+   * Creates a group. If any of the members cannot be added, no group is created. It contacts nodes.
+   * @returns The key of the new conversation.
    * @throws ClientError `unknown-name`, `no-mailbox`, `no-device`, `key-changed`, `invalid-input`
    */
   createGroup(title: string, members: readonly string[], options?: GroupOptions): Promise<string>
   /**
-   * Changes the admins of a group, or the rights of its other members. The creator turns admins on with any change, also an empty
-   * one. It takes effect once the group's sequencer has placed it; `group-changed` or a warning tells.
-   * @throws ClientError `refused` (we are no admin, or none would remain), `unknown-name`, `invalid-input`, `key-changed`
+   * Changes the admins of a group, or the rights of its other members. The creator turns admins on with any change,
+   * even an empty one. The change takes effect once the group's sequencer has confirmed it; a `group-changed` event or
+   * a warning reports the result.
+   * @throws ClientError `refused` (we are not an admin, or no admin would remain), `unknown-name`, `invalid-input`,
+   *   `key-changed`
    */
   changeRoles(conversation: string, change: RoleChange): Promise<void>
-  /** Names join once the group's sequencer has placed the change; `group-changed` or a warning tells. */
+  /**
+   * Adds names to a group. They join once the group's sequencer has confirmed the change; a `group-changed` event or a
+   * warning reports the result.
+   */
   invite(conversation: string, names: readonly string[]): Promise<void>
   /** Removes a member. In a group with admins, this and the other changes throw ClientError `refused` unless our role allows them. */
   remove(conversation: string, name: string): Promise<void>
   leave(conversation: string): Promise<void>
   rename(conversation: string, title: string): Promise<void>
-  /** Goes on in a new group, when the old one cannot. Asks nodes. @returns the key of its conversation */
+  /**
+   * Moves the conversation to a new group, for when the old one cannot continue. It contacts nodes.
+   * @returns The key of the new conversation.
+   */
   recreate(conversation: string, reason: string): Promise<string>
   /** Returns the key of the group that has automatically replaced this one, or the given key if none has. */
   currentGroup(conversation: string): string
-  /** Makes a link by which people can ask to come into a group, changes who comes in by it, or ends it. */
+  /** Creates the join link of a group, changes whom it admits, or turns it off. */
   changeLink(conversation: string, change: LinkChange): Promise<void>
-  /** @returns undefined: the group has no link @throws ClientError `refused` */
+  /**
+   * Returns the join link of a group, or undefined if it has none.
+   * @throws ClientError `refused`
+   */
   link(conversation: string): Promise<string | undefined>
   /**
-   * Asks members of a group to be let in. Asks nodes.
-   * @param link whole, or in the address of a page
-   * @returns the key of the conversation if we are in it, otherwise what was asked
+   * Sends a join request to the members that a group's link names. It contacts nodes.
+   * @param link The link itself, or the address of a chat page that contains it.
+   * @returns The key of the conversation if we are already a member, and otherwise the pending request.
    * @throws ClientError `invalid-input` (with the reason), `unknown-name`
    */
   join(link: string): Promise<string | Joining>
-  /** Groups that we have asked to come into, and are not in yet. */
+  /** Returns our own join requests for groups that have not admitted us yet. */
   joining(): readonly Joining[]
-  /** @param key of `joining` */
+  /**
+   * Deletes one of our own join requests on this device, and stops sending it to further members.
+   * @param key The `key` of an entry of `joining`.
+   */
   forgetJoining(key: string): Promise<void>
-  /** Lets somebody in who has asked, as `invite` does. @throws ClientError `unknown-name`, `key-changed`, `refused` */
+  /**
+   * Approves a join request, and adds the requester as `invite` does.
+   * @throws ClientError `unknown-name`, `key-changed`, `refused`
+   */
   letIn(conversation: string, name: string): Promise<void>
-  /** Shows here no more that somebody asks. Nobody is told, and others can still let him in. @throws ClientError `unknown-name` */
+  /**
+   * Hides a join request on this device. Neither the requester nor the other members are told, and they can still
+   * approve it.
+   * @throws ClientError `unknown-name`
+   */
   turnAway(conversation: string, name: string): Promise<void>
-  /** Lets every conversation follow the devices of our own registration. Asks nodes. */
+  /**
+   * Looks up our own registration, and adds and removes our devices in every conversation to match it. It contacts
+   * nodes.
+   */
   syncDevices(): Promise<void>
   readonly homes: readonly HomeState[]
-  /** Goes to the home nodes that our own registration lists by now. Asks nodes. */
+  /** Looks up our own registration, and switches to the home nodes that it now lists. It contacts nodes. */
   syncHomes(): Promise<void>
-  /** Where home nodes have this device rung when something comes while it is away. @param place undefined: nowhere */
+  /**
+   * Sets the push target that home nodes notify when a message arrives while this device is offline.
+   * @param place The push target, or undefined to turn push notifications off.
+   */
   ringAt(place: RingPlace | undefined): void
-  /** Fetches now, and reads it as far as that is possible. @throws ClientError when no home answers */
+  /**
+   * Fetches our mailbox now, processes the envelopes as far as possible, and returns their number.
+   * @throws ClientError if no home node answers
+   */
   fetch(): Promise<number>
   onEvent(listener: (event: MessengerEvent) => void): () => void
-  /** What is under way goes on when it is opened again. */
+  /** Closes the messenger. Unfinished work resumes when it is opened again. */
   close(): Promise<void>
 }
 
 /**
- * @throws ClientError `memory`; what `openMailbox` throws
+ * Opens the store and the mailbox, and starts the background work.
+ * @throws ClientError `memory`, and any error of `openMailbox`
  */
 export async function openMessenger(options: MessengerOptions): Promise<Messenger> {
   const listeners = new Set<(event: MessengerEvent) => void>()
@@ -292,7 +377,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
     async fetch() {
       const deadline = callDeadline(parts)
       const taken = await opened.fetch(deadline)
-      // Whose senders had to be looked up is read by the way.
+      // Messages whose senders had to be looked up are processed in the background, so wait for those too.
       await within(workers.caughtUp(), remainingMs(deadline), deadline)
       return taken
     },
@@ -304,7 +389,8 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
       if (closing.signal.aborted) return
       closing.abort()
       homes.close()
-      // At once: what is stopped stays due, and would be started again and again while the mailbox closes.
+      // The workers close first. Their aborted work stays due, and they would restart it again and again while the
+      // mailbox closes.
       const ended = workers.close()
       await opened.close()
       await ended
@@ -313,13 +399,16 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   }
 }
 
-/** What was put off may be possible now. */
+/** Makes postponed work due now, because it may have become possible. */
 function goOn(parts: MessengerParts, transaction: Transaction): void {
   retryNow(parts, transaction)
   lookAtEndings(transaction)
 }
 
-/** Tells of home nodes; where one can be reached again, what reached nobody is tried again. */
+/**
+ * Emits `home-state` events. When a home node becomes reachable again, it retries the work that failed for lack of a
+ * connection.
+ */
 function watchHomes(
   parts: MessengerParts,
   mailbox: Mailbox,
@@ -333,13 +422,16 @@ function watchHomes(
     tell({ kind: 'home-state', homes: mailbox.homes })
     const before = live
     live = countLive()
-    // A memory that fails is told of by whatever is to be done.
+    // A failure of the store is reported by the next operation that uses it.
     if (live > before)
       transactions.step(async (transaction) => goOn(parts, transaction)).catch(() => {})
   })
   return {
     close,
-    /** Whoever writes expects an answer: a home that is left alone for some minutes is tried now. */
+    /**
+     * Retries unreachable home nodes now instead of after their backoff of some minutes, since a user who sends expects
+     * a reply.
+     */
     seek(): void {
       if (isSeeking || !mailbox.homes.some(({ state }) => state === 'unreachable')) return
       isSeeking = true

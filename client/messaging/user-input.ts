@@ -1,4 +1,4 @@
-/** What a user says, checked before anything is done with it. */
+/** Validates the arguments of a messenger's methods before anything is done with them. */
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { messageIdBytes, noteLengthMax } from '../../proto/limits.js'
@@ -13,12 +13,15 @@ import { expectShowable } from './content/showable.js'
 import type { Written } from './send/send-text.js'
 import type { Upload } from './store/message-store.js'
 
-/** @throws ClientError `invalid-name` */
+/**
+ * Returns the normal form of a name that the user has typed.
+ * @throws ClientError `invalid-name`
+ */
 export function expectName(name: string): string {
   return asClientError('invalid-name', () => typedName(name))
 }
 
-/** What belongs to a text, ids in hex, as programs have them. */
+/** The options of an outgoing message as callers pass them, with ids in hex. */
 interface TypedParts {
   readonly replyTo?: string | undefined
   readonly id?: string | undefined
@@ -26,7 +29,10 @@ interface TypedParts {
   readonly upload?: Upload | undefined
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Validates an outgoing message, and converts its ids to bytes.
+ * @throws ClientError `invalid-input`
+ */
 export function expectText(text: string, { replyTo, id, file, upload }: TypedParts): Written {
   if (text !== '' || file === undefined) expectSendable(text)
   const bytesOf = (hex: string | undefined) =>
@@ -44,13 +50,19 @@ export function expectText(text: string, { replyTo, id, file, upload }: TypedPar
   return written
 }
 
-/** @param emoji may be empty @throws ClientError `invalid-input` */
+/**
+ * Returns the reaction if it is a single emoji or empty.
+ * @throws ClientError `invalid-input`
+ */
 export function expectEmoji(emoji: string): string {
   if (emoji === '' || isEmoji(emoji)) return emoji
   throw new ClientError('invalid-input', 'A reaction must be one emoji, or empty to remove it.')
 }
 
-/** @throws ClientError `invalid-input` */
+/**
+ * Returns the reason for recreating a group if it is one short line of showable text.
+ * @throws ClientError `invalid-input`
+ */
 export function expectReason(reason: string): string {
   return asClientError('invalid-input', () =>
     expectShowable(reason, noteLengthMax, 'line', 'Reason'),
@@ -61,7 +73,7 @@ function asClientError<Result>(code: 'invalid-name' | 'invalid-input', run: () =
   try {
     return run()
   } catch (cause) {
-    // Not hex, or not what may be said.
+    // Only invalid hex and invalid content are input errors.
     if (!(cause instanceof RefusedError || cause instanceof RangeError)) throw cause
     throw new ClientError(code, cause.message, {}, { cause })
   }

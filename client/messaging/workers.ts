@@ -1,4 +1,4 @@
-/** All that a messenger does by itself: one set of queues for each kind of work. */
+/** Runs all background work of a messenger, with one set of queues for each kind of work. */
 
 import { ClientError } from '../core/errors.js'
 import { followOwnDevices } from './contacts/contacts.js'
@@ -30,7 +30,7 @@ import { dueLetters, runLetters } from './send/outbox.js'
 import { isForNow } from './store/transactions.js'
 
 interface Kind {
-  /** How many of its queues run at once. More where they wait for the mixnet. */
+  /** The maximum number of this kind's queues that run at once. It is higher for work that waits for the mixnet. */
   readonly runningMax: number
   readonly due: (parts: MessengerParts) => WorkQueue[]
   readonly run: (parts: MessengerParts, queue: string) => Promise<void>
@@ -52,7 +52,7 @@ const kinds: readonly Kind[] = [
 
 export interface Workers {
   poke(): void
-  /** Resolves when all that came has been read, as far as that is possible now. */
+  /** Resolves when all received messages have been processed, as far as that is possible now. */
   caughtUp(): Promise<void>
   close(): Promise<void>
 }
@@ -75,7 +75,7 @@ export function openWorkers(parts: MessengerParts, tell: (event: MessengerEvent)
   const knocks = queuesOf({ runningMax: 2, due: dueKnocks, run: runKnocks })
   const successions = queuesOf({ runningMax: 1, due: dueSuccessions, run: runSuccessions })
   const queues = [waiting, proofs, knocks, successions, ...kinds.map(queuesOf)]
-  // The answer that an admin's name is retired changes no row, so nothing else would wake that queue.
+  // Finding that an admin's name is retired changes no row, so nothing else would wake that queue.
   const checks = contactChecks(parts, () => successions.poke())
   queues.push(new WorkQueues({ ...common, runningMax: 2, ...checks }))
   return {
@@ -83,12 +83,12 @@ export function openWorkers(parts: MessengerParts, tell: (event: MessengerEvent)
       for (const one of queues) one.poke()
     },
     async caughtUp() {
-      // What is read may need a proof, and a proof may make more readable.
+      // A processed commit may need the sequencer's confirmation, and a confirmation may make more messages readable.
       while (!(waiting.isIdle && proofs.isIdle)) {
         await waiting.idle()
         await proofs.idle()
       }
-      // Whoever only looks in now and then lets people into groups all the same.
+      // Join requests are awaited too, so that a client that only fetches now and then still admits people to groups.
       await knocks.idle()
     },
     async close() {
@@ -98,12 +98,12 @@ export function openWorkers(parts: MessengerParts, tell: (event: MessengerEvent)
 }
 
 /**
- * Looks our own registration and those of contacts up from time to time. Each has a moment of its own, so that nodes do
- * not see which names are asked for together.
+ * Creates the work that periodically looks up our own registration and those of our contacts. Each name has its own
+ * random time, so that nodes do not see which names are looked up together.
  */
 function contactChecks(parts: MessengerParts, onChecked: () => void) {
   const { clock, timings, transactions, nameCache, name: ownName, random } = parts
-  /** By the clock that never jumps. */
+  /** When each name is next looked up, by the monotonic clock. */
   const dueMs = new Map<string, number>([[ownName, 0]])
   return {
     due(): WorkQueue[] {
@@ -111,7 +111,7 @@ function contactChecks(parts: MessengerParts, onChecked: () => void) {
       for (const { key } of transactions.list('contacts')) {
         if (!dueMs.has(key)) dueMs.set(key, elapsedMs + drawnBelow(timings.contactCheckMs, random))
       }
-      // Whoever only writes is not seen to ask for himself.
+      // A send-only client does not look up its own name, so that nodes cannot identify it by that.
       const isOnline = parts.homes().length > 0
       return [...dueMs].flatMap(([queue, atMs]) =>
         queue === ownName && !isOnline ? [] : [{ queue, dueAtMs: nowMs + atMs - elapsedMs }],
@@ -123,7 +123,8 @@ function contactChecks(parts: MessengerParts, onChecked: () => void) {
         if (name === ownName)
           await stepAsking(parts, async (transaction) => followOwnDevices(parts, transaction))
       } catch (error) {
-        // It is asked again next time. Whoever needs it sooner asks too.
+        // The name is looked up again in the next interval, or sooner by any code that needs it. `isRetryable` rethrows
+        // bugs and store failures.
         if (!parts.signal.aborted) canRepeat(error)
       }
       onChecked()

@@ -1,4 +1,7 @@
-/** What is said about a text that was said before. Only programs that know it may get any. */
+/**
+ * Message updates: reactions, edits and deletions of an earlier message. They must be sent only to clients that support
+ * them.
+ */
 import { expectTime } from '../../../proto/codec.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
@@ -6,40 +9,43 @@ import { isEmoji } from './emoji.js'
 import { malformed, readId } from './read-fields.js'
 import { readText, type TextContent, writeText } from './text-content.js'
 
-/** Of each name the latest one counts. */
+/** A reaction to a message. Only the latest reaction of each name counts. */
 export interface ReactionContent {
   readonly kind: 'reaction'
-  /** 16 random bytes, which a receipt names. */
+  /** The id of this reaction, by which a receipt confirms it: 16 random bytes. */
   readonly id: Uint8Array
-  /** Who wrote the text. */
+  /** The author of the message that is reacted to. */
   readonly writer: string
-  /** Id of the text. */
+  /** The id of the message that is reacted to. */
   readonly of: Uint8Array
-  /** Empty: taken back. */
+  /** The emoji, or an empty string to withdraw the reaction. */
   readonly emoji: string
-  /** By the sender's clock, ms since 1970. */
+  /** The time of sending by the sender's clock, in ms since 1970. */
   readonly sentAtMs: number
 }
 
-/** A text of the sender as it is now. Whoever has not got it yet gets it by this. */
+/**
+ * The complete new version of one of the sender's messages. A recipient that lacks the original gets the message
+ * through the edit.
+ */
 export interface EditContent extends Omit<TextContent, 'kind'> {
   readonly kind: 'edit'
-  /** Of this edit: 16 random bytes, which a receipt names beside the id of the text. */
+  /** The id of this edit: 16 random bytes. A receipt lists it together with the id of the message. */
   readonly id: Uint8Array
-  /** Id of the text. */
+  /** The id of the edited message. */
   readonly of: Uint8Array
-  /** By the sender's clock. Later than all that the sender knew of it. */
+  /** The time of the edit by the sender's clock. It is later than every version of the message that the sender knew. */
   readonly editedAtMs: number
 }
 
-/** A text of the sender that nobody is to show any more. */
+/** A request that all members stop showing a message. */
 export interface DeletionContent {
   readonly kind: 'deletion'
-  /** 16 random bytes, which a receipt names. */
+  /** The id of this deletion, by which a receipt confirms it: 16 random bytes. */
   readonly id: Uint8Array
-  /** Id of the text. */
+  /** The id of the deleted message. */
   readonly of: Uint8Array
-  /** The author of the text, if an admin deletes it. Absent: the sender. */
+  /** The author of the message, if an admin deletes it. Absent if the sender is the author. */
   readonly writer?: string
 }
 

@@ -1,4 +1,4 @@
-/** What a text says of a file that waits at a node. */
+/** The description of an attachment inside a message. The file itself is stored at a node. */
 import { expectInteger, expectLength } from '../../../proto/codec.js'
 import {
   fileIdBytes,
@@ -12,28 +12,30 @@ import type * as wire from '../../../proto/wire.js'
 import { malformed } from './read-fields.js'
 import { expectShowable } from './showable.js'
 
-/** A file that came or goes with a text: where it waits, and what its sender says of it. */
+/**
+ * A file attached to a message: where it is stored, the key that decrypts it, and the metadata that its sender states.
+ */
 export interface AttachedFile {
-  /** By which the node has it: 32 bytes. */
+  /** The id under which the node stores the file: 32 bytes. */
   readonly id: Uint8Array
-  /** Secret: opens it. 32 bytes. */
+  /** The secret key that decrypts the file: 32 bytes. */
   readonly key: Uint8Array
-  /** Key of the node that has it. */
+  /** The key of the node that stores the file. */
   readonly node: Uint8Array
-  /** In bytes, before it was sealed. */
+  /** The size in bytes, before encryption. */
   readonly size: number
-  /** At least 1. */
+  /** The number of encrypted chunks, at least 1. */
   readonly pieces: number
-  /** Media type, as `image/jpeg`: what its sender says, and nobody has checked. */
+  /** The media type, such as `image/jpeg`. The sender states it, and it is not verified. */
   readonly type: string
-  /** Of a file; empty: it has none, as what was recorded. */
+  /** The file name. Empty if there is none, as for a voice recording. */
   readonly name: string
-  /** A small picture or a waveform: up to 2,048 bytes. */
+  /** A thumbnail or a waveform of up to 2,048 bytes. */
   readonly preview?: Uint8Array
-  /** Of a picture, in pixels. */
+  /** The width of a picture, in pixels. */
   readonly width?: number
   readonly height?: number
-  /** Of a recording. */
+  /** The duration of a recording. */
   readonly durationMs?: number
 }
 

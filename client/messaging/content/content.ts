@@ -1,4 +1,7 @@
-/** What members of a group say to each other: the content of an MLS application message. */
+/**
+ * Encodes and decodes the content of an MLS application message: everything that the members of a group send to each
+ * other.
+ */
 import { decodeExact, encode, expectLength, expectLine, expectTime } from '../../../proto/codec.js'
 import {
   contentBytesMax,
@@ -49,25 +52,28 @@ export type {
 
 export interface ReceiptContent {
   readonly kind: 'receipt'
-  /** Of 1 to 64 texts, each once. */
+  /** The distinct ids of the 1 to 64 messages that this receipt confirms. */
   readonly ids: readonly Uint8Array[]
-  /** The sender's program knows reactions, edits, deletions, lifetimes and texts with files. */
+  /** Whether the sender's client supports reactions, edits, deletions, lifetimes and attachments. */
   readonly knowsReactions: boolean
 }
 
-/** Where this device can be reached without a node between, for direct mode. */
+/** Announces the mixnet address at which the sending device can be reached without a node, for direct mode. */
 export interface DirectAddressContent {
   readonly kind: 'direct-address'
-  /** Of the mixnet; empty: the one given before is not to be used any more. */
+  /** The mixnet address. An empty string withdraws the previous one. */
   readonly address: string
-  /** Ms since 1970; 0 with an empty address. */
+  /** When the address expires, in ms since 1970. It is 0 if the address is empty. */
   readonly expiresAtMs: number
 }
 
 export type GroupNoteContent =
-  /** The group is called otherwise from now on; one line. */
+  /** The group was renamed. `text` is the new title, in one line. */
   | { readonly kind: 'group-note'; readonly note: 'renamed'; readonly text: string }
-  /** The sender's name leaves; another member is asked to remove its devices. One line, may be empty. */
+  /**
+   * The sender's name leaves the group, and asks another member to remove its devices. `text` is one line, and may be
+   * empty.
+   */
   | { readonly kind: 'group-note'; readonly note: 'left'; readonly text: string }
   /** The sender removes `name`: members stop sending to it before the commit arrives. */
   | {
@@ -76,27 +82,30 @@ export type GroupNoteContent =
       readonly text: string
       readonly name: string
     }
-  /** The conversation goes on in another group, for the reason in the text (one line, may be empty). */
+  /** The conversation continues in another group. `text` gives the reason in one line, and may be empty. */
   | {
       readonly kind: 'group-note'
       readonly note: 'recreated'
       readonly text: string
-      /** 32 bytes. */
+      /** The id of the new group: 32 bytes. */
       readonly groupId: Uint8Array
     }
 
-/** What the sender's device lacks, so that others do not wait for an answer. */
+/**
+ * Reports that the sender's device lacks earlier messages, so that the other members do not wait for a reply to them.
+ */
 export interface HistoryNoteContent {
   readonly kind: 'history-note'
   readonly note: 'messages-lost' | 'joined-later'
-  /** One line, may be empty. */
+  /** An explanation in one line, which may be empty. */
   readonly text: string
 }
 
-/** What became of texts that the sender of this does not show. */
+/** Tells the author of messages what happened to them at a recipient that does not show them. */
 export type TextStateContent =
   /**
-   * held: its user has not accepted whoever wrote them; refused: its program cannot show them. Ids of 1 to 64 texts, each once.
+   * `held`: the recipient's user has not accepted the author. `refused`: the recipient's client cannot show the
+   * messages. `ids` lists 1 to 64 distinct messages.
    */
   | {
       readonly kind: 'text-state'
@@ -104,22 +113,29 @@ export type TextStateContent =
       readonly ids: readonly Uint8Array[]
     }
   /**
-   * Its user has accepted whoever wrote them: all that were held can be sent again. Ids of up to 64 that this device lacks,
-   * each once: another device of its name may have them.
+   * The recipient's user has accepted the author, who can now resend all held messages. `ids` lists up to 64 distinct
+   * messages that this device lacks, although another device of its name may have them.
    */
   | { readonly kind: 'text-state'; readonly state: 'wanted'; readonly ids: readonly Uint8Array[] }
 
-/** What a user has decided about somebody who writes to him: for his other devices, and nobody else. */
+/** The user's decision about a contact or a conversation. It is sent only to the user's other devices. */
 export interface DecisionContent {
   readonly kind: 'decision'
   /**
-   * accepted, deleted: the conversation that somebody began; undecided: nothing yet, for a device that has just come in;
-   * cleared: a conversation that the user had accepted, with all that was said.
+   * - `accepted`, `deleted`: the user has accepted or dismissed a message request.
+   * - `undecided`: the user has not answered the request yet. This is sent to a device that has just joined.
+   * - `cleared`: the user has deleted an accepted conversation, with all its messages.
    */
   readonly decision: 'accepted' | 'deleted' | 'blocked' | 'unblocked' | 'undecided' | 'cleared'
-  /** Of a contact. Empty: accepted, undecided and cleared are about the group in which this is said. */
+  /**
+   * The name of the contact. If it is empty, `accepted`, `undecided` and `cleared` refer to the group in which this
+   * content is sent.
+   */
   readonly name: string
-  /** Ms since 1970. Of deleted and cleared: when the last text came that is deleted. */
+  /**
+   * The time of the decision, in ms since 1970. For `deleted` and `cleared`, it is the arrival time of the last deleted
+   * message.
+   */
   readonly atMs: number
 }
 
@@ -149,7 +165,10 @@ const decisions = [
 ] as const
 const decisionsOfGroups: readonly (string | undefined)[] = ['accepted', 'undecided', 'cleared']
 
-/** @throws RefusedError for a content that `decodeContent` would refuse */
+/**
+ * Encodes a content for the wire.
+ * @throws RefusedError if `decodeContent` would refuse the content
+ */
 export function encodeContent(content: Content): Uint8Array {
   const bytes = encode(wire.Content, toWire(content))
   decodeContent(bytes)
@@ -207,7 +226,10 @@ function toWire(content: Content): wire.Content.$Properties {
   }
 }
 
-/** @throws RefusedError `malformed` or `oversized` */
+/**
+ * Decodes and validates a content.
+ * @throws RefusedError `malformed` or `oversized`
+ */
 export function decodeContent(bytes: Uint8Array): Content {
   const message = decodeExact(wire.Content, bytes, contentBytesMax, 'Content')
   if (message.text) return readText(message.text)
@@ -228,7 +250,7 @@ export function decodeContent(bytes: Uint8Array): Content {
   throw malformed('Content: of no kind that is known.')
 }
 
-/** The id of a text or an edit that `decodeContent` refuses, if that much can be read. */
+/** Returns the id of a message or an edit that `decodeContent` refuses, if at least the id can be read. */
 export function refusedTextId(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const { text, edit } = wire.Content.decode(bytes)
@@ -251,7 +273,10 @@ function readTextState({ state, ids }: wire.TextStateContent.$Properties): TextS
   return { kind: 'text-state', state: what, ids: isOfAll ? [] : readIds(ids, 'Text state') }
 }
 
-/** @throws RefusedError unless they are 1 to 64, each once */
+/**
+ * Reads a list of message ids.
+ * @throws RefusedError unless there are 1 to 64 distinct ids
+ */
 function readIds(listed: readonly Uint8Array[] | null | undefined, what: string): Uint8Array[] {
   const ids = (listed ?? []).map((id) => readId(id, what))
   if (ids.length === 0 || ids.length > receiptIdsMax) {

@@ -1,9 +1,12 @@
-/** What names with an earlier program get of what it does not know. */
+/** Fallbacks for recipients whose older client does not support edits and attachments. */
 import { textLengthMax } from '../../../proto/limits.js'
 import type { AttachedFile } from './attached-file.js'
 import type { EditContent, TextContent } from './content.js'
 
-/** An ordinary text, under the id by which a receipt confirms it. */
+/**
+ * Converts an edit or a message with an attachment into a plain text message. It keeps the content's id, so that the
+ * receipt confirms the original.
+ */
 export function textInstead(content: TextContent | EditContent): TextContent {
   const { id, text, file, replyTo } = content
   const words = file === undefined ? text : [fileInWords(file), text].join('\n').trimEnd()

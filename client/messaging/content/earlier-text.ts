@@ -1,8 +1,11 @@
-/** What is said to programs that refuse a whole message, or a group, for one tab or invisible character in it. */
+/**
+ * Adapts text for older clients, which refuse a whole message, or a group, that contains a single tab or invisible
+ * character.
+ */
 import { textLengthMax } from '../../../proto/limits.js'
 import type { Content } from './content.js'
 
-/** Of invisible characters they take the two joiners only. */
+/** The invisible characters that older clients refuse: all except the two zero-width joiners. */
 const refused = /(?![\u200c\u200d])\p{Cf}/gu
 const tabColumns = 4
 
@@ -14,6 +17,6 @@ export function textForEarlierVersions(whole: string): string {
   const plain = whole.replace(refused, '')
   const indented = plain.replaceAll('\t', ' '.repeat(tabColumns))
   const text = indented.length <= textLengthMax ? indented : plain.replaceAll('\t', ' ')
-  // A text of nothing else is no text to them.
+  // Older clients refuse an empty text, so a text that had only such characters becomes a replacement character.
   return text === '' && whole !== '' ? '\ufffd' : text
 }

@@ -1,6 +1,6 @@
-/** One emoji, as people see it: UTS 51, ED-17. Emoji of later versions of Unicode are among them. */
+/** Recognises a single emoji as users perceive it (UTS 51, ED-17), including emoji of later Unicode versions. */
 
-/** The longest ones are families and couples. */
+/** The maximum length of an emoji, in UTF-16 units. The longest are families and couples. */
 const emojiLengthMax = 48
 
 const flag = '\\p{Regional_Indicator}{2}'

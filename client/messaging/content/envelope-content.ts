@@ -1,22 +1,22 @@
 /**
- * What is inside an envelope: one byte for the version, one for the kind, then its bytes. An inner of a kind or
- * version that this client does not know is told apart from a damaged one, so that it can be kept, or
- * acknowledged with a hint that a newer client could read it.
+ * The inner message of an envelope: a version byte, a kind byte, and the payload. An unknown version or kind is
+ * distinguished from a damaged message, so that the envelope can be kept, or acknowledged with a hint that a newer
+ * client could read it.
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 
 export type Inner =
   /** An MLS message: a Welcome or a PrivateMessage. */
   | { readonly kind: 'mls'; readonly message: Uint8Array }
-  /** A RejoinRequest. */
+  /** An encoded `RejoinRequest`. */
   | { readonly kind: 'rejoin'; readonly message: Uint8Array }
-  /** A RemovalNotice. */
+  /** An encoded `RemovalNotice`. */
   | { readonly kind: 'removal'; readonly message: Uint8Array }
-  /** A Knock. */
+  /** An encoded join request. `Knock` is its wire name. */
   | { readonly kind: 'knock'; readonly message: Uint8Array }
-  /** A KnockRefusal. */
+  /** An encoded refusal of a join request. `KnockRefusal` is its wire name. */
   | { readonly kind: 'knock-refusal'; readonly message: Uint8Array }
-  /** Of a later client. */
+  /** A version or kind that only a newer client knows. */
   | { readonly kind: 'unknown'; readonly version: number; readonly number: number }
 
 export type InnerKind = Exclude<Inner['kind'], 'unknown'>
@@ -31,12 +31,15 @@ const numbers: Readonly<Record<InnerKind, number>> = {
 }
 const kinds = ['mls', 'rejoin', 'removal', 'knock', 'knock-refusal'] as const
 
-/** @param message of that kind, at least one byte */
+/**
+ * Prefixes a payload with the version and kind bytes.
+ * @param message The payload, at least one byte.
+ */
 export function encodeInner(message: Uint8Array, kind: InnerKind = 'mls'): Uint8Array {
   return concatBytes(Uint8Array.of(innerVersion, numbers[kind]), message)
 }
 
-/** @returns undefined for what is too short to be one */
+/** Splits an inner message into its kind and payload. Returns undefined if the bytes are too short. */
 export function decodeInner(bytes: Uint8Array): Inner | undefined {
   const [version, number] = bytes
   if (version === undefined || number === undefined || bytes.length < 3) return undefined

@@ -1,39 +1,50 @@
-/** What members of a group tell each other about its link, and about who has it. Only programs that know reactions may get it. */
+/**
+ * The contents by which members share the join link of a group and forward join requests. They must be sent only to
+ * clients that support message updates.
+ */
 import { expectLength, expectTime } from '../../../proto/codec.js'
 import { linkSecretBytes, ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
 import { malformed, readId } from './read-fields.js'
 
-/** by-hand: whom a member lets in; known: also whoever is a contact of a member; anybody: at once. */
+/**
+ * The rule for admitting people who have a group's join link.
+ * - `by-hand`: a member must approve each request.
+ * - `known`: contacts of a member are admitted automatically, and others need approval.
+ * - `anybody`: everyone with the link is admitted at once.
+ */
 export type GroupEntry = 'by-hand' | 'known' | 'anybody'
 
 export interface GroupLinkContent {
   readonly kind: 'group-link'
-  /** 16 random bytes. */
+  /** The id of this change of the link: 16 random bytes. */
   readonly id: Uint8Array
-  /** What the link has; undefined: there is none any more. */
+  /** The secret and the admission rule of the current link. Undefined if the link was turned off. */
   readonly link: { readonly secret: Uint8Array; readonly entry: GroupEntry } | undefined
-  /** By the sender's clock. */
+  /** When the link was changed, by the sender's clock. */
   readonly setAtMs: number
-  /** Names that were in the group and are out, the last ones: no link lets them in by itself. */
+  /** The most recent former members of the group. No link admits them without approval. */
   readonly former: readonly string[]
 }
 
 export const formerNamesMax = 200
 
-/** Somebody asks a member to be let in, who tells the others. */
+/**
+ * A join request that a member has received and forwards to the other members. `knock` is the wire name of a join
+ * request.
+ */
 export interface KnockContent {
   readonly kind: 'knock'
-  /** 16 random bytes. */
+  /** The id of the join request: 16 random bytes. */
   readonly id: Uint8Array
   readonly name: string
-  /** One of the name's, which has knocked. */
+  /** The key of the requester's device that made the request. */
   readonly deviceKey: Uint8Array
   readonly sentAtMs: number
-  /** Absent: the name waits. Else the sender has just added it, by this rule. */
+  /** The rule by which the sender has just added the requester. Absent while the request is pending. */
   readonly admitted?: GroupEntry
-  /** The signed `Knock`, not yet verified. */
+  /** The signed join request (`Knock` on the wire), not yet verified. */
   readonly request?: Uint8Array
 }
 

@@ -6,7 +6,7 @@ export function hasVisibleCharacter(text: string): boolean {
   return visible.test(text)
 }
 
-/** Whether a line of showable text can be the title of a group. */
+/** Whether a line of text, which has passed `expectShowable`, is valid as the title of a group. */
 export function isTitle(line: string): boolean {
   return hasVisibleCharacter(line) && line.length <= groupTitleLengthMax
 }

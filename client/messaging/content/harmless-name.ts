@@ -1,17 +1,20 @@
-/** Names of files, so that saving one writes where its user expects, and shows what it is. */
+/** Sanitises file names, so that a saved file lands where the user expects and its name shows its real type. */
 
 const lengthMax = 120
-/** The end that says what it is: `.tar.gz` is short, what is longer is no such end. */
+/** Matches the extension, such as `.tar.gz`. A longer suffix does not count as an extension. */
 const ending = /(?:\.[\p{L}\p{N}]{1,8}){1,2}$/u
-/** Windows keeps them for devices, with whatever end. */
+/** Matches the names that Windows reserves for devices, with any extension. */
 const ofDevices = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i
 
-/** @param name as somebody else gave it, or a program @returns one that every system takes; empty stays empty */
+/**
+ * Returns a file name that is valid on every operating system. An empty name stays empty.
+ * @param name The untrusted name, as a sender or a program gave it.
+ */
 export function harmlessFileName(name: string): string {
   if (name === '') return ''
   const last = name.normalize('NFC').split(/[/\\]/).at(-1) ?? ''
   const plain = last
-    // Hidden characters and turned letters could show another end than the file has.
+    // Invisible characters and direction overrides could make the name show a false extension.
     .replace(/[\p{Cf}\p{Cs}]/gu, '')
     .replace(/[\p{Cc}\p{Zl}\p{Zp}<>:"|?*]/gu, '_')
     .replace(/\s+/gu, ' ')

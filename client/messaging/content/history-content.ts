@@ -1,31 +1,34 @@
-/** How old messages get from one device of a name to another: what the two say of it. The messages are in files. */
+/**
+ * The control messages of a history transfer between two devices of one name. The transferred messages themselves
+ * travel in files.
+ */
 import type * as wire from '../../../proto/wire.js'
 import { type AttachedFile, readFile, writeFile } from './attached-file.js'
 import { malformed, readId } from './read-fields.js'
 
 interface HistoryStep {
   readonly kind: 'history'
-  /** 16 random bytes: the next time there are others. */
+  /** The id of the transfer: 16 random bytes, new for each transfer. */
   readonly transfer: Uint8Array
 }
 
-/** Messages that wait at a node. */
+/** One part of a history transfer: a file of messages that is stored at a node. */
 export interface HistoryPart {
-  /** From 1. */
+  /** The number of the part, counted from 1. */
   readonly number: number
   readonly file: AttachedFile
-  /** In this part and those before. */
+  /** The number of messages in this part and all earlier ones. */
   readonly messages: number
-  /** About so many there are. */
+  /** The estimated number of messages in the whole transfer. */
   readonly allMessages: number
   readonly isLast: boolean
 }
 
 export type HistoryContent =
   | (HistoryStep & { readonly step: 'part' } & HistoryPart)
-  /** The sender has that part. */
+  /** Confirms that the receiving device has imported the part with this number. */
   | (HistoryStep & { readonly step: 'taken'; readonly number: number })
-  /** Nothing more goes, or is taken. */
+  /** Cancels the transfer. Either device may send this. */
   | (HistoryStep & { readonly step: 'stopped' })
 
 const steps = [undefined, 'part', 'taken', 'stopped'] as const

@@ -1,6 +1,7 @@
 /**
- * Somebody has the link of a group, and asks one of its members to be let in; and what the member answers when the link is of no
- * use. Both travel beside MLS: they share no group yet.
+ * A join request, which the holder of a group's link sends to a member, and the refusal that the member returns if the
+ * link is no longer valid. Both travel outside MLS, because the two share no group yet. `Knock` is the wire name of a
+ * join request.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { decodeExact, encode, expectLength, expectTime } from '../../../proto/codec.js'
@@ -22,32 +23,32 @@ import * as wire from '../../../proto/wire.js'
 import { malformed, readId } from './read-fields.js'
 
 export interface Knock {
-  /** 16 random bytes. */
+  /** The id of the request: 16 random bytes. */
   readonly id: Uint8Array
-  /** `linkProof` of the link's secret. */
+  /** The `linkProof` of the link's secret. */
   readonly link: Uint8Array
   readonly name: string
-  /** SEC1 compressed, 33 bytes. */
+  /** The key of the requesting device: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
-  /** By the nodes' clocks, ms since 1970. */
+  /** The time of sending by the nodes' clocks, in ms since 1970. */
   readonly sentAtMs: number
 }
 
-/** withdrawn: nobody comes in by this link any more; not-in-group: whoever was asked has left. */
+/** `withdrawn`: the link no longer admits anyone. `not-in-group`: the member who was asked has left the group. */
 export type RefusalReason = 'withdrawn' | 'not-in-group'
 
 export interface KnockRefusal {
-  /** Id of the knock. */
+  /** The id of the refused join request. */
   readonly knock: Uint8Array
   readonly reason: RefusalReason
-  /** Of the member. */
+  /** The device key of the refusing member. */
   readonly deviceKey: Uint8Array
 }
 
 const reasons = [undefined, 'withdrawn', 'not-in-group'] as const
 const proofDomain = new TextEncoder().encode('rookery knock\n')
 
-/** Shows members that somebody has the link, and tells the secret to nobody. */
+/** Returns a hash that proves to members that the requester has the link, without revealing its secret. */
 export function linkProof(secret: Uint8Array): Uint8Array {
   return sha256OfParts(proofDomain, secret).slice(0, linkSecretBytes)
 }
@@ -69,7 +70,8 @@ export function encodeKnock(federationId: Uint8Array, signer: Signer, knock: Kno
 }
 
 /**
- * Verifies that the device signed it. Not checked: that the device is one of the name's, and the time.
+ * Decodes a join request and verifies the device's signature. The caller must check the time, and that the name lists
+ * the device.
  * @throws RefusedError `malformed`, `oversized` or `bad-signature`
  */
 export function decodeKnock(
@@ -105,7 +107,8 @@ export function encodeKnockRefusal(
 }
 
 /**
- * Verifies that the device signed it. Not checked: that it was asked.
+ * Decodes a refusal and verifies the device's signature. The caller must check that the request was sent to this
+ * device.
  * @throws RefusedError `malformed`, `oversized` or `bad-signature`
  */
 export function decodeKnockRefusal(
@@ -128,7 +131,7 @@ export function decodeKnockRefusal(
   }
 }
 
-/** @returns the key of the device */
+/** Verifies a device's signature over a claim, and returns the device key. */
 function expectSigned(
   { domain, federationId }: Signed,
   signatures: Signatures,

@@ -1,23 +1,26 @@
-/** A small picture of somebody: a JPEG without anything that a camera or a program has noted in it. */
+/** Validates a profile picture: a small JPEG without any metadata from a camera or an editor. */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { profilePictureBytesMax, profilePixelsMax } from '../../../proto/limits.js'
 
-/** Parts of a JPEG, by their second byte. */
+/** JPEG markers, identified by the byte that follows 0xff. */
 const begin = 0xd8
 const end = 0xd9
 const scan = 0xda
-/** Baseline, with more exact numbers, and progressive: what programs write, and every browser reads. */
+/** The baseline, extended and progressive frame markers. Common encoders write these, and every browser reads them. */
 const frames = [0xc0, 0xc1, 0xc2]
-/** Tables, the distance of marks, what a JFIF is, and how its colours are to be read. */
+/**
+ * The segments that decoding needs: frames, tables, scans, the restart interval, the JFIF header and the Adobe colour
+ * transform.
+ */
 const needed = [...frames, 0xc4, 0xdb, scan, 0xdd, 0xe0, 0xee]
-/** Place, camera, colours of a screen, previews, words. */
+/** Whether a marker starts a metadata segment, such as the location, camera, colour profile, thumbnail or a comment. */
 const isNote = (part: number) => (part > 0xe0 && part <= 0xef) || part === 0xfe
-/** Programs write ten. Thousands of tiny ones would keep whoever shows them busy. */
+/** The maximum number of scans. Encoders write about ten, whereas thousands of tiny scans would keep a decoder busy. */
 const scansMax = 16
 
 /**
- * Reads how a picture is built, and decodes nothing.
- * @returns the same picture without notes; undefined: it is no such JPEG, or too large
+ * Returns the picture without its metadata segments, or undefined if it is not a supported JPEG or is too large. It
+ * reads only the structure, and decodes no pixels.
  */
 export function barePicture(content: Uint8Array): Uint8Array | undefined {
   if (content[0] !== 0xff || content[1] !== begin) return undefined
@@ -47,12 +50,15 @@ export function barePicture(content: Uint8Array): Uint8Array | undefined {
   return bare.length <= profilePictureBytesMax ? bare : undefined
 }
 
-/** NaN where nothing is. */
+/** Reads a big-endian 16-bit number. Returns NaN beyond the end of the content. */
 function numberAt(content: Uint8Array, at: number): number {
   return (content[at] ?? Number.NaN) * 256 + (content[at + 1] ?? Number.NaN)
 }
 
-/** Within a scan, 0xff stands for itself before a zero, and begins a mark before d0 to d7. */
+/**
+ * Returns the offset at which a scan's data ends. Inside a scan, 0xff 0x00 is an escaped 0xff, and 0xff 0xd0 to 0xd7
+ * are restart markers.
+ */
 function endOfScan(content: Uint8Array, from: number): number {
   for (let at = from; at < content.length; at++) {
     const next = content[at + 1] ?? 0

@@ -1,4 +1,4 @@
-/** What somebody calls himself, and how he looks. Only programs that know reactions may get it. */
+/** The sender's display name and picture. It must be sent only to clients that support message updates. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { expectTime } from '../../../proto/codec.js'
 import { displayNameLengthMax } from '../../../proto/limits.js'
@@ -9,13 +9,15 @@ import { expectShowable } from './showable.js'
 
 export interface ProfileContent {
   readonly kind: 'profile'
-  /** 16 random bytes, which a receipt names. */
+  /** The id of this version of the profile, by which a receipt confirms it: 16 random bytes. */
   readonly id: Uint8Array
-  /** One line; empty: none. Whether it may be shown, `../contacts/display-names.ts` says. */
+  /**
+   * The display name in one line, or empty for none. `../contacts/display-names.ts` decides whether it may be shown.
+   */
   readonly displayName: string
-  /** A small JPEG without notes of its camera; empty: none. */
+  /** A small JPEG without metadata, or empty for none. */
   readonly picture: Uint8Array
-  /** By the sender's clock. */
+  /** When the profile was set, by the sender's clock. */
   readonly setAtMs: number
 }
 
@@ -29,7 +31,10 @@ export function writeProfile(content: ProfileContent): wire.ProfileContent.$Prop
   }
 }
 
-/** Of several the latest counts: all devices choose alike, in whichever order they hear of them. */
+/**
+ * Whether one profile supersedes another. The later one wins, then the higher id, so all devices choose the same in any
+ * order of arrival.
+ */
 export function isLaterProfile(
   one: Pick<ProfileContent, 'id' | 'setAtMs'>,
   other: Pick<ProfileContent, 'id' | 'setAtMs'>,

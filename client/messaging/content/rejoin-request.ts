@@ -1,6 +1,7 @@
 /**
- * What a device that was away sends to members of a group: MLS keeps the keys of a few epochs only, so that it could not
- * ask in the group itself. Members in the same state confirm it; others add the device again.
+ * The request that a device sends to members of a group after a long absence. It travels outside MLS, which keeps the
+ * keys of only a few epochs. A member with the same group state confirms that state, and a member with a different one
+ * adds the device again.
  */
 import {
   decodeExact,
@@ -27,23 +28,23 @@ import { domainBytes } from '../../../proto/signatures/signing.js'
 import * as wire from '../../../proto/wire.js'
 
 export interface RejoinClaim {
-  /** 16 random bytes: a receipt of them says that the state below is current. */
+  /** The id of the request: 16 random bytes. A receipt for this id confirms that the state below is current. */
   readonly id: Uint8Array
-  /** 32 bytes. */
+  /** The id of the group: 32 bytes. */
   readonly groupId: Uint8Array
-  /** The newest that the device knows. */
+  /** The newest epoch that the device knows. */
   readonly epoch: number
-  /** Of that epoch, 32 bytes: it tells two branches of a group apart. */
+  /** The authenticator of that epoch, 32 bytes. It distinguishes two branches of a group. */
   readonly epochAuthenticator: Uint8Array
   readonly name: string
-  /** SEC1 compressed, 33 bytes. */
+  /** The key of the requesting device: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
-  /** By the nodes' clocks, ms since 1970. */
+  /** The time of sending by the nodes' clocks, in ms since 1970. */
   readonly sentAtMs: number
 }
 
 export interface RejoinRequest extends RejoinClaim {
-  /** How many others were asked before this one, and may have seen to it. */
+  /** The number of members that were asked before this recipient, and may have handled the request already. */
   readonly turn: number
 }
 
@@ -58,7 +59,8 @@ export function encodeRejoinRequest(
 }
 
 /**
- * Verifies that the device signed it. Not checked: that the device is one of the name's, and the time.
+ * Decodes a rejoin request and verifies the device's signature. The caller must check the time, and that the name lists
+ * the device.
  * @throws RefusedError `malformed`, `oversized` or `bad-signature`
  */
 export function decodeRejoinRequest(

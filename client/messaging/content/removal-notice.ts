@@ -1,6 +1,6 @@
 /**
- * What a member answers to a device that asks to be added again, and whose name is no longer in the group: the commit that took
- * it out has expired in its mailbox.
+ * A member's answer to a rejoin request from a name that is no longer in the group. The requester does not know that
+ * yet, because the commit that removed it has expired in its mailbox.
  */
 import { decodeExact, encode, expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -17,11 +17,11 @@ import { domainBytes } from '../../../proto/signatures/signing.js'
 import * as wire from '../../../proto/wire.js'
 
 export interface RemovalNotice {
-  /** Id of the request that it answers, 16 bytes. */
+  /** The id of the rejoin request that this notice answers: 16 bytes. */
   readonly request: Uint8Array
-  /** 32 bytes. */
+  /** The id of the group: 32 bytes. */
   readonly groupId: Uint8Array
-  /** Of the member who says it: SEC1 compressed, 33 bytes. */
+  /** The device key of the answering member: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
 }
 
@@ -38,7 +38,7 @@ export function encodeRemovalNotice(
 }
 
 /**
- * Verifies that the device signed it. Not checked: that the device is a member.
+ * Decodes a removal notice and verifies the device's signature. The caller must check that the device is a member.
  * @throws RefusedError `malformed`, `oversized` or `bad-signature`
  */
 export function decodeRemovalNotice(

@@ -1,4 +1,7 @@
-/** A number that two people compare aloud: it is equal on both sides if each has the other's true owner key. */
+/**
+ * Computes the safety number that two people compare aloud. It is the same on both sides if each has the other's real
+ * owner key.
+ */
 import { sha512 } from '@noble/hashes/sha2.js'
 import { asciiBytes, concatBytes } from '../../../proto/basics/bytes.js'
 import { expectLength } from '../../../proto/codec.js'
@@ -6,16 +9,21 @@ import { ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 
 const domain = asciiBytes('rookery safety number 1\n')
-/** As Signal's: makes a search for a key with the same digits some thousands of times dearer. */
+/**
+ * The number of hash iterations, as in Signal. They make the search for a key with the same digits thousands of times
+ * more expensive.
+ */
 const iterations = 5_200
 const groups = 6
 const bytesPerGroup = 5
 
 /**
- * Twelve groups of five digits: the six of each side, the smaller side first, so that both see the same. A
- * side's are about 99 bits of SHA-512, iterated 5,200 times over the key: `hash = SHA-512(hash | owner key)`, from
- * `domain | owner key | name`; each group is five bytes (big-endian) modulo 100,000. Takes some 100 ms.
- * @throws RefusedError for a name or key of a wrong form
+ * Returns twelve groups of five digits: six for each person, with the smaller half first, so that both see the same
+ * number. It takes about 100 ms.
+ *
+ * Each half holds about 99 bits of a SHA-512 hash that is iterated 5,200 times: `hash = SHA-512(hash | owner key)`,
+ * starting from `domain | owner key | name`. Each group is five bytes (big-endian) modulo 100,000.
+ * @throws RefusedError if a name or key is malformed
  */
 export function safetyNumber(
   nameA: string,

@@ -1,13 +1,16 @@
-/** Whether a text can be sent, told to its writer before anybody is asked. */
+/** Validates the text of an outgoing message, so that the user gets the error before any node is contacted. */
 import { textLengthMax } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 
-/** @throws ClientError `invalid-input` for nothing, too much, and half an emoji */
+/**
+ * Checks that a text can be sent.
+ * @throws ClientError `invalid-input` if the text is empty, too long, or contains half of a surrogate pair
+ */
 export function expectSendable(text: string): void {
   if (text === '') throw new ClientError('invalid-input', 'The message is empty.')
   const half = halfCharacterIn(text)
   if (half !== undefined) throw new ClientError('invalid-input', `This text has ${half}.`)
-  // In UTF-16 units, as `String.length` counts.
+  // The limit is in UTF-16 units, which is what `String.length` counts.
   if (text.length <= textLengthMax) return
   const characters = [...text].length
   const counted = characters === text.length ? '' : ` (emoji count twice: ${shown(text.length)})`
@@ -18,8 +21,9 @@ export function expectSendable(text: string): void {
 }
 
 /**
- * Programs that cut a text by its length may cut an emoji in two. No encoding has what is left of it.
- * @returns what the text has, as the end of a sentence; undefined: it is whole
+ * Finds a lone surrogate, which appears when a program truncates a text in the middle of an emoji and which UTF-8
+ * cannot encode.
+ * @returns A description that completes the sentence "This text has …", or undefined if there is none.
  */
 export function halfCharacterIn(text: string): string | undefined {
   const at = text.search(/\p{Surrogate}/u)

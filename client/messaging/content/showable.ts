@@ -1,27 +1,31 @@
-/** Which text may come from others: what can be shown anywhere without moving a cursor, forging a line or hiding words. */
+/**
+ * Defines which text is accepted from other users. A text is "showable" if it can be displayed anywhere without moving
+ * the cursor, forging a line or hiding words.
+ */
 import { RefusedError } from '../../../proto/errors.js'
 
 export type TextShape = 'line' | 'paragraphs'
 
-/** Of Windows, old Macs, Word and the web. */
+/** Matches the line breaks of Windows, classic Mac OS, Word and the web. */
 const lineEnds = /\r\n?|[\v\f\u0085\u2028\u2029]/g
 
-/** Halves of surrogate pairs are no text at all. */
+/** Matches the forbidden control characters, and lone surrogates, which are not valid text. */
 const controls: Record<TextShape, RegExp> = {
   line: /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}]/gu,
   paragraphs: /(?![\n\t])[\p{Cc}\p{Cs}]/gu,
 }
 
 /**
- * Tags spell the flags of Scotland and the like (UTS 51, ED-14a); elsewhere they are words that only programs
- * read. The other ones do nothing: byte-order marks, notes between lines, and what Unicode has deprecated.
+ * Matches invisible characters that are removed. Tag characters are kept (group 1) where they spell a flag such as
+ * Scotland's (UTS 51, ED-14a); elsewhere they hide words that only programs read. The others have no use: byte-order
+ * marks, interlinear annotations and deprecated characters.
  */
 const hidden =
   /(\u{1f3f4}[\u{e0030}-\u{e0039}\u{e0061}-\u{e007a}]{3,6}\u{e007f})|[\u{e0020}-\u{e007f}\ufeff\ufff9-\ufffb]|(?=\p{Default_Ignorable_Code_Point})\p{Deprecated}/gu
 
 /**
- * What a user typed or pasted, or others sent, with all that its script or an emoji needs. What would deceive is
- * replaced, what is hidden is left out.
+ * Sanitises text that the user has entered or others have sent. It replaces deceptive characters, removes hidden ones,
+ * and keeps all that a script or an emoji needs.
  */
 export function showable(text: string, shape: TextShape): string {
   const lines =
@@ -32,8 +36,9 @@ export function showable(text: string, shape: TextShape): string {
 }
 
 /**
- * @param lengthMax in UTF-16 units, as `String.length` counts
- * @throws RefusedError `malformed` for what `showable` would change, or `oversized`
+ * Returns the text if it is short enough and needs no sanitising.
+ * @param lengthMax The limit in UTF-16 units, which is what `String.length` counts.
+ * @throws RefusedError `malformed` if `toShowable` would change the text, or `oversized`
  */
 export function expectShowable(
   text: string,
@@ -50,7 +55,7 @@ export function expectShowable(
   return text
 }
 
-/** Embeddings, overrides and isolates, and what ends them: UAX 9, section 2. */
+/** Matches the bidirectional embeddings, overrides and isolates, and their terminators (UAX 9, section 2). */
 const turns = /[\u202a-\u202e\u2066-\u2069]/g
 const endOfEmbedding = '\u202c'
 const endOfIsolate = '\u2069'
@@ -58,9 +63,9 @@ const isOverride = (mark: string) => mark === '\u202d' || mark === '\u202e'
 const isIsolate = (mark: string) => mark >= '\u2066' && mark <= '\u2068'
 
 /**
- * Words may be set in the other direction of writing as long as that ends in the same paragraph. Replaced is what
- * goes on behind the text, and what shows letters in another order than they are read in. A line, as titles are, does
- * without.
+ * Keeps a change of writing direction only if it ends in the same paragraph. Unterminated controls are replaced because
+ * they would affect what follows the text, and overrides because they show letters out of their reading order. A single
+ * line, such as a title, keeps no controls at all.
  */
 function withEvenDirections(text: string, shape: TextShape): string {
   if (text.search(turns) === -1) return text
@@ -77,7 +82,10 @@ function withEvenDirections(text: string, shape: TextShape): string {
     .join('\n')
 }
 
-/** @returns places of those that begin and end, but for overrides: UAX 9, BD9 and BD11, and rules X6a and X7 */
+/**
+ * Returns the indices of the bidirectional controls that form matched pairs, except for overrides (UAX 9, BD9 and BD11,
+ * rules X6a and X7).
+ */
 function evenTurns(paragraph: string): ReadonlySet<number> {
   const even = new Set<number>()
   const open: { readonly mark: string; readonly index: number }[] = []
@@ -92,7 +100,7 @@ function evenTurns(paragraph: string): ReadonlySet<number> {
       if (last !== undefined && !isIsolate(last.mark)) close(index)
     } else if (mark === endOfIsolate) {
       if (isolates === 0) continue
-      // An isolate ends what began within it.
+      // The end of an isolate also closes everything that was opened inside it.
       open.length = open.findLastIndex((one) => isIsolate(one.mark)) + 1
       close(index)
       isolates -= 1

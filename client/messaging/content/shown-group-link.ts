@@ -1,9 +1,12 @@
-/** The link of a group that somebody has pasted or opened, before anything of it is shown. */
+/** Validates a group link that the user has pasted or opened, before any part of it is displayed. */
 import { type GroupLink, parseGroupLink } from '../../../proto/invites/group-link.js'
 import { groupTitleLengthMax } from '../../../proto/limits.js'
 import { expectShowable } from './showable.js'
 
-/** @throws RefusedError as `parseGroupLink`; also for a title that could deceive its reader */
+/**
+ * Parses a group link and checks that its title is safe to display.
+ * @throws RefusedError as `parseGroupLink` does, and if the title has deceptive characters
+ */
 export function shownGroupLink(federationId: Uint8Array, text: string): GroupLink {
   const link = parseGroupLink(federationId, text)
   expectShowable(link.title, groupTitleLengthMax, 'line', 'Title')

@@ -1,4 +1,4 @@
-/** A text, which may stand alone or in an edit. */
+/** A text message. An edit contains the same fields. */
 import { expectTime } from '../../../proto/codec.js'
 import { fileWordsLengthMax, textLengthMax } from '../../../proto/limits.js'
 import { type ContactWord, readContactWord } from '../../../proto/requests/contact-words.js'
@@ -10,18 +10,24 @@ import { readLifetime, type TextLifetime, writeLifetime } from './text-lifetime.
 
 export interface TextContent {
   readonly kind: 'text'
-  /** 16 random bytes. */
+  /** The id of the message: 16 random bytes. */
   readonly id: Uint8Array
-  /** 1 to 16,000 characters of showable text; it may have several lines. With a file: up to 15,000, or none. */
+  /**
+   * The body: 1 to 16,000 UTF-16 units of showable text, which may have several lines. With a file it has up to 15,000,
+   * and may be empty.
+   */
   readonly text: string
-  /** By the sender's clock, ms since 1970. */
+  /** The time of sending by the sender's clock, in ms since 1970. */
   readonly sentAtMs: number
-  /** Id of the text that this one answers. */
+  /** The id of the message that this one replies to. */
   readonly replyTo?: Uint8Array
   readonly file?: AttachedFile
-  /** How long it stays, as its writer knew it. Absent: nobody had ever set that. */
+  /** The conversation's lifetime setting, as the author knew it. Absent if none had ever been set. */
   readonly lifetime?: TextLifetime
-  /** For letters to the sender: his home nodes know by it that they come from a contact. */
+  /**
+   * The sender's contact token (`contactWord` on the wire). The sender's home nodes use it to recognise our envelopes
+   * as those of a contact.
+   */
   readonly contactWord?: ContactWord
 }
 

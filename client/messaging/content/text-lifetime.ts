@@ -1,29 +1,37 @@
-/** How long the texts of a conversation stay. Whoever is in it can change that. */
+/**
+ * The setting for disappearing messages: how long the messages of a conversation are kept. Any member can change it,
+ * unless admins restrict that.
+ */
 import { expectTime } from '../../../proto/codec.js'
 import type * as wire from '../../../proto/wire.js'
 import { malformed, readId } from './read-fields.js'
 
 export interface TextLifetime {
-  /** 0: they stay for good. */
+  /** The lifetime in seconds, or 0 if messages never disappear. */
   readonly seconds: number
-  /** By the clock of who set it, ms since 1970. Of two settings the later one counts. */
+  /**
+   * When the lifetime was set, in ms since 1970 by the clock of the member who set it. The later of two settings wins.
+   */
   readonly setAtMs: number
 }
 
-/** Only programs that know it may get any. */
+/** Announces a conversation's lifetime setting. It must be sent only to clients that support it. */
 export interface LifetimeContent {
   readonly kind: 'lifetime'
-  /** 16 random bytes, which a receipt names. */
+  /** The id of this content, by which a receipt confirms it: 16 random bytes. */
   readonly id: Uint8Array
   readonly lifetime: TextLifetime
-  /** Somebody has set it before: it is told to who has just come in. */
+  /** True if this is no change, but repeats the existing setting for a member who has just joined. */
   readonly isKnown: boolean
 }
 
 export const lifetimeSecondsMin = 60
 export const lifetimeSecondsMax = 4 * 7 * 86_400
 
-/** Everybody ends with the same one, in whichever order they come. Of two of the same moment the shorter one counts. */
+/**
+ * Whether a lifetime setting supersedes the previous one. The later one wins, then the shorter one, so all members
+ * reach the same setting in any order of arrival.
+ */
 export function isLater(one: TextLifetime, before: TextLifetime | undefined): boolean {
   if (before === undefined || one.setAtMs !== before.setAtMs) {
     return one.setAtMs > (before?.setAtMs ?? -1)

@@ -1,12 +1,12 @@
 /**
- * Envelopes: what a home node stores. Nobody but the recipient's devices sees what is inside; the node sees
- * for which name it is, for how many devices, and one of a few sizes.
+ * Seals and opens envelopes, the units that a home node stores. Only the recipient's devices can read the inside. The
+ * node sees the recipient's name, the number of devices, and one of a few fixed sizes.
  *
- *     version 1 | devices n | n times: encapsulated key (65), sealed content key (32) | AES-GCM of the padded inner
+ * `version 1 | devices n | n times: encapsulated key (65), sealed content key (32) | AES-GCM of padded inner message`
  *
- * The content key is random and sealed for each device by HPKE in base mode (RFC 9180: DHKEM(P-256,
- * HKDF-SHA256), HKDF-SHA256, AES-128-GCM). It encrypts one text only, so that its nonce is zero. All bytes before
- * the ciphertext are its associated data. The padded inner is its length (4 bytes), itself, and zeros.
+ * The content key is random, and is sealed for each device by HPKE in base mode (RFC 9180: DHKEM(P-256, HKDF-SHA256),
+ * HKDF-SHA256, AES-128-GCM). It encrypts only one plaintext, so the nonce can be zero. All bytes before the ciphertext
+ * are the associated data. The padded inner message consists of its length (4 bytes), the message and zeros.
  */
 import { Aes128Gcm } from '@hpke/core'
 import { asciiBytes, concatBytes, uint32Bytes } from '../../../proto/basics/bytes.js'
@@ -20,19 +20,22 @@ import { uncompressedKey } from '../mls/device-signatures.js'
 
 export type { Opener } from '../../core/hpke.js'
 
-/** Whom an envelope is for: part of what every seal binds, so that it opens nowhere else. */
+/**
+ * The recipient of an envelope. The HPKE info includes both fields, so the envelope cannot be opened for another name
+ * or federation.
+ */
 export interface Recipient {
-  /** 32 bytes. */
+  /** The id of the federation: 32 bytes. */
   readonly federationId: Uint8Array
-  /** In normal form. */
+  /** The recipient's name, in normal form. */
   readonly name: string
 }
 
 export interface Sealing extends Recipient {
-  /** Of the name's certified registration: 1 to 8, SEC1 compressed. */
+  /** The 1 to 8 device keys of the name's certified registration, SEC1 compressed. */
   readonly deviceKeys: readonly Uint8Array[]
   readonly inner: Uint8Array
-  /** For the content key. HPKE's key pairs come from WebCrypto, which brings its own randomness. */
+  /** The source of the content key. HPKE's key pairs come from WebCrypto, which has its own randomness. */
   readonly random: RandomBytes
 }
 
@@ -45,7 +48,7 @@ const slotBytes = encapsulatedBytes + sealedKeyBytes
 const lengthBytes = 4
 const domain = asciiBytes('rookery envelope 1\n')
 
-/** The longest inner of an envelope for so many devices. */
+/** Returns the maximum size of the inner message in an envelope for this number of devices. */
 export function innerBytesMax(devices: number): number {
   const [largest = 0] = envelopeBuckets.slice(-1)
   return largest - overheadBytes(devices)
@@ -56,8 +59,10 @@ function overheadBytes(devices: number): number {
 }
 
 /**
- * @throws RangeError for an inner that is empty or longer than `innerBytesMax`, and for a wrong number of devices
- * @throws RefusedError for a name, id or device key of a wrong form
+ * Pads an inner message and encrypts it for the recipient's devices.
+ * @throws RangeError if the inner message is empty or longer than `innerBytesMax`, or the number of devices is out of
+ *   range
+ * @throws RefusedError if the name, the federation id or a device key is malformed
  */
 export async function seal(sealing: Sealing): Promise<Uint8Array> {
   const { deviceKeys, inner, random } = sealing
@@ -83,10 +88,11 @@ export async function seal(sealing: Sealing): Promise<Uint8Array> {
 }
 
 /**
- * The inner bytes, or undefined: another version or size, for other devices, for another name or federation, or
- * changed on its way. Who sent it is not known from it.
- * @param openers one for each device key that is here
- * @throws what an opener throws
+ * Decrypts an envelope and returns its inner message. An envelope does not reveal or authenticate its sender.
+ * @param openers One HPKE opener for each device key that this client holds.
+ * @returns Undefined if the envelope has an unknown version or size, is for another device, name or federation, or was
+ *   modified.
+ * @throws any error of an opener
  */
 export async function open(
   envelope: Uint8Array,

@@ -30,8 +30,10 @@ export class FileDownloader {
   }
 
   /**
-   * @param stopping is aborted when the download ends, which cancels its outstanding requests
-   * @param ended must follow `stopping`
+   * Yields the decrypted chunks of a message's file, in order. Chunks that are not stored locally are downloaded and
+   * saved.
+   * @param stopping Is aborted when the download ends, which cancels its outstanding requests.
+   * @param ended Must abort whenever `stopping` does.
    */
   async *download(
     message: Message & { readonly file: AttachedFile },
@@ -58,7 +60,7 @@ export class FileDownloader {
       if (!isAsking) {
         isAsking = true
         told.waiting()
-        // Whoever wants only what is here stops at this word.
+        // A listener that wants only local content aborts in response to the `waiting` event above.
         expectGoingOn(ended)
         await this.#keep(key, file)
       }
@@ -89,7 +91,7 @@ export class FileDownloader {
     }
   }
 
-  /** Where the disk is full it is only shown. */
+  /** Adds the file to the local store. If the disk is full, the download continues without saving it. */
   async #keep(key: string, { pieces }: AttachedFile): Promise<void> {
     if (this.#kept.get(key) !== undefined) return
     const row = { key, pieces, keptAtMs: this.#parts.clock.nowMs(), isLeaving: false }

@@ -1,9 +1,10 @@
-/** At whose home nodes a file waits. Senders and recipients find the same ones. */
+/** Determines whose home nodes store a message's file. The sender and the recipients reach the same result. */
 import type { Conversation, Message } from '../events.js'
 
 /**
- * The recipient; in a group its creator, or the sender when the creator has left.
- * @param group undefined: it is no group, or not known here
+ * Returns the name whose home nodes store the file, and whose quota it uses. That is the recipient of a direct message.
+ * In a group it is the creator, or the sender if the creator has left.
+ * @param group Undefined if the conversation is not a group, or is unknown to this device.
  */
 export function roomOwner(
   { conversation, sender }: Pick<Message, 'conversation' | 'sender'>,

@@ -14,15 +14,18 @@ import { type Ending, isPassing } from './shelf.js'
 export interface FileTransfersParts {
   readonly name: string
   readonly messenger: Pick<Messenger, 'conversation' | 'noteUpload' | 'onEvent'>
-  /** The messenger's. */
+  /** The same store that the messenger uses. */
   readonly memory: MessageMemory
-  /** Undefined: nobody can be reached, and what is written waits here. */
+  /** The network context. Undefined while offline: outgoing files then stay queued on this device. */
   readonly context: Context | undefined
-  /** Keys of the home nodes of a name, the best first; of those known here, when nobody can be asked. */
+  /**
+   * Returns the keys of a name's home nodes, in order of preference. While offline, it answers from the locally known
+   * registration.
+   */
   readonly homesOf: (name: string, ending: Ending) => Promise<readonly Uint8Array[]>
   readonly clock: Clock
   readonly random: RandomBytes
-  /** Small pictures of people whom the user has accepted are fetched before anybody asks for them. */
+  /** Whether small pictures from accepted contacts are downloaded before the user opens them. */
   readonly fetchesPictures: boolean
 }
 
@@ -34,7 +37,7 @@ export class FileNodes {
     this.#parts = parts
   }
 
-  /** Returns the name at whose home nodes a message's file waits, and those nodes. */
+  /** Returns the name whose quota a message's file uses, and the home nodes of that name. */
   async roomOf(
     message: Pick<Message, 'conversation' | 'sender'>,
     signal: AbortSignal | undefined,
@@ -48,7 +51,7 @@ export class FileNodes {
       return await roomAt(roomOwner(message, messenger.conversation(message.conversation), name))
     } catch (error) {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
-      // A group's creator stays a member for a while after she has retired her name.
+      // A group's creator stays a member for a while after retiring the name.
       return roomAt(roomOwner(message, undefined, name))
     }
   }
@@ -63,7 +66,10 @@ export class FileNodes {
     }
   }
 
-  /** The first home node that keeps files, or else one that may. The text names it. */
+  /**
+   * Returns the first home node that stores files, or else one that did not answer and so might. The message will name
+   * this node.
+   */
   async chooseNode(
     owner: string,
     nodes: readonly Uint8Array[],
@@ -75,7 +81,7 @@ export class FileNodes {
     for (const node of nodes) {
       if (context === undefined) return node
       try {
-        // As the letter goes: whoever takes that sees nothing new.
+        // This uses the same lane as the envelope to that name, so the node learns nothing new from the request.
         const { hasShelf } = await context.apart(owner, deadline, (about) =>
           withNodeOf(about, node, deadline, nodes.length, async (one) => one),
         )
@@ -92,7 +98,10 @@ export class FileNodes {
     throw new ClientError('refused', `The home nodes of '${owner}' do not support files yet.`)
   }
 
-  /** Opens a lane for one transfer, once fewer than `transfersMax` lanes are open in that direction. */
+  /**
+   * Opens a lane (a connection with new sender tags) for one transfer, once fewer than `transfersMax` are open in that
+   * direction.
+   */
   async openLane(direction: 'up' | 'down', signal: AbortSignal): Promise<FreshClient> {
     const { context, clock } = this.#parts
     if (context === undefined) {

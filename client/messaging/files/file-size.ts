@@ -1,7 +1,10 @@
 import { ClientError } from '../../core/errors.js'
 import { fileSizeMax } from './sealed-pieces.js'
 
-/** @throws ClientError `invalid-input` if a file of this many bytes is too large to send */
+/**
+ * Checks the size of a file, in bytes.
+ * @throws ClientError `invalid-input` if the file is too large to send
+ */
 export function expectSize(size: number): void {
   if (size <= fileSizeMax) return
   const sentence = `This file is too large: ${megabytes(size)} MB, the limit is ${megabytes(fileSizeMax)} MB.`

@@ -1,6 +1,6 @@
 /**
- * All files that are under way for one name. What is to be sent is saved here first and leaves beside the texts, on a lane of
- * its own, which says nothing of who we are; after a restart it goes on where it was.
+ * Manages all uploads and downloads of one name. An outgoing file is first saved locally, and is then uploaded in
+ * parallel with its message, on a separate lane that does not identify us. Uploads resume after a restart.
  */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
@@ -31,16 +31,16 @@ export interface GivenFile
   readonly content: Uint8Array
 }
 
-/** Saved here: it leaves as soon as a text is written with these options. */
+/** A file that is saved locally. Its upload starts as soon as a message is sent with `options`. */
 export interface PreparedFile {
-  /** Of the message to be. */
+  /** The key that the message will have. */
   readonly key: string
   readonly options: Pick<WriteOptions, 'id' | 'file' | 'upload'>
 }
 
 export interface FetchOptions {
   readonly signal?: AbortSignal | undefined
-  /** So long nothing may come: five minutes when absent. */
+  /** The download fails if no chunk arrives for this long. The default is five minutes. */
   readonly patienceMs?: number | undefined
 }
 
@@ -54,9 +54,9 @@ export class FileTransfers {
   readonly #kept: KeptFiles
   readonly #progress: ProgressTeller
   readonly #underWay = new Set<UnderWay>()
-  /** Keys of messages that are not written yet. */
+  /** The keys of messages whose file is prepared, but which have not been sent yet. */
   readonly #prepared = new Set<string>()
-  /** By message. */
+  /** The running uploads, by message key. */
   readonly #uploading = new Map<string, Promise<void>>()
   readonly #tasks = new Set<Promise<void>>()
   readonly #closing = new AbortController()
@@ -87,27 +87,31 @@ export class FileTransfers {
     this.#stopListening = parts.messenger.onEvent((event) => this.#follow(event))
   }
 
-  /** @returns how to stop */
+  /** Registers a listener for progress events, and returns a function that removes it. */
   onProgress(listener: (progress: FileProgress) => void): () => void {
     return this.#progress.listen(listener)
   }
 
-  /** What is under way now, also from before this was opened. */
+  /** Returns the progress of all active transfers, including uploads that were resumed from an earlier run. */
   async underWay(): Promise<readonly FileProgress[]> {
     await this.#resuming
     return this.#progress.underWay
   }
 
-  /** Resolves when the file of a text of ours is at a node, or was given up, and gives what there is to say of it. */
+  /**
+   * Waits until the upload of our message's file has succeeded or failed. Returns its upload state, which is undefined
+   * after success.
+   */
   async settled(message: string): Promise<Upload | undefined> {
     await this.#uploading.get(message)
     return (await this.#messageOf(message))?.upload
   }
 
   /**
-   * Saves a file until it has left. @param conversation its key; it need not be there yet
-   * @throws ClientError `invalid-input` (too large), `memory` (no room here), `refused` (nobody keeps files for the recipient),
-   *   `unknown-name`, `no-mailbox`, and those of asking nodes
+   * Chooses a node for a file, encrypts the file, and saves it locally until it is uploaded.
+   * @param conversation The key of the conversation, which need not exist yet.
+   * @throws ClientError `invalid-input` (too large), `memory` (no local space), `refused` (no home node of the
+   *   recipient stores files), `unknown-name`, `no-mailbox`, and the errors of node requests
    */
   async prepare(
     conversation: string,
@@ -135,17 +139,17 @@ export class FileTransfers {
     return { key: message, options }
   }
 
-  /** Forgets what was prepared, unless its text was written. */
+  /** Deletes a prepared file, unless its message was sent. */
   async discard(message: string): Promise<void> {
     if (this.#prepared.delete(message)) await this.#kept.remove(message)
   }
 
-  /** Removes what is only kept to be shown again. @returns whether there was anything */
+  /** Deletes all cached files, but no pending uploads. Returns whether any were deleted. */
   makeRoom(): Promise<boolean> {
     return this.#kept.makeRoom()
   }
 
-  /** Sends what a program before this one has not finished. */
+  /** Resumes the uploads that an earlier run did not finish. */
   goOn(): void {
     if (this.#parts.context !== undefined) this.#resuming = this.#task(() => this.#goOn())
   }
@@ -154,13 +158,16 @@ export class FileTransfers {
     for (const { key, isLeaving } of this.#kept.list()) {
       if (this.#prepared.has(key) || this.#closing.signal.aborted) continue
       const message = await this.#messageOf(key)
-      // Its text was never written, or is deleted.
+      // The file's message was never sent, or has been deleted.
       if (message?.file === undefined) await this.#kept.remove(key)
       else if (isLeaving || message.upload?.state === 'waiting') this.#begin(message, message.file)
     }
   }
 
-  /** Sends the file of a text of ours again. @throws ClientError `unknown-name`, `refused` (it is not here any more) */
+  /**
+   * Uploads the file of one of our messages again.
+   * @throws ClientError `unknown-name`, or `refused` if the file is no longer stored locally
+   */
   async retry(key: string): Promise<void> {
     const message = await this.#expectFile(key)
     const row = this.#kept.get(key)
@@ -175,15 +182,16 @@ export class FileTransfers {
     this.#begin(message, message.file)
   }
 
-  /** Ends what is under way with the file of a message. */
+  /** Cancels the transfers of a message's file. */
   stop(key: string): void {
     for (const { message, stopping } of this.#underWay) if (message === key) stopping.abort()
   }
 
   /**
-   * What a file holds, as it comes; each piece was checked. What is here is not asked for.
-   * @throws ClientError `unknown-name` (no such file), `timeout`, `misbehaviour` (nodes give something else), `refused`,
-   *   `unreachable`, `aborted`
+   * Yields the content of a file as it arrives. Each chunk is authenticated, and chunks that are stored locally are not
+   * requested.
+   * @throws ClientError `unknown-name` (no such file), `timeout`, `misbehaviour` (nodes return wrong chunks),
+   *   `refused`, `unreachable`, `aborted`
    */
   async *contentOf(
     key: string,
@@ -206,7 +214,7 @@ export class FileTransfers {
     }
   }
 
-  /** What has not left goes on another time. */
+  /** Stops all transfers. Unfinished uploads resume in the next run. */
   async close(): Promise<void> {
     this.#stopListening()
     this.#closing.abort()
@@ -234,7 +242,10 @@ export class FileTransfers {
     if (this.#kept.get(key) !== undefined) this.#task(() => this.#kept.remove(key))
   }
 
-  /** Only those whose texts are gone: some may have come since, or be hidden for a while. */
+  /**
+   * Deletes the files of a conversation whose messages no longer exist. Others stay: their messages may have arrived
+   * since, or be hidden only for a while.
+   */
   async #forgetOf(conversation: string): Promise<void> {
     const begin = `${conversation}/`
     const underWay = [...this.#underWay].map(({ message }) => message)
@@ -245,7 +256,10 @@ export class FileTransfers {
     }
   }
 
-  /** Unless it is of somebody whom the user has not accepted, or does not trust now. */
+  /**
+   * Downloads a small picture after a random delay, unless the user has not accepted the conversation or the sender's
+   * key.
+   */
   #fetchLater(message: Message, { type, size }: AttachedFile): void {
     const { clock, random, messenger, context } = this.#parts
     const isWanted = type.startsWith('image/') && size <= prefetchBytesMax
@@ -257,7 +271,7 @@ export class FileTransfers {
     this.#task(async () => {
       await pause(delayMs, { clock, signal: this.#closing.signal })
       for await (const _ of this.contentOf(message.key)) {
-        // It is kept, and shown when somebody looks.
+        // Reading the chunks saves them locally, so the picture appears at once when the user opens it.
       }
     })
   }
@@ -301,7 +315,11 @@ export class FileTransfers {
   }
 }
 
-/** What others say of a file may be anything. @throws ClientError `refused` */
+/**
+ * Checks that the size and the number of chunks, which the sender may have set to anything, are consistent and within
+ * the limit.
+ * @throws ClientError `refused`
+ */
 function expectReadable({ size, pieces }: AttachedFile): void {
   if (size >= 0 && size <= fileSizeMax && pieces === countPieces(size)) return
   throw new ClientError(

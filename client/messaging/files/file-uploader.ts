@@ -24,7 +24,7 @@ export class FileUploader {
   readonly #progress: ProgressTeller
   readonly #closing: AbortSignal
 
-  /** @param closing aborts when the program ends. The upload then resumes in the next run. */
+  /** @param closing Aborts when the program ends. The upload then resumes in the next run. */
   constructor(
     parts: FileTransfersParts,
     kept: KeptFiles,
@@ -62,7 +62,10 @@ export class FileUploader {
     }
   }
 
-  /** Retries while the disk is full. Otherwise the message would say for good that its file is waiting. */
+  /**
+   * Records the outcome in the message, and retries while the disk is full. Otherwise the file would appear to be
+   * waiting for ever.
+   */
   async #saveOutcome(key: string, upload: Upload | undefined): Promise<void> {
     const { clock, messenger } = this.#parts
     for (;;) {

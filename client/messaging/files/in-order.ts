@@ -1,12 +1,18 @@
-/** Numbered work, several numbers at once, whose results come in order. */
+/** Runs numbered tasks concurrently, and yields their results in order. */
 
 export interface Width {
   readonly atOnce: number
-  /** So many results may wait for an earlier one. */
+  /**
+   * The maximum number of tasks that may be started from the one whose result is awaited. This bounds the buffered
+   * results.
+   */
   readonly ahead: number
 }
 
-/** Nothing more is begun once whoever takes the results has stopped, or some work has failed. */
+/**
+ * Yields the results of `work(0)` to `work(count - 1)` in order. It starts no further task once the consumer stops or
+ * reaches a failed one.
+ */
 export async function* inOrder<Result>(
   count: number,
   { atOnce, ahead }: Width,
@@ -24,7 +30,7 @@ export async function* inOrder<Result>(
         running -= 1
         begin()
       })
-      // Told when it is its turn.
+      // The rejection is thrown when the consumer reaches this result.
       result.catch(() => {})
       results.set(next, result)
       next += 1

@@ -1,6 +1,6 @@
 /**
- * Files that are saved here, in sealed pieces: those that have to leave, until they have, and what was sent or fetched last, so
- * that it can be shown again.
+ * Stores files on this device, as encrypted chunks. It holds pending uploads until they finish, and caches the most
+ * recently sent or downloaded files so that they can be shown again.
  */
 import { ClientError } from '../../core/errors.js'
 import {
@@ -11,12 +11,18 @@ import {
 } from '../store/message-store.js'
 import { sealedPieceBytes } from './sealed-pieces.js'
 
-/** Nodes keep files for two weeks, and this is what remains of them. What has to leave has room beside it. */
+/**
+ * The maximum size of the cache. Nodes keep files for two weeks, and afterwards only the cache has them. Pending
+ * uploads are stored in addition.
+ */
 export const keptBytesMax = 256 * 1_024 * 1_024
-/** So many pieces are written at a time. */
+/** The number of chunks that are written in one transaction. */
 const writtenAtOnce = 16
 
-/** A store that fails is no fault of whoever needs it: he is told, and the messenger says what to do. */
+/**
+ * Wraps a store so that its failures become ClientError `memory`. The caller is not at fault and only gets that error;
+ * the messenger tells the user what to do.
+ */
 export function orMemoryError(memory: MessageMemory): MessageMemory {
   const told = async <Value>(work: Promise<Value>): Promise<Value> => {
     try {
@@ -36,7 +42,7 @@ export function orMemoryError(memory: MessageMemory): MessageMemory {
 
 export class KeptFiles {
   readonly #memory: MessageMemory
-  /** By the key of the message. */
+  /** The stored files, by message key. */
   readonly #rows: Map<string, FileRow>
 
   static async open(memory: MessageMemory): Promise<KeptFiles> {
@@ -57,8 +63,9 @@ export class KeptFiles {
   }
 
   /**
-   * What has to leave is worth more than what could be shown again.
-   * @throws ClientError `memory` when the disk is full: nothing of it is left then
+   * Saves a complete file for upload. If the disk is full, it clears the cache and tries again, since an upload matters
+   * more.
+   * @throws ClientError `memory` if the disk is still full. No part of the file remains then.
    */
   async addWhole(row: FileRow, piece: (number: number) => Uint8Array): Promise<void> {
     try {
@@ -70,7 +77,7 @@ export class KeptFiles {
     }
   }
 
-  /** Removes all that is only kept to be shown again. @returns whether there was anything, and it is gone */
+  /** Deletes all cached files, but no pending uploads. Returns true if there were any and all were deleted. */
   async makeRoom(): Promise<boolean> {
     const kept = this.list().filter(({ isLeaving }) => !isLeaving)
     try {
@@ -100,14 +107,20 @@ export class KeptFiles {
     }
   }
 
-  /** @throws ClientError `memory` */
+  /**
+   * Adds or updates the row of a file, and evicts cached files if necessary.
+   * @throws ClientError `memory`
+   */
   async put(row: FileRow): Promise<void> {
     await this.#makeRoom(row)
     await this.#commit([{ table: 'files', put: row }])
     this.#rows.set(row.key, row)
   }
 
-  /** @throws ClientError `memory` */
+  /**
+   * Saves one encrypted chunk, unless the file has no row.
+   * @throws ClientError `memory`
+   */
   async addPiece(message: string, number: number, sealed: Uint8Array): Promise<void> {
     if (!this.#rows.has(message)) return
     await this.#commit([{ table: 'pieces', put: pieceRow(message, number, sealed) }])
@@ -136,7 +149,7 @@ export class KeptFiles {
     }
   }
 
-  /** What came first goes first. */
+  /** Evicts cached files, oldest first, until the added file fits within `cacheBytesMax`. */
   async #makeRoom(added: FileRow): Promise<void> {
     const others = this.list().filter(({ key, isLeaving }) => key !== added.key && !isLeaving)
     others.sort((a, b) => a.keptAtMs - b.keptAtMs)
@@ -155,7 +168,10 @@ function pieceRow(message: string, number: number, piece: Uint8Array) {
   return { key: pieceKey(message, number), shelf: message, place: number, piece }
 }
 
-/** Texts go first: where a disk is full, files that are only kept to be shown again make room for them. */
+/**
+ * Wraps a store so that messages have priority: if a commit finds the disk full, the file cache is cleared and the
+ * commit is retried.
+ */
 export function textsFirst(memory: MessageMemory, makeRoom: () => Promise<boolean>): MessageMemory {
   return {
     ...memory,

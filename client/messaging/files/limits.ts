@@ -1,15 +1,21 @@
-/** The limits and timeouts of file transfers. The size of a file and of its chunks is in `sealed-pieces.ts`. */
+/** The limits and timeouts of file transfers. The sizes of a file and of its chunks are in `encrypted-chunks.ts`. */
 
-/** Uploads at a time, and likewise downloads. All transfers share one stream, so more of them would only slow each down. */
+/**
+ * The maximum number of concurrent uploads, and likewise of downloads. All transfers share one stream, so more would
+ * only slow each down.
+ */
 export const transfersMax = 2
-/** Chunks in flight. A lost packet holds its chunk up for seconds, and the other chunks keep the stream busy meanwhile. */
+/**
+ * The maximum number of chunks in flight. A lost packet holds its chunk up for seconds, and the other chunks keep the
+ * stream busy meanwhile.
+ */
 export const uploadChunksMax = 4
 /** A download requests `atOnce` chunks at a time, and at most `ahead` chunks beyond the one that its reader waits for. */
 export const downloadWindow = { atOnce: 2, ahead: 8 }
 
-/** The time for opening the lane of a transfer. */
+/** The timeout for opening the lane (a connection with new sender tags) of a transfer. */
 export const openLaneTimeoutMs = 60_000
-/** The time for finding a home node that stores files. The file's message is not sent before. */
+/** The timeout for finding a home node that stores files. The file's message is not sent until then. */
 export const chooseNodeTimeoutMs = 10_000
 /** By default, a download fails when no chunk has arrived for this long. */
 export const downloadTimeoutMs = 300_000

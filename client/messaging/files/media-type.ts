@@ -1,9 +1,9 @@
-/** What a file is, by its content: names and senders may say something else. */
+/** Detects the media type of a file from its content, because the file name and the sender may claim another. */
 import { asciiBytes } from '../../../proto/basics/bytes.js'
 
 export const unknownMediaType = 'application/octet-stream'
 
-/** Bytes at a place, by which a type is known. */
+/** File signatures: the bytes at an offset that identify a type. */
 const marks: readonly (readonly [type: string, at: number, mark: string])[] = [
   ['image/jpeg', 0, '\xff\xd8\xff'],
   ['image/png', 0, '\x89PNG\r\n\x1a\n'],
@@ -21,19 +21,22 @@ const marks: readonly (readonly [type: string, at: number, mark: string])[] = [
   ['application/gzip', 0, '\x1f\x8b'],
 ]
 
-/** Films and recordings come in the same wrappings, which name their parts near the beginning. */
+/**
+ * The number of leading bytes that are searched. Video and audio use the same containers, which list their tracks near
+ * the beginning.
+ */
 const headBytes = 65_536
 
 /**
- * The media type of a file, by its content: `application/octet-stream` for what is not known. Text is text, also where it is a
- * page or a drawing.
+ * Returns the media type of a file from its content, or `application/octet-stream` if it is not recognised. All text is
+ * `text/plain`, including HTML and SVG.
  */
 export function mediaTypeOf(content: Uint8Array): string {
   const known = marks.find(([, at, mark]) => hasAt(content, at, mark))
   if (known !== undefined) return known[0]
   const head = content.subarray(0, headBytes)
   if (hasAt(head, 0, '\x1a\x45\xdf\xa3')) {
-    // Two letters alone stand in most recordings by chance.
+    // The prefix `V_` alone would occur by chance in most audio files.
     const isFilm = ['V_VP', 'V_AV', 'V_MP'].some((codec) => has(head, codec))
     return isFilm ? 'video/webm' : 'audio/webm'
   }

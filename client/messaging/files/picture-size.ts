@@ -13,7 +13,7 @@ export interface PictureSize {
   readonly type: string
   /** The largest width times the largest height that any header states; infinite if the cost of decoding has no known bound. */
   readonly pixels: number
-  /** More than 1 in an animation. */
+  /** The number of frames, which exceeds 1 in an animation. */
   readonly frames: number
 }
 
@@ -71,7 +71,10 @@ function nameAt({ buffer, byteOffset, byteLength }: DataView, at: number): strin
   return wordAt(new Uint8Array(buffer, byteOffset, byteLength), at, 4)
 }
 
-/** ITU-T T.81, annex B. Like libjpeg, this skips whatever stands between segments, which includes the data of scans. */
+/**
+ * Measures a JPEG (ITU-T T.81, annex B). Like libjpeg, it skips all bytes between segments, which include the data of
+ * scans.
+ */
 function measureJpeg(view: DataView, found: Measurement): void {
   for (let at = 2, scans = 0; ; ) {
     const marker = view.getUint8(at) === 0xff ? view.getUint8(at + 1) : 0
@@ -89,7 +92,7 @@ function measureJpeg(view: DataView, found: Measurement): void {
   }
 }
 
-/** Decoders refuse an animation frame that exceeds the size in `IHDR`. */
+/** Measures a PNG. Animation frames are only counted, because decoders refuse one that exceeds the size in `IHDR`. */
 function measurePng(view: DataView, found: Measurement): void {
   for (let at = 8; nameAt(view, at + 4) !== 'IEND'; at += 12 + view.getUint32(at)) {
     const name = nameAt(view, at + 4)
@@ -98,7 +101,10 @@ function measurePng(view: DataView, found: Measurement): void {
   }
 }
 
-/** Browsers enlarge the screen of a GIF for a frame that does not fit on it. */
+/**
+ * Measures a GIF, including each frame, because browsers enlarge the logical screen for a frame that does not fit on
+ * it.
+ */
 function measureGif(view: DataView, found: Measurement): void {
   const short = (at: number) => view.getUint16(at, true)
   const paletteBytes = (flags: number) => (flags & 0x80 ? 6 << (flags & 7) : 0)
@@ -121,7 +127,10 @@ function measureGif(view: DataView, found: Measurement): void {
   }
 }
 
-/** RFC 9649. Decoders refuse an animation frame that exceeds the canvas in `VP8X`. */
+/**
+ * Measures a WebP (RFC 9649). Animation frames are only counted, because decoders refuse one that exceeds the canvas in
+ * `VP8X`.
+ */
 function measureWebp(view: DataView, found: Measurement): void {
   const word = (at: number) => view.getUint32(at, true)
   for (let at = 12; at < 8 + word(4); at += 8 + word(at + 4) + (word(at + 4) % 2)) {

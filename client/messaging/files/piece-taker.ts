@@ -1,6 +1,6 @@
 /**
- * Takes pieces of a file from the nodes that may have it, also while its sender is still sending others. Each is checked: a
- * node that gives something else is not asked again.
+ * Downloads the chunks of a file from the nodes that may have it, even while the sender is still uploading. Each chunk
+ * is authenticated, and a node that returns a wrong one is not asked again.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { FreshClient } from '../../core/context.js'
@@ -15,13 +15,13 @@ import { askShelf, type Ending, isPassing, isWayLost, type Shelf, shelfAt } from
 export interface PieceTakerParts extends Ending {
   readonly signal: AbortSignal
   readonly file: AttachedFile
-  /** Opens a lane with new sender tags. The piece taker closes it. */
+  /** Opens a lane with new sender tags. The fetcher closes it. */
   readonly open: () => Promise<FreshClient>
-  /** Keys of further nodes that may have it. */
+  /** Returns the keys of other nodes that may have the file. */
   readonly others: () => Promise<readonly Uint8Array[]>
-  /** So long nothing may come. */
+  /** The download fails if no chunk arrives for this long. */
   readonly patienceMs: number
-  /** Called when a piece is not there yet. */
+  /** Called when a chunk is not available yet. */
   readonly onWaiting: () => void
 }
 
@@ -34,9 +34,9 @@ export class PieceTaker {
   readonly #parts: PieceTakerParts
   #client: Promise<FreshClient> | undefined
   #shelf: Promise<Shelf> | undefined
-  /** Nodes that gave something else, or do not give it: by their keys, and why. */
+  /** The nodes that returned a wrong chunk or refused for good, by node key (hex), each with its error. */
   readonly #excluded = new Map<string, ClientError>()
-  /** Whether only the node was asked that its sender has named. */
+  /** True until the first search, which asks only the node that the sender has named. */
   #isFirst = true
   #lastMs: number | undefined
 
@@ -44,7 +44,10 @@ export class PieceTaker {
     this.#parts = parts
   }
 
-  /** @throws ClientError `timeout`, `misbehaviour`, `refused`, `aborted` */
+  /**
+   * Downloads and decrypts one chunk, retrying temporary failures.
+   * @throws ClientError `timeout`, `misbehaviour`, `refused`, `aborted`
+   */
   async take(number: number): Promise<TakenPiece> {
     for (let attempt = 0; ; attempt++) {
       this.#shelf ??= this.#find()
@@ -67,11 +70,11 @@ export class PieceTaker {
     }
   }
 
-  /** Also what is under way. */
+  /** Closes the lane, which also ends the requests in flight. */
   close(): void {
     const client = this.#client
     this.#client = undefined
-    // Closed with all others at the end, if it does not open or close by itself.
+    // If opening or closing fails, the lane is closed later, together with all others.
     client?.then((one) => one.close()).catch(() => {})
   }
 
@@ -97,7 +100,10 @@ export class PieceTaker {
     }
   }
 
-  /** The node that has most of it: the one that its sender has named, or, if that has none, another home of the same name. */
+  /**
+   * Finds the node that has the most chunks: the one that the sender has named or, if that has none, another home node
+   * of the same name.
+   */
   async #find(): Promise<Shelf> {
     const { file, others, onWaiting } = this.#parts
     const client = await this.#connect()
@@ -144,7 +150,7 @@ export class PieceTaker {
     }
   }
 
-  /** The next question goes by another one. */
+  /** Closes a lane that seems broken, so that the next request opens a new one. */
   #leave(client: FreshClient): void {
     const { signal } = this.#parts
     if (signal.aborted) return
@@ -155,7 +161,10 @@ export class PieceTaker {
     })
   }
 
-  /** @throws ClientError `timeout` when nothing has come for too long */
+  /**
+   * Waits before the next attempt.
+   * @throws ClientError `timeout` if no chunk has arrived for too long
+   */
   async #pause(attempt: number, cause: unknown): Promise<void> {
     const { clock, patienceMs } = this.#parts
     const nowMs = clock.elapsedMs()

@@ -1,8 +1,11 @@
-/** Lets only so many work at a time; the others wait for their turn. */
+/** A counting semaphore: it limits the number of concurrent transfers, and the others wait in order. */
 import { ClientError } from '../../core/errors.js'
 import { expectGoingOn } from '../../core/waiting.js'
 
-/** @returns how the place is given back. @throws ClientError `aborted` */
+/**
+ * Waits for a permit, and returns the function that releases it.
+ * @throws ClientError `aborted`
+ */
 export type TakePlace = (signal: AbortSignal) => Promise<() => void>
 
 export function placesFree(count: number): TakePlace {

@@ -1,38 +1,44 @@
-/** How far files are, for whoever looks at them. */
+/** Reports the progress of file transfers to listeners. */
 import type { Clock } from '../../core/ports.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
 
-/** How far the file of a message is. */
+/** The progress of the upload or download of a message's file. */
 export interface FileProgress {
   readonly kind: 'file-progress'
-  /** `key` of the message. */
+  /** The `key` of the message. */
   readonly message: string
   readonly conversation: string
-  /** up: from here to a node; down: from there to us. */
+  /** `up` for an upload to a node, and `down` for a download from one. */
   readonly direction: 'up' | 'down'
   /**
-   * waiting: for its turn, for a node, or for its sender, who has not sent all of it; stopped: by its user; failed: `reason`
-   * says why. Nothing follows after done, stopped and failed.
+   * The state of the transfer. No further event follows `done`, `stopped` or `failed`.
+   * - `waiting`: it waits for other transfers, for a node, or for the sender to finish uploading.
+   * - `going`: it is in progress.
+   * - `stopped`: the user has cancelled it.
+   * - `failed`: `reason` says why.
    */
   readonly state: 'waiting' | 'going' | 'done' | 'stopped' | 'failed'
   readonly doneBytes: number
   readonly bytes: number
-  /** About how long it will take. Absent: nobody knows yet. */
+  /** The estimated remaining time. Absent until it can be estimated. */
   readonly remainingMs?: number
   readonly reason?: string
 }
 
-/** Where it was when it began to move, or went on. */
+/** The time and the progress at which a transfer started or resumed. */
 export interface Departure {
   readonly atMs: number
   readonly doneBytes: number
 }
 
-/** Sooner the first pieces tell more of how long the way is than of how wide. */
+/**
+ * The minimum measuring time for an estimate. Before that, the first chunks reflect the latency more than the
+ * bandwidth.
+ */
 const measuredMsMin = 1_000
 
-/** By the mean speed since then. @returns undefined: too little has come to say so */
+/** Estimates the remaining time from the mean speed since the start. Returns undefined if there is too little data. */
 export function remainingMs(
   { atMs, doneBytes: before }: Departure,
   nowMs: number,
@@ -50,7 +56,7 @@ export interface Told {
   end(state: FileProgress['state'], reason?: string): void
 }
 
-/** Tells whoever listens how files go on, and knows what is under way. */
+/** Emits progress events to listeners, and tracks the active transfers. */
 export class ProgressTeller {
   readonly #clock: Pick<Clock, 'elapsedMs'>
   readonly #listeners = new Set<(progress: FileProgress) => void>()
@@ -64,13 +70,13 @@ export class ProgressTeller {
     return [...this.#underWay.values()]
   }
 
-  /** @returns how to stop */
+  /** Registers a listener, and returns a function that removes it. */
   listen(listener: (progress: FileProgress) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  /** Tells how the file of a message goes on, one way. */
+  /** Returns the reporter for one upload or download of a message's file. */
   of(
     { key, conversation }: Pick<Message, 'key' | 'conversation'>,
     { size }: Pick<AttachedFile, 'size'>,
@@ -82,7 +88,7 @@ export class ProgressTeller {
     let departure: Departure | undefined
     let isOver = false
     const tell = (state: FileProgress['state'], more: Partial<FileProgress> = {}) => {
-      // A piece may come just after somebody has stopped.
+      // A chunk may still arrive just after the user has stopped the transfer.
       if (isOver) return
       const progress: FileProgress = { ...common, state, doneBytes, bytes: size, ...more }
       const name = `${direction} ${key}`

@@ -1,33 +1,39 @@
-/** A file as nodes have it: sealed pieces of one length. docs/protocol/messages.md, "Files" */
+/** Splits a file into the encrypted chunks of equal length that nodes store. See docs/protocol/messages.md, "Files". */
 import { gcm } from '@noble/ciphers/aes.js'
 import { asciiBytes, concatBytes, uint32Bytes } from '../../../proto/basics/bytes.js'
 import type { AttachedFile } from '../content/attached-file.js'
 
-/** A text that leaves meanwhile waits behind two of these for half a second. */
+/**
+ * The size of an encrypted chunk. A message that is sent during an upload waits behind two chunks, for about half a
+ * second.
+ */
 export const sealedPieceBytes = 24_576
 const tagBytes = 16
 export const pieceBytes = sealedPieceBytes - tagBytes
 
-/** Larger ones take longer than anybody waits. */
+/** The maximum size of a file, in bytes. A larger file would take too long to cross the mixnet. */
 export const fileSizeMax = 10 * 1_024 * 1_024
 
 const label = asciiBytes('rookery piece of a file\n')
 
 type Sealing = Pick<AttachedFile, 'id' | 'key'>
 
-/** An empty file has one piece, too. */
+/** Returns the number of chunks for a file of this size. An empty file has one chunk. */
 export function countPieces(size: number): number {
   return Math.max(1, Math.ceil(size / pieceBytes))
 }
 
-/** The last piece is filled up, so that nodes learn the size only roughly. @param content the whole file */
+/**
+ * Encrypts one chunk of a file. The last chunk is padded, so that nodes learn the size only roughly.
+ * @param content The whole file.
+ */
 export function sealPiece({ id, key }: Sealing, number: number, content: Uint8Array): Uint8Array {
   const piece = new Uint8Array(pieceBytes)
   piece.set(content.subarray(number * pieceBytes, (number + 1) * pieceBytes))
   return gcm(key, nonceOf(number), concatBytes(label, id)).encrypt(piece)
 }
 
-/** @returns undefined: it is another piece, or of another file, or not what was sealed */
+/** Decrypts one chunk. Returns undefined if it has another number, belongs to another file, or was modified. */
 export function openPiece(
   { id, key, size }: Pick<AttachedFile, 'id' | 'key' | 'size'>,
   number: number,
@@ -42,7 +48,9 @@ export function openPiece(
   }
 }
 
-/** Each key seals each number once. */
+/**
+ * Returns the nonce of a chunk. It is unique because each file has its own key, which encrypts each chunk number once.
+ */
 function nonceOf(number: number): Uint8Array {
   return concatBytes(new Uint8Array(8), uint32Bytes(number))
 }

@@ -1,4 +1,7 @@
-/** Asks the shelf of a node, with patience: texts go first there, and networks are slow. */
+/**
+ * Sends requests to the blob store of a node (`shelf` on the wire). The timeouts are long, because nodes give messages
+ * priority over files, and networks are slow.
+ */
 import type { FileRequestBody } from '../../../proto/requests/files.js'
 import type { FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
@@ -15,22 +18,25 @@ import { withNodeOf } from '../mail/home-nodes.js'
 
 export interface Shelf {
   readonly client: FreshClient
-  /** Its key. */
+  /** The key of the node. */
   readonly node: Uint8Array
   readonly address: string
 }
 
 export type Ending = Pick<Deadline, 'clock' | 'signal'>
 
-/** For a node to say who it is. */
+/** The timeout for a node to introduce itself. */
 const findingMs = 30_000
-/** For one piece. Its request is repeated meanwhile. */
+/** The timeout for transferring one chunk. The request is repeated during this time. */
 const answerMsMax = 60_000
-/** So long a node may put us off. */
+/** The maximum time for which a request is retried while the node answers that it is busy. */
 const busyMsMax = 180_000
 const pauseMsMin = 1_000
 
-/** @returns undefined: the node keeps no files @throws ClientError of asking nodes */
+/**
+ * Contacts a node and returns its blob store, or undefined if the node does not store files.
+ * @throws ClientError the errors of node requests
+ */
 export async function shelfAt(
   client: FreshClient,
   node: Uint8Array,
@@ -41,7 +47,10 @@ export async function shelfAt(
   return hasShelf ? { client, node, address } : undefined
 }
 
-/** @throws ClientError of asking nodes; `refused` for what waiting does not mend, or not soon */
+/**
+ * Sends a request to a blob store, and retries it while the node is busy.
+ * @throws ClientError the errors of node requests; `refused` if waiting would not help, or would take too long
+ */
 export async function askShelf<Body extends FileRequestBody>(
   { client, address }: Shelf,
   body: Body,
@@ -61,19 +70,22 @@ export async function askShelf<Body extends FileRequestBody>(
   }
 }
 
-/** A node refuses now, and will not soon. Room on a shelf comes in hours. */
+/**
+ * Whether a node has refused a request that it will probably accept soon. A full blob store does not count, since
+ * freeing space takes hours.
+ */
 function isForNow(error: unknown): error is ClientError {
   if (!(error instanceof ClientError)) return false
   const { refusal } = error.details
   return error.code === 'refused' && refusal?.retry === true && refusal.code !== 'mailbox-full'
 }
 
-/** Our way to the node is gone, or the node is. */
+/** Whether an error means that our connection to the node is lost, or that the node is down. */
 export function isWayLost(error: unknown): error is ClientError {
   return isOutOfReach(error) || (error instanceof ClientError && error.code === 'closed')
 }
 
-/** It may work later, without anybody doing something about it. */
+/** Whether an error is temporary, so that a later attempt may succeed without any action by the user. */
 export function isPassing(error: unknown): error is ClientError {
   if (isWayLost(error) || isForNow(error)) return true
   const codes = ['pending', 'outdated', 'unsettled', 'clock']

@@ -1,4 +1,4 @@
-/** Brings the pieces of a file to a node that keeps them for their recipient. */
+/** Uploads the chunks of a file to a node that stores them for the recipient. */
 import type { FreshClient } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import { expectOtherHomeHelps, worstOf } from '../../core/requests/failures.js'
@@ -6,21 +6,21 @@ import { uploadChunksMax } from './limits.js'
 import { askShelf, type Ending, isPassing, type Shelf, shelfAt } from './shelf.js'
 
 export interface Upload extends Ending {
-  /** Whose room it takes. */
+  /** The name whose quota the file uses. */
   readonly name: string
-  /** Keys of nodes that may keep it, the best first. */
+  /** The keys of the nodes that may store the file, in order of preference. */
   readonly nodes: readonly Uint8Array[]
   readonly fileId: Uint8Array
   readonly pieces: number
-  /** Sealed. */
+  /** Returns the encrypted chunk with this number. */
   readonly piece: (number: number) => Promise<Uint8Array>
-  /** Called with how many are there, at the beginning too. */
+  /** Called with the number of chunks that the node has: once at the start, and after each chunk. */
   readonly onPieces: (count: number) => void
 }
 
 /**
- * Sends what is missing at the first of the nodes that takes it. Whoever calls it again goes on where it was.
- * @throws ClientError: `isPassing` tells whether to try again
+ * Uploads the missing chunks to the first node that accepts the file. Calling it again resumes the upload.
+ * @throws ClientError; `isTransientError` tells whether to try again
  */
 export async function upload(client: FreshClient, file: Upload): Promise<void> {
   const failures: ClientError[] = []
@@ -38,7 +38,7 @@ export async function upload(client: FreshClient, file: Upload): Promise<void> {
       hasAnswered = true
       return await sendMissing(shelf, file, state.file?.isThere ?? [])
     } catch (error) {
-      // A node that has some of it gets the rest, when it can be reached again.
+      // This node may have some chunks already, so it gets the rest once it is reachable again.
       if (hasAnswered && isPassing(error)) throw error
       failures.push(expectOtherHomeHelps(error))
     }
@@ -64,7 +64,7 @@ async function sendMissing(shelf: Shelf, file: Upload, isThere: readonly boolean
   try {
     await Promise.all(Array.from({ length: uploadChunksMax }, sendNext))
   } finally {
-    // After a failure the others begin nothing more.
+    // After a failure, the other concurrent senders start no further chunk.
     missing.length = 0
   }
 }

@@ -1,4 +1,4 @@
-/** Whom letters are for, by their certified registrations. */
+/** Looks up the devices and home nodes of recipients in their certified registrations, and caches the results. */
 import { loginKeys } from '../../../proto/names/registration.js'
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
@@ -9,12 +9,17 @@ import type { Deadline } from '../../core/waiting.js'
 import type { Addressee, Mail, RememberedName } from './mail.js'
 import { undeliveredReasons } from './undelivered-reasons.js'
 
-/** A conversation does not look its partner up at every message; a new device waits no longer than this. */
+/**
+ * How long a lookup result is reused. This saves a lookup for each message, and is the longest that a recipient's new
+ * device goes unnoticed.
+ */
 const keptMs = 5 * 60_000
-/** Of the names that were looked up last. */
+/** The maximum number of cached names. The least recently looked up are evicted. */
 const keptNamesMax = 1_024
 
-/** What nodes have answered about names in this run. Nothing else remembers it, so that no name is asked for twice. */
+/**
+ * Caches the results of the name lookups in this run. It is the only such cache, so that no name is looked up twice.
+ */
 export class RememberedNames {
   readonly #clock: Pick<Clock, 'elapsedMs'>
   readonly #answers = new Map<string, { readonly addressee?: Addressee; readonly atMs: number }>()
@@ -23,17 +28,21 @@ export class RememberedNames {
     this.#clock = clock
   }
 
-  /** Undefined: not asked for lately. */
+  /** Returns the cached result and its age, or undefined if the name was not looked up recently. */
   get(name: string): RememberedName | undefined {
     const answer = this.#answers.get(name)
     if (answer === undefined) return undefined
     return { addressee: answer.addressee, ageMs: this.#clock.elapsedMs() - answer.atMs }
   }
 
-  /** @returns the newest that is known: the same object until there is a later registration */
+  /**
+   * Caches a lookup result, and returns the newest known one. That stays the same object until there is a later
+   * registration.
+   */
   keep(addressee: Addressee): Addressee {
     const earlier = this.#answers.get(addressee.name)?.addressee
-    // Lookups overtake each other; client/core takes nothing older than what it had verified at its start.
+    // Concurrent lookups can finish out of order: client/core only refuses results older than what it had verified when
+    // each began.
     const newest = earlier && earlier.sequence >= addressee.sequence ? earlier : addressee
     this.#set(addressee.name, { addressee: newest, atMs: this.#clock.elapsedMs() })
     return newest
@@ -53,11 +62,14 @@ export class RememberedNames {
 
 export interface Addressees {
   /**
-   * By what was verified in the last minutes, if there is anything.
-   * @throws ClientError `unknown-name`, `pending`, and what `lookup` throws
+   * Returns the recipient from a result of the last few minutes, or else looks the name up.
+   * @throws ClientError `unknown-name`, `pending`, and the errors of `lookup`
    */
   find(name: string, deadline: Deadline): Promise<Addressee>
-  /** Asks a node now. @throws ClientError as `find` */
+  /**
+   * Looks the name up at a node, bypassing the cache.
+   * @throws ClientError as `find` does
+   */
   findNewest(name: string, deadline: Deadline): Promise<Addressee>
   readonly remembered: Mail['remembered']
 }
@@ -84,7 +96,7 @@ export function createAddressees(context: Context): Addressees {
   return {
     async find(name, deadline) {
       const known = names.get(name)
-      // A name that nobody held may have been registered since.
+      // A cached "not registered" is not reused, because the name may have been registered since.
       if (known?.addressee !== undefined && known.ageMs < keptMs) return known.addressee
       return lookups.run(name, deadline, (own) => findNewest(name, own))
     },
@@ -93,7 +105,10 @@ export function createAddressees(context: Context): Addressees {
   }
 }
 
-/** @throws ClientError `no-mailbox` */
+/**
+ * Returns the home nodes of a recipient.
+ * @throws ClientError `no-mailbox` if there are none
+ */
 export function expectHomes({ name, homeNodes }: Addressee): readonly Uint8Array[] {
   if (homeNodes.length > 0) return homeNodes
   const sentence = `'${name}' has no home node and cannot receive messages.`

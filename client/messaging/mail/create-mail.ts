@@ -1,4 +1,4 @@
-/** The way of envelopes to the mailboxes of others. */
+/** Assembles the `Mail` interface, which sends envelopes to the mailboxes of other names. */
 import type { Context } from '../../core/context.js'
 import { type Addressees, createAddressees } from './addressees.js'
 import { stateOf } from './delivery-status.js'
@@ -7,7 +7,10 @@ import { takeKeyPackages } from './fetch-key-packages.js'
 import type { Mail } from './mail.js'
 import { LetterSender } from './send-letters.js'
 
-/** @param context of a client: `contextOf(client)` */
+/**
+ * Creates the `Mail` of a client.
+ * @param context The result of `contextOf(client)`.
+ */
 export function createMail(
   context: Context,
   addressees: Addressees = createAddressees(context),

@@ -1,4 +1,4 @@
-/** What became of a letter. */
+/** Asks nodes for the delivery state of an envelope that we have sent. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { DeliveryState } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
@@ -9,7 +9,10 @@ import type { Addressees } from './addressees.js'
 import { withNodeOf } from './home-nodes.js'
 import type { Letter } from './mail.js'
 
-/** From the least telling on. What one home has let expire, another may still keep. */
+/**
+ * The states from least to most informative. `stored` outranks `expired`, because one home node may still have an
+ * envelope that has expired at another.
+ */
 const byWeight: readonly DeliveryState[] = ['unknown', 'queued', 'expired', 'stored', 'fetched']
 
 interface NodeAnswer {
@@ -18,9 +21,9 @@ interface NodeAnswer {
 }
 
 /**
- * Asks the home node that took an envelope. Unless that node has it or has handed it out, the recipient's other home nodes are
- * asked too. If a relay took the envelope, all of them are asked at once.
- * @throws ClientError when none of them answers, and `unknown-name` where nobody took it
+ * Asks the home node that accepted an envelope. Unless that node has it or has handed it out, the recipient's other
+ * home nodes are asked too. If a relay accepted the envelope, all of them are asked at once.
+ * @throws ClientError if no node answers, or `unknown-name` if the recipient is not registered
  */
 export async function stateOf(
   context: Context,
@@ -68,7 +71,10 @@ export async function stateOf(
   }
 }
 
-/** A home node that has had the letter knows more of it than whoever has relayed it. */
+/**
+ * Combines the answers of several nodes. A home node that has had the envelope knows more than a relay, so its answer
+ * wins.
+ */
 function joined(answers: readonly NodeAnswer[]): DeliveryState {
   const ofHomes = furthest(answers.filter(({ isHome }) => isHome))
   const isKnown = ofHomes !== 'unknown' && ofHomes !== 'queued'

@@ -1,6 +1,7 @@
 /**
- * A letter straight from client to client: a byte that tells it from everything else on a mixnet address
- * (protocolVersion of proto/requests/framing.ts, and the JSON of nymCHAT), its id, and the envelope.
+ * Frames an envelope that goes directly from client to client: a type byte, the message id, and the envelope. The type
+ * byte distinguishes it from all other traffic to a mixnet address (`protocolVersion` in proto/requests/framing.ts, and
+ * the JSON of nymCHAT).
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { expectLength } from '../../../proto/codec.js'
@@ -18,7 +19,7 @@ export function encodeDirectLetter({
   return concatBytes(Uint8Array.of(directLetter), messageId, envelope)
 }
 
-/** Undefined: something else, which anybody may send us. */
+/** Parses a direct envelope. Returns undefined for other bytes, which any mixnet client can send to our address. */
 export function readDirectLetter(bytes: Uint8Array): Received | undefined {
   const isLetter =
     bytes[0] === directLetter &&

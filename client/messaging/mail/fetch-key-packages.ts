@@ -1,4 +1,4 @@
-/** Key packages of others, one of each device. */
+/** Fetches the key packages of other names, one for each device. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
@@ -10,10 +10,10 @@ import { withNodeOf } from './home-nodes.js'
 import type { Addressee } from './mail.js'
 
 /**
- * From the first home node that has some of the name's devices, or of the one that is wanted; those of devices that it has not
- * met come from the others. What is in them is not looked at here.
- * @returns none when home nodes answer and have none
- * @throws ClientError `unknown-name`, `no-mailbox`, and that of a home node when none answers
+ * Fetches key packages from the first home node that has any for the name, or for `device` if it is given. Packages of
+ * the devices that this node lacks come from the other home nodes. The packages are not validated here.
+ * @returns An empty list if home nodes answer but have no packages.
+ * @throws ClientError `unknown-name`, `no-mailbox`, or a home node's error if none answers
  */
 export function takeKeyPackages(
   context: Context,
@@ -38,12 +38,13 @@ async function takeAbout(
   let owner = await addressees.find(name, deadline)
   const listed = expectHomes(owner)
   const isSilent = (node: Uint8Array) => federation.isSilent(node)
-  // The others first: whoever was silent just now mostly is so still.
+  // Responsive nodes come first, since a node that just failed to answer will probably fail again.
   const homes = [...listed.filter((node) => !isSilent(node)), ...listed.filter(isSilent)]
   const failures: ClientError[] = []
   const found: DeviceKeyPackage[] = []
   for (const [i, node] of homes.entries()) {
-    // A node that the name has just moved to has not met all of its devices yet: the others know those.
+    // A name's new home node may lack packages of devices that have not logged in there yet. The other home nodes have
+    // those.
     const wanted = found.length === 0 ? [device] : missingOf(owner, found)
     if (found.length > 0 && (device !== undefined || wanted.length === 0 || isSilent(node))) break
     try {
@@ -58,7 +59,8 @@ async function takeAbout(
           return taken
         },
       )
-      // A device may have been listed since the name was looked up; one that is not is no member of anything.
+      // The device may have been added since the lookup. If it is still not listed, its package is dropped: it may not
+      // join any group.
       if (!packages.every((one) => isOf(owner, one))) {
         owner = await addressees.findNewest(name, deadline)
       }

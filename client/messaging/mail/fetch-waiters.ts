@@ -1,32 +1,38 @@
-/** Calls that wait until a mailbox has been fetched. A failure ends only those that it concerns. */
+/** Tracks the calls that wait for a mailbox to be fetched. A failure rejects only the calls that it concerns. */
 
 interface Waiter {
-  /** When it came. */
+  /** When the call began to wait. */
   readonly atMs: number
   readonly resolve: (taken: number) => void
   readonly reject: (reason: unknown) => void
 }
 
-/** All times are by the clock that never jumps. */
+/** The queue of waiting calls. All times are by the monotonic clock. */
 export class FetchWaiters {
   #all: Waiter[] = []
-  /** The first so many: what is under way was begun for these, and fails for these alone. */
+  /**
+   * The number of waiters, from the front, for which the current attempt was started. Its failure rejects only these.
+   */
   #served = 0
-  /** Since when a login is under way. */
+  /** When the current login began. Undefined if none is running, or if it has a long timeout. */
   #loginAtMs: number | undefined
 
   get isEmpty(): boolean {
     return this.#all.length === 0
   }
 
-  /** @returns how many envelopes were taken */
+  /** Adds a waiter. The promise resolves with the number of envelopes that the fetch accepted. */
   add(nowMs: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#all.push({ atMs: nowMs, resolve, reject })
     })
   }
 
-  /** @param isPatient whoever comes during a long attempt has a short one of his own after it */
+  /**
+   * Records the start of a login.
+   * @param isPatient Whether the attempt has a long timeout. A call that arrives meanwhile then gets a short attempt of
+   *   its own afterwards.
+   */
   loginBegins(nowMs: number, isPatient: boolean): void {
     this.#served = this.#all.length
     this.#loginAtMs = isPatient ? undefined : nowMs
@@ -37,7 +43,10 @@ export class FetchWaiters {
     this.#loginAtMs = undefined
   }
 
-  /** Runs one fetch for all that wait now. When it throws, they wait on: what follows logs in again, or ends them. */
+  /**
+   * Runs one fetch for all current waiters. If it throws, they keep waiting, and the caller either logs in again or
+   * rejects them.
+   */
   async serve(fetch: () => Promise<number>): Promise<void> {
     const waiters = this.#all.splice(0)
     try {
@@ -50,7 +59,10 @@ export class FetchWaiters {
     }
   }
 
-  /** Ends those for whom it was done, and those who have seen most of a login that was under way when they came. */
+  /**
+   * Rejects the waiters for which the failed attempt was started, and those that arrived in the first half of a failed
+   * login.
+   */
   fail(reason: unknown, nowMs: number): void {
     const sinceMs = this.#loginAtMs
     this.#loginAtMs = undefined

@@ -35,16 +35,16 @@ export interface HomeMailboxParts {
   readonly timings: MailboxTimings
   readonly onChange: () => void
   readonly onRead: NonNullable<MailboxOptions['onRead']>
-  /** Undefined: nobody has said anything about it. */
+  /** Returns the push setting, or undefined if the application has not set one. */
   readonly ring: () => RingWish | undefined
 }
 
-/** Where this device wants to be rung; without a place, nowhere. */
+/** The push setting of this device. `place` is the push target, and undefined turns push notifications off. */
 export interface RingWish {
   readonly place: RingPlace | undefined
 }
 
-/** When something is due, by the clock that never jumps. */
+/** The time at which each task is next due, by the monotonic clock. */
 interface Dues {
   renewMs: number
   acknowledgeMs: number
@@ -78,15 +78,15 @@ export class HomeMailbox {
   #pingedAtMs = Number.NEGATIVE_INFINITY
   #wake = () => {}
   #failures = 0
-  /** Since when it has been silent. */
+  /** When the home node stopped answering. */
   #silentSinceMs: number | undefined
   #soughtAtMs = -never
   #rejections = 0
   #isSupplied = false
   #isRung = false
-  /** By how much its clock is ahead of the one that never jumps, since the last login. */
+  /** How far the home node's clock is ahead of our monotonic clock, as measured since the last login. */
   #aheadMs: number | undefined
-  /** All that it kept was taken since then. */
+  /** Whether the mailbox has been fetched completely since the last login. */
   #isRead = false
   #reportedReadMs = Number.NEGATIVE_INFINITY
   #readAtMs: number | undefined
@@ -111,7 +111,7 @@ export class HomeMailbox {
     })
     this.#state = { node, state: 'connecting', reason: undefined }
     this.#ended = this.#run()
-    // Told by `close`.
+    // `close` rethrows the error.
     this.#ended.catch(() => {})
   }
 
@@ -122,19 +122,25 @@ export class HomeMailbox {
     return { ...this.#state, isSupplied: this.#isSupplied, ...waiting, ...read, ...rung }
   }
 
-  /** Something may be in the mailbox: fetches, not at once when that was done just now. */
+  /**
+   * Schedules a fetch because the mailbox may have a new envelope. If a fetch has just run, the next one waits for
+   * `hintPauseMs`.
+   */
   hint(): void {
     const { hintPauseMs } = this.#parts.timings
     this.#fetchNoLaterThan(Math.max(this.#nowMs, this.#fetchedAtMs + hintPauseMs))
   }
 
-  /** Fetches an envelope that was pushed, in order to acknowledge it. Calls back if this home node does not give it. */
+  /**
+   * Fetches an envelope that was pushed, in order to acknowledge it. Calls `onMissing` if this home node does not have
+   * it.
+   */
   expect(messageId: Uint8Array, onMissing: () => void): void {
     this.#reader.expect(messageId, onMissing)
     this.hint()
   }
 
-  /** What was pushed was not taken: it is fetched again, later each time. */
+  /** Schedules another fetch after an envelope was rejected. The delay grows with each rejection. */
   rejected(): void {
     const { backoffMs, fetchMs } = this.#parts.timings
     const retryDelays = { firstMs: backoffMs, longestMs: fetchMs }
@@ -142,7 +148,9 @@ export class HomeMailbox {
     this.#rejections += 1
   }
 
-  /** The session may be over soon: asks, unless it has done so just now. */
+  /**
+   * Schedules a ping because the session may end soon. If a ping has just run, the next one waits for `checkPauseMs`.
+   */
   check(): void {
     const { checkPauseMs } = this.#parts.timings
     const soonestMs = Math.max(this.#nowMs, this.#pingedAtMs + checkPauseMs)
@@ -150,16 +158,16 @@ export class HomeMailbox {
     this.#wake()
   }
 
-  /** This device wants to be rung elsewhere, or not any more. */
+  /** Schedules an update at the home node after the push target was changed or turned off. */
   ringChanged(): void {
     this.#isRung = false
     this.#due.ringMs = this.#nowMs
     this.#wake()
   }
 
-  /** Acknowledges what was pushed, if this home node keeps it. Any other ignores it. */
+  /** Acknowledges a pushed envelope. A home node that does not have the envelope ignores the acknowledgement. */
   acknowledge(messageId: Uint8Array, isNew: boolean): void {
-    // After the next login it is fetched, known, and acknowledged then.
+    // After the next login the envelope is fetched again, recognised as a duplicate, and acknowledged.
     if (this.#state.state !== 'live') return
     this.#reader.queueAcknowledgement(messageId, isNew)
     const { acknowledgeMs, acknowledgedAtOnce } = this.#parts.timings
@@ -168,7 +176,11 @@ export class HomeMailbox {
     this.#wake()
   }
 
-  /** Fetches now, logging in first if need be. @returns how many envelopes were taken @throws ClientError */
+  /**
+   * Fetches now, and logs in first if necessary.
+   * @returns The number of accepted envelopes.
+   * @throws ClientError
+   */
   async fetch(): Promise<number> {
     if (this.#stop.signal.aborted) throw closedError()
     const taken = this.#waiters.add(this.#nowMs)
@@ -176,7 +188,10 @@ export class HomeMailbox {
     return taken
   }
 
-  /** @throws whatever ended it that is no ClientError */
+  /**
+   * Ends the session and waits for its loop to stop.
+   * @throws any error that ended the loop, unless it is a ClientError
+   */
   async close(): Promise<void> {
     this.#stop.abort()
     await this.#ended
@@ -191,8 +206,8 @@ export class HomeMailbox {
   }
 
   /**
-   * For what a node answers at once, if it is there: somebody may be waiting, and there may be other home nodes. The time
-   * doubles with each failure, since the network may be slow.
+   * Returns a short deadline for a request that a live node answers at once, since a caller may be waiting and other
+   * home nodes may work. The timeout doubles with each failure, because the network may be slow.
    */
   #soon(): Deadline {
     const { context, timings } = this.#parts
@@ -212,7 +227,7 @@ export class HomeMailbox {
     this.#parts.onChange()
   }
 
-  // ------------------------------------------------------------ from login to login
+  // ------------------------------------------------------------ the session loop
 
   async #run(): Promise<void> {
     try {
@@ -230,7 +245,7 @@ export class HomeMailbox {
     await this.#farewell()
   }
 
-  /** Until the session is to be renewed. @returns what ended it before */
+  /** Logs in and works until the session is due for renewal. Returns the error that ended the session early, if any. */
   async #stay(): Promise<ClientError | undefined> {
     try {
       await this.#login()
@@ -244,7 +259,7 @@ export class HomeMailbox {
 
   async #login(): Promise<void> {
     const { context, name, device } = this.#parts
-    // It may only be slower than the others: there is time to find out while nobody waits.
+    // The node may just be slower than the others. While no caller waits, a long timeout can find that out.
     const isPatient = this.#failures > 0 && this.#waiters.isEmpty
     this.#waiters.loginBegins(this.#nowMs, isPatient)
     const { federation } = context
@@ -256,7 +271,7 @@ export class HomeMailbox {
       { nodeKey: this.node },
       deadline,
       (node, share) => {
-        // After a failure only a fetch shows that the session works.
+        // After a failure, only a real fetch shows that the session works.
         this.#isEmpty = this.#failures === 0
         return loginAt(context, node, name, device, share)
       },
@@ -266,13 +281,13 @@ export class HomeMailbox {
     const sessionMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
     this.#due.renewMs = this.#nowMs + Math.max(sessionMsMin, sessionMs * renewedPart)
     this.#due.fetchMs = 0
-    // In a new run nodes have just said what time it is. Later the computer may have slept, or its clock been set: it is
-    // asked once more, after what matters more.
+    // At the start of a run, the nodes have just reported the time. By a later login the computer may have slept, or
+    // its clock been set, so a ping asks for the time again after the more urgent work.
     const isFirst = this.#readAtMs === undefined
     this.#aheadMs = isFirst ? federation.timeMs - this.#nowMs : undefined
     this.#isRead = false
     this.#due.pingMs = this.#nowMs + (isFirst ? this.#parts.timings.pingMs : 0)
-    // It may have lost the number, or kept it for long.
+    // The node may have lost our push token, or may have had it for so long that it is about to expire.
     this.#due.ringMs = this.#nowMs
     this.#words.forget()
     this.#waiters.loginSucceeds()
@@ -284,7 +299,7 @@ export class HomeMailbox {
       const nowMs = this.#nowMs
       const { renewMs, acknowledgeMs, fetchMs, supplyMs, pingMs, ringMs } = this.#due
       if (nowMs >= renewMs) return
-      // What has been due for longest: no flood of one kind keeps another waiting.
+      // The task that has been due longest runs first, so that a flood of one kind cannot starve the others.
       const firstMs = Math.min(acknowledgeMs, fetchMs, supplyMs, pingMs, ringMs)
       if (nowMs < firstMs) await this.#rest(Math.min(renewMs, firstMs) - nowMs)
       else if (firstMs === fetchMs) await this.#fetchRound()
@@ -295,7 +310,10 @@ export class HomeMailbox {
     }
   }
 
-  /** Until something becomes due earlier than it was. @throws ClientError `aborted` */
+  /**
+   * Sleeps for `delayMs`, or until a task is rescheduled to an earlier time.
+   * @throws ClientError `aborted`
+   */
   async #rest(delayMs: number): Promise<void> {
     const woken = new Promise<true>((resolve) => {
       this.#wake = () => resolve(true)
@@ -304,12 +322,13 @@ export class HomeMailbox {
     await within(woken, delayMs, { clock, signal: this.#stop.signal })
   }
 
-  /** Waits before the next login, longer each time, unless somebody asks for it. */
+  /** Waits before the next login, with exponential backoff. A call of `fetch` ends the wait. */
   async #recover(failure: ClientError): Promise<void> {
     const { context, timings } = this.#parts
     this.#reader.reportMissing()
     const isForgotten = isRefusedFor(failure, 'no-session')
-    // It has restarted; when it forgets us at once, again and again, that is a failure like others.
+    // The node has restarted, so the login is repeated at once. If it keeps forgetting the session, that counts as an
+    // ordinary failure.
     if (isForgotten && this.#failures === 0) {
       this.#failures += 1
       this.#setState('connecting', failure.message)
@@ -333,15 +352,18 @@ export class HomeMailbox {
     }
   }
 
-  /** It may have come back at another address. */
+  /** Looks up the home node's address again, since it may have come back at another one. */
   async #seek(): Promise<void> {
     const { federation } = this.#parts.context
     await seekNode(federation, this.node, federation.share(this.#deadline()))
   }
 
-  // ------------------------------------------------------------ what is asked
+  // ------------------------------------------------------------ requests
 
-  /** @param check throws `misbehaviour` for an answer that does not hold */
+  /**
+   * Sends a request to the home node, and postpones the next ping.
+   * @param check Throws `misbehaviour` if the answer is invalid.
+   */
   async #ask<Body extends RequestBody>(
     request: Body,
     check: (answer: AnswerTo<Body>, address: string) => void = () => {},
@@ -364,7 +386,7 @@ export class HomeMailbox {
     const { sessionSeconds, timeMs } = await this.#ask({ kind: 'ping' }, undefined, this.#soon())
     this.#aheadMs = timeMs - this.#nowMs
     await this.#reportRead()
-    // By that node's word, which may be shorter than what it promised.
+    // The node reports the remaining time of the session, which may be less than it promised at the login.
     if (sessionSeconds === 0) throw forgottenError()
     const leftMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
     this.#due.renewMs = Math.min(this.#due.renewMs, this.#nowMs + leftMs * renewedPart)
@@ -390,7 +412,7 @@ export class HomeMailbox {
     }
     const leaving = federation.withMember({ nodeKey: this.node }, this.#deadline(), leave)
     const isTaken = await leaving.catch((error: unknown) => {
-      // Everything else goes on without it.
+      // A refusal only disables push notifications. The session continues.
       const isRefused = error instanceof ClientError && error.code === 'refused'
       if (isRefused && !isRefusedFor(error, 'no-session')) return false
       throw error
@@ -410,7 +432,7 @@ export class HomeMailbox {
     return this.#words.leave(this.#nowMs, ask, { isOnlyDevice: this.#parts.isOnlyDevice })
   }
 
-  /** Takes what is in the mailbox, page by page, and acknowledges it. */
+  /** Fetches the envelopes in the mailbox page by page, and acknowledges them. */
   async #fetchRound(): Promise<void> {
     this.#fetchedAtMs = this.#nowMs
     this.#due.fetchMs = this.#nowMs + this.#parts.timings.fetchMs
@@ -421,10 +443,11 @@ export class HomeMailbox {
         const { taken, rejected, isMore } = await this.#reader.read(isEmpty)
         this.#isRead ||= !isMore && rejected === 0
         await this.#reportRead()
-        // Whoever fetches and leaves again can be written to by strangers in the meantime.
+        // Key packages are published before the fetch resolves, so that a client that fetches and exits can be
+        // contacted by strangers afterwards.
         if (this.#due.supplyMs <= this.#nowMs) await this.#publishKeyPackages()
         if (this.#words.isUrgent) await this.#leaveWords()
-        // The session works.
+        // The fetch has shown that the session works.
         this.#failures = 0
         this.#silentSinceMs = undefined
         if (rejected > 0) this.rejected()
@@ -448,12 +471,12 @@ export class HomeMailbox {
     try {
       await onRead(this.node, this.#readAtMs)
     } catch (error) {
-      // A memory that fails is told of by whatever is to be taken next.
+      // A failure of the store is reported when the next envelope is processed.
       if (!(error instanceof ClientError)) throw error
     }
   }
 
-  /** What was taken last is acknowledged, so that the next run need not take it again. */
+  /** Sends the last acknowledgements before closing, so that the next run need not process those envelopes again. */
   async #farewell(): Promise<void> {
     const { context, timings } = this.#parts
     const isLive = this.#state.state === 'live' && !context.closed.aborted
@@ -463,7 +486,7 @@ export class HomeMailbox {
         deadlineIn(context.clock, timings.closeMs, context.closed),
       )
     } catch (error) {
-      // They are idempotent: the next run gets them again.
+      // Processing is idempotent: the next run fetches these envelopes again and recognises them.
       if (!(error instanceof ClientError)) throw error
     }
   }

@@ -1,4 +1,4 @@
-/** Asking one node by its key, wherever it is now. */
+/** Sends requests to a node that is identified by its key, at whatever mixnet address it currently has. */
 import type { Context } from '../../core/context.js'
 import { seekNode } from '../../core/nodes/discover-members.js'
 import type { IntroducedNode } from '../../core/nodes/verified-answers.js'
@@ -6,10 +6,10 @@ import { isSilence } from '../../core/requests/failures.js'
 import type { Deadline } from '../../core/waiting.js'
 
 /**
- * Does something with one node that it does at once, if it is there. Its address is asked for when it is not known, and once more when nobody
- * answers there: a node may have come back at another one.
- * @param among how many others may be asked after it in the same time
- * @throws ClientError `unreachable` when no address is known, and what the operation throws
+ * Runs an operation that a live node answers at once. The node's address is looked up if it is unknown, and once more
+ * if there is no answer, since the node may have come back at another address.
+ * @param among The number of nodes, including this one, that share the time until the deadline.
+ * @throws ClientError `unreachable` if no address is known, and any error of the operation
  */
 export async function withNodeOf<T>(
   { federation }: Pick<Context, 'federation'>,

@@ -1,22 +1,24 @@
-/** Envelopes from all home nodes, pushes and contacts, taken one after the other. */
+/**
+ * Processes incoming envelopes one at a time and drops duplicates, whether they were fetched, pushed or sent directly.
+ */
 import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { Tell } from '../../core/events.js'
 import type { Received, TakeEnvelope } from './mail.js'
 import { knownMax, pushedBytesMax, pushedMax } from './timings.js'
 
-/** known: taken before; rejected: not taken, and so not to be acknowledged. */
+/**
+ * The result of processing an envelope. `taken`: it was accepted. `known`: it is a duplicate. `rejected`: it was not
+ * accepted, and must not be acknowledged.
+ */
 export type Taken = 'taken' | 'known' | 'rejected'
 
 export interface IncomingEnvelopes {
-  /** Takes an envelope that was fetched, in its turn. */
+  /** Queues a fetched envelope, and resolves once it has been processed. */
   take(received: Received): Promise<Taken>
-  /**
-   * Takes one that was pushed, in its turn.
-   * @returns false when too many of them wait already, and it is dropped
-   */
+  /** Queues a pushed envelope. Returns false, and drops the envelope, if too many are queued already. */
   offer(received: Received, onTaken: (taken: Taken) => void): boolean
-  /** Takes nothing more; resolves when what is being taken has been. */
+  /** Rejects all further envelopes, and resolves when the current one has been processed. */
   close(): Promise<void>
 }
 
@@ -70,7 +72,10 @@ export function createIncomingEnvelopes(take: TakeEnvelope, tell: Tell): Incomin
   }
 }
 
-/** Of both: whoever learns an id can send us something else under it. */
+/**
+ * Returns the key by which duplicates are recognised. It covers both the id and the envelope, because anyone who learns
+ * an id can send us other content under it.
+ */
 function keyOf({ messageId, envelope }: Received): string {
   return bytesToHex(sha256(concatBytes(messageId, envelope)))
 }

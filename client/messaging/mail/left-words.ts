@@ -1,4 +1,4 @@
-/** The words for contacts that one home node has from us, so that it keeps room for letters that fit them. */
+/** Publishes our contact tokens at one home node, which reserves mailbox space for envelopes that match them. */
 import {
   areSameWords,
   type ContactWord,
@@ -7,10 +7,16 @@ import {
 import { ClientError } from '../../core/errors.js'
 import type { OwnWords } from './mail.js'
 
-/** One question, one new word, and one more of another device: a node that says something else each time is left alone. */
+/**
+ * The maximum number of exchanges: one query, one for our new token, and one for another device's. A node that answers
+ * differently each time is not asked further.
+ */
 const roundsMax = 3
 
-/** @returns undefined when the node is of an earlier version, and knows no words */
+/**
+ * Sends our tokens to the node and returns its answer. Returns undefined if the node is too old to support contact
+ * tokens.
+ */
 export type AskWords = (words: readonly ContactWord[]) => Promise<ContactWordsAnswer | undefined>
 
 export class LeftWords {
@@ -26,12 +32,18 @@ export class LeftWords {
     this.#againMs = againMs
   }
 
-  /** Whoever fetches and leaves again does not stay for it later. */
+  /**
+   * Whether the node lacks our tokens, so that they must be sent before a fetch resolves. A client that fetches and
+   * exits would not send them later.
+   */
   get isUrgent(): boolean {
     return this.#words !== undefined && !this.#left && !this.#words.isLeftAt(this.#node)
   }
 
-  /** After a login the node may be another one than before: restored, or moved. */
+  /**
+   * Forgets what the node was sent. Called after each login, since the node may have been restored from a backup, or
+   * moved.
+   */
   forget(): void {
     this.#left = undefined
   }
@@ -43,8 +55,9 @@ export class LeftWords {
   }
 
   /**
-   * @param isOnlyDevice no other device can have left a word, so this one makes the first without asking
-   * @throws what `ask` throws, but for refusals that have nothing to do with our session
+   * Exchanges tokens with the node until both have the same ones.
+   * @param isOnlyDevice No other device can have published a token, so this one creates the first without asking.
+   * @throws any error of `ask`, except refusals that do not concern our session
    */
   async leave(nowMs: number, ask: AskWords, { isOnlyDevice = false } = {}): Promise<void> {
     const words = this.#words
@@ -62,7 +75,7 @@ export class LeftWords {
       }
     } catch (error) {
       const refusal = error instanceof ClientError ? error.details.refusal : undefined
-      // Letters come all the same.
+      // Envelopes arrive without tokens too, so a refusal is ignored.
       if (refusal === undefined || refusal.code === 'no-session') throw error
     }
     this.#left = words.present()

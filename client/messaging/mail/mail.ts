@@ -1,6 +1,7 @@
 /**
- * The way of envelopes, as the rest of messaging sees it: to the mailboxes of others, and out of our own. It
- * knows nodes, sessions and repeats, and nothing of what envelopes hold. docs/protocol/messages.md, "Mailboxes".
+ * The interfaces through which the messenger sends envelopes to other mailboxes (`Mail`) and receives them from its own
+ * (`Mailbox`). This layer handles nodes, sessions and retries, and does not look inside envelopes. See
+ * docs/protocol/messages.md, "Mailboxes".
  */
 
 import type { Registration } from '../../../proto/names/registration.js'
@@ -14,20 +15,23 @@ import type { RingPlace } from '../../../proto/requests/rings.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Deadline } from '../../core/waiting.js'
 
-/** What the newest certified registration of a name says, verified here. */
+/**
+ * The data that sending needs from the newest certified registration of a name. This client has verified the
+ * certificate.
+ */
 export interface Addressee {
   readonly name: string
-  /** Rises with each registration of the name. */
+  /** The sequence number, which rises with each registration of the name. */
   readonly sequence: number
-  /** When it was signed, ms since 1970 by its owner's clock. */
+  /** When the registration was signed, in ms since 1970 by its owner's clock. */
   readonly issuedAtMs: number
-  /** P-256, SEC1 compressed: 33 bytes. */
+  /** The owner key: P-256, SEC1 compressed, 33 bytes. */
   readonly ownerKey: Uint8Array
-  /** Keys that may log in, 1 to 8: the owner key itself where no device is listed. */
+  /** The 1 to 8 device keys that may log in. If the registration lists no device, this is the owner key. */
   readonly devices: readonly Uint8Array[]
-  /** Node keys, best first, at most 3; none: the name has no mailbox. */
+  /** The keys of at most 3 home nodes, in order of preference. If there are none, the name has no mailbox. */
   readonly homeNodes: readonly Uint8Array[]
-  /** All of it, for whoever asks why it changed. */
+  /** The complete registration, for code that needs to know why it changed. */
   readonly registration?: Registration
 }
 
@@ -36,71 +40,86 @@ export interface AddresseeOptions {
 }
 
 export interface RememberedName {
-  /** Undefined: nobody held it. */
+  /** The recipient's data, or undefined if the name was not registered. */
   readonly addressee: Addressee | undefined
-  /** Since a node answered. */
+  /** The time since a node gave this answer. */
   readonly ageMs: number
 }
 
-/** A message on its way, the same bytes at every attempt. */
+/** An envelope to be sent, with its addressing. Every attempt sends the same bytes. */
 export interface Letter {
   readonly recipient: string
-  /** 16 bytes that look random; `contactMessageId` of a contact's word. */
+  /**
+   * The id of the envelope: 16 bytes that look random. If we have the recipient's contact token, it is computed by
+   * `contactMessageId`.
+   */
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
-  /** SHA-256 of the receipt key. */
+  /** The SHA-256 hash of the receipt key. */
   readonly receiptHash: Uint8Array
-  /** Key of a home node that has it already: it goes there only if no other one answers. */
+  /** The key of a home node that already has the envelope. That node is tried only if no other home node answers. */
   readonly alreadyAt?: Uint8Array
 }
 
 export interface Posted {
-  /** stored: by a home node of the recipient; queued: by another node, which relays it. */
+  /**
+   * `stored` if a home node of the recipient accepted the envelope, and `queued` if another node did and will relay it.
+   */
   readonly outcome: 'stored' | 'queued'
-  /** Node key of whoever took it. */
+  /** The key of the node that accepted the envelope. */
   readonly node: Uint8Array
-  /** Kept so long, milliseconds since 1970 by that node's clock. */
+  /** When the envelope expires, in ms since 1970 by that node's clock. */
   readonly untilMs: number
 }
 
 export type Ordered =
   | { readonly outcome: 'stored' }
-  /** Another commit has this place. */
+  /** Another commit already holds this slot. The answer carries its envelope. */
   | { readonly outcome: 'conflict'; readonly messageId: Uint8Array; readonly envelope: Uint8Array }
 
-/** An envelope out of our mailbox, or straight from a contact. */
+/** An envelope from our mailbox, or directly from a contact. */
 export interface Received {
-  /** 16 bytes. */
+  /** The id of the envelope: 16 bytes. */
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
-  /** By the home node's clock; undefined: it came directly. */
+  /** When the home node stored the envelope, by its clock. Undefined if the envelope came directly. */
   readonly storedAtMs: number | undefined
 }
 
 /**
- * Takes one envelope, durably: it is acknowledged when this resolves, and comes again when it rejects or the
- * process ends before. The same envelope may come twice, from two home nodes too.
+ * Processes one envelope and saves the result durably. The envelope is acknowledged when the promise resolves, and is
+ * delivered again if it rejects or the process ends first. The same envelope may arrive twice, also from two home
+ * nodes.
  */
 export type TakeEnvelope = (received: Received) => Promise<void>
 
-/** Every call may throw a ClientError of asking nodes, besides those that it names. */
+/**
+ * Sends envelopes to other names. Besides the errors that it lists, every method may throw the ClientErrors of node
+ * requests.
+ */
 export interface Mail {
   /**
-   * @param options `isFresh` asks a node now; otherwise what was verified in the last minutes serves
-   * @throws ClientError `unknown-name` when nobody holds it, `pending` while that is being decided
+   * Returns the devices and home nodes of a recipient.
+   * @param options With `isFresh` a node is asked now. Otherwise a result of the last few minutes is reused.
+   * @throws ClientError `unknown-name` if the name is not registered, or `pending` while its registration is being
+   *   decided
    */
   addressee(name: string, deadline: Deadline, options?: AddresseeOptions): Promise<Addressee>
-  /** What a node answered last about a name, whatever it was asked for. Undefined: not asked for lately. */
+  /**
+   * Returns the cached result of the last lookup of a name, whatever its purpose. Undefined if it was not looked up
+   * recently.
+   */
   remembered(name: string): RememberedName | undefined
   /**
-   * Hands a letter to a home node of its recipient, best first, else to any other node that relays it.
-   * Repeating it later, here or elsewhere, is harmless.
+   * Sends an envelope to a home node of its recipient, in order of preference, or else to any other node, which relays
+   * it. Sending it again later, to any node, is harmless.
    * @throws ClientError `unknown-name`, `no-mailbox` (the name lists no home node), `refused` (mailbox-full)
    */
   post(letter: Letter, deadline: Deadline): Promise<Posted>
   /**
-   * Asks one node for a place in the order of a group's commits. Repeating it, with the same bytes, is harmless.
-   * @throws ClientError `refused` (not-home: the node is none of the recipient's; mailbox-full)
+   * Sends a commit to a group's sequencer, to claim the slot that `order` identifies. Repeating the call with the same
+   * bytes is harmless.
+   * @throws ClientError `refused` (not-home: the node is not a home node of the recipient; mailbox-full)
    */
   postInOrder(
     letter: Letter,
@@ -108,7 +127,10 @@ export interface Mail {
     sequencer: Uint8Array,
     deadline: Deadline,
   ): Promise<Ordered>
-  /** What became of a letter, by the node that took it and by the recipient's home nodes; the furthest state. */
+  /**
+   * Asks the node that accepted an envelope, and the recipient's home nodes, for its delivery state. Returns the most
+   * advanced one.
+   */
   stateOf(
     letter: Pick<Letter, 'recipient' | 'messageId'>,
     receiptKey: Uint8Array,
@@ -116,8 +138,10 @@ export interface Mail {
     deadline: Deadline,
   ): Promise<DeliveryState>
   /**
-   * One of each device, from the first home node that has some; none when home nodes answer and have none.
-   * Opaque here. @param device of this one only @throws ClientError `unknown-name`, `no-mailbox`
+   * Fetches one key package for each device of a name, starting at the first home node that has any. The packages are
+   * not parsed. The list is empty if home nodes answer but have none.
+   * @param device If given, only this device's package is fetched.
+   * @throws ClientError `unknown-name`, `no-mailbox`
    */
   takeKeyPackages(
     name: string,
@@ -125,41 +149,46 @@ export interface Mail {
     device?: Uint8Array,
   ): Promise<readonly DeviceKeyPackage[]>
   /**
-   * Straight to a contact's mixnet address. Nobody says whether it arrived.
-   * @throws ClientError `unreachable` when our own mixnet does not take it
+   * Sends an envelope directly to a contact's mixnet address. There is no confirmation that it arrived.
+   * @throws ClientError `unreachable` if our own transport does not accept it
    */
   sendDirect(address: string, letter: Letter): Promise<void>
-  /** Our own mixnet address, which `sendDirect` of a contact reaches. */
+  /** Our own mixnet address, to which contacts send with `sendDirect`. */
   readonly address: string
 }
 
-/** Key packages to publish: made when a home node has few left. */
+/** The source of the key packages that this device publishes. It is asked for more when a home node has few left. */
 export interface KeyPackageSupply {
   /**
-   * Made durable here before they are given out. The last resort is the same until it is time for another.
-   * @param count may be 0, for a last resort alone
+   * Creates key packages, and saves them durably before returning them. The last-resort package stays the same until it
+   * is due for replacement.
+   * @param count May be 0, to get only the last-resort package.
    */
   make(
     count: number,
     options?: { readonly withLastResort?: boolean },
   ): Promise<{ readonly packages: readonly Uint8Array[]; readonly lastResort?: Uint8Array }>
-  /** Called when a home node has confirmed a last resort, so that the secrets of older ones can be deleted. */
+  /** Called when a home node has confirmed a last-resort package, so that the secrets of older ones can be deleted. */
   notePublished?(node: Uint8Array, lastResort: Uint8Array): Promise<void>
   /** Whether this device has certainly never published at this home node, so that it need not ask how many are left. */
   isNewAt?(node: Uint8Array): boolean
-  /** Of those that are given out once. */
+  /** The lifetime of single-use key packages. */
   readonly lifetimeSeconds: number
 }
 
-/** The words that our name gives contacts: home nodes keep room for letters that fit them. */
+/**
+ * The contact tokens that our name gives to its contacts. Home nodes reserve mailbox space for envelopes that match
+ * them.
+ */
 export interface OwnWords {
-  /** Latest first, at most 2. */
+  /** Returns the current tokens, at most 2, newest first. */
   present(): readonly ContactWord[]
-  /** Whether a home node was given them lately, also in an earlier run. */
+  /** Whether a home node was sent the tokens recently, in this run or an earlier one. */
   isLeftAt(node: Uint8Array): boolean
   /**
-   * A home node says which it knows, and whether letters that fit them come in a flood.
-   * @returns ours, which it is given if it lacks any
+   * Handles a home node's report of the tokens that it knows, and of whether envelopes that match them are flooding the
+   * mailbox.
+   * @returns Our current tokens, which are sent to the node if it lacks any.
    */
   take(
     node: Uint8Array,
@@ -173,48 +202,64 @@ export interface MailboxOptions {
   readonly device: Signer
   readonly take: TakeEnvelope
   readonly keyPackages: KeyPackageSupply
-  /** Absent: home nodes cannot tell contacts from strangers. */
+  /** Our contact tokens. Without them, home nodes cannot tell contacts from strangers. */
   readonly words?: OwnWords
   /**
-   * A home node has given all that it kept for us: told once in a run, and then every hour.
-   * @param atMs by its clock
+   * Called when everything that a home node held for us has been fetched: once per run, and then every hour.
+   * @param atMs The time by that node's clock.
    */
   readonly onRead?: (node: Uint8Array, atMs: number) => Promise<void>
 }
 
-/** How the connection to one of our home nodes is. Home nodes keep messages for us. */
+/** The state of the connection to one of our home nodes, which store our messages until we fetch them. */
 export interface HomeState {
   readonly node: Uint8Array
   readonly state: 'connecting' | 'live' | 'unreachable' | 'refused'
-  /** A sentence for people; undefined while live. */
+  /** Why the connection is not working, as a sentence for the user. Undefined while it is `live`. */
   readonly reason: string | undefined
-  /** When all that it kept had been taken, by its clock. Absent: not since this mailbox was opened. */
+  /**
+   * When this device had last fetched everything from the node, by the node's clock. Absent if that has not happened
+   * since the mailbox was opened.
+   */
   readonly readAtMs?: number
-  /** It has key packages of this device since this mailbox was opened: others can begin to write to it. */
+  /**
+   * Whether this device has published key packages at the node since the mailbox was opened, so that others can start
+   * conversations with it.
+   */
   readonly isSupplied?: boolean
-  /** How many envelopes it still keeps for this device, as it said last. Absent: none. */
+  /**
+   * The number of envelopes that the node still holds for this device, according to its last answer. Absent if there
+   * are none.
+   */
   readonly waiting?: number
-  /** It has this device rung when something comes while it is away. */
+  /** Whether the node triggers a push notification when a message arrives while this device is offline. */
   readonly isRung?: boolean
 }
 
-/** Our own mailbox, at all home nodes of our name: logged in, fetched, acknowledged, kept alive, until closed. */
+/**
+ * Our own mailbox at all home nodes of our name. Until it is closed, it logs in, fetches, acknowledges and keeps the
+ * sessions alive.
+ */
 export interface Mailbox {
   readonly homes: readonly HomeState[]
   /**
-   * Fetches at each home node now, some 2 MB of it: whoever wants all goes on until none are `waiting` there.
-   * @returns how many envelopes were taken, which are acknowledged then; and key packages are there for others
-   * @throws ClientError when no home answers
+   * Fetches up to about 2 MB from each home node now. To get everything, repeat the call until no home node reports
+   * `waiting`. When it resolves, the envelopes are acknowledged and our key packages are published.
+   * @returns The number of accepted envelopes.
+   * @throws ClientError if no home node answers
    */
   fetch(deadline: Deadline): Promise<number>
-  /** Goes to the home nodes that the name lists by now, which is done from time to time too. Asks nodes. */
+  /**
+   * Looks up our own registration, and switches to the home nodes that it now lists. This also happens periodically.
+   */
   follow(deadline: Deadline): Promise<void>
   /**
-   * Where home nodes have this device rung from now on, when something comes while it is away; `isRung` of `homes` tells
-   * which of them do. @param place undefined: nowhere
+   * Sets the push target that home nodes notify when a message arrives while this device is offline. `isRung` in
+   * `homes` shows which of them have accepted it.
+   * @param place The push target, or undefined to turn push notifications off.
    */
   ringAt(place: RingPlace | undefined): void
-  /** Called when a home node comes or goes. @returns how to stop */
+  /** Registers a listener for changes of `homes`, and returns a function that removes it. */
   onChange(listener: () => void): () => void
   close(): Promise<void>
 }

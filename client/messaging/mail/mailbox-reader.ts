@@ -43,7 +43,10 @@ export class MailboxReader {
   waiting = 0
   readonly #parts: MailboxReaderParts
   readonly #acknowledgements = new Set<string>()
-  /** The ids (hex) of pushed envelopes that the next fetch should bring, each with what to do if it does not. */
+  /**
+   * The ids (hex) of pushed envelopes that the next fetch should return, each with a callback for the case that it does
+   * not.
+   */
   readonly #expected = new Map<string, () => void>()
   /** Whether a new envelope was accepted since the last acknowledgement. */
   #isNew = false
@@ -56,7 +59,7 @@ export class MailboxReader {
     return this.#acknowledgements.size
   }
 
-  /** Calls `onMissing` if the next fetch does not bring this envelope. */
+  /** Calls `onMissing` if the next fetch does not return this envelope. */
   expect(messageId: Uint8Array, onMissing: () => void): void {
     if (this.#expected.size >= acknowledgementsMax) onMissing()
     else this.#expected.set(bytesToHex(messageId), onMissing)
@@ -76,7 +79,10 @@ export class MailboxReader {
     this.#acknowledgements.add(bytesToHex(messageId))
   }
 
-  /** Fetches and acknowledges the mailbox. @param isEmpty the login has just reported an empty mailbox, so no Fetch is sent */
+  /**
+   * Fetches the envelopes in the mailbox, and acknowledges them.
+   * @param isEmpty Whether the login has just reported an empty mailbox. No Fetch is sent then.
+   */
   async read(isEmpty: boolean): Promise<FetchResult> {
     const expected = [...this.#expected.keys()]
     const result = isEmpty ? { taken: 0, rejected: 0, isMore: false } : await this.#fetchPages()

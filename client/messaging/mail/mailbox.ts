@@ -1,4 +1,4 @@
-/** Our own mailbox, at all home nodes of our name. */
+/** Opens and runs our own mailbox, at all home nodes of our name. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RingPlace } from '../../../proto/requests/rings.js'
 import type { Context, Online } from '../../core/context.js'
@@ -20,13 +20,13 @@ import type { Addressee, Mailbox, MailboxOptions } from './mail.js'
 import { type MailboxTimings, mailboxTimings } from './timings.js'
 
 /**
- * Opens the mailbox of one device of a name. Resolves when the name's home nodes are known; logging in at
- * them goes on by itself, and again whenever one of them has been away.
- * @param context of a client: `contextOf(client)`; closing the client ends the mailbox too
- * @param options with the `addressees` of the same context, the sender need not look our own name up again
- * @param deadline of looking the name up
- * @throws ClientError `unknown-name`, `no-mailbox`, `not-owner` (the name does not list the device), and what
- *   asking nodes throws
+ * Opens the mailbox of one device of a name. It resolves once the name's home nodes are known. The logins continue in
+ * the background, and are repeated whenever a home node has been unreachable.
+ * @param context The result of `contextOf(client)`. Closing the client closes the mailbox too.
+ * @param options Passing the `addressees` of the same context saves the sender another lookup of our own name.
+ * @param deadline The deadline for looking the name up.
+ * @throws ClientError `unknown-name`, `no-mailbox`, `not-owner` (the name does not list the device), and the errors of
+ *   node requests
  */
 export async function openMailbox(
   context: Context,
@@ -56,7 +56,10 @@ export async function openMailbox(
   }
 }
 
-/** Requests login challenges from the home nodes that the name had last, so that they arrive while the name is looked up. */
+/**
+ * Requests login challenges from the name's last known home nodes, so that they arrive while the name is being looked
+ * up.
+ */
 async function prepareLogins(
   { federation, memory }: Context,
   name: string,
@@ -69,7 +72,10 @@ async function prepareLogins(
   }
 }
 
-/** A name that was registered a moment ago may still be undecided where it is looked up. */
+/**
+ * The retry policy for our own lookup. A name that was registered a moment ago may still be `pending` at the node that
+ * is asked.
+ */
 const undecided = { codes: ['pending'], delays: { firstMs: 250, longestMs: 2_000 } } as const
 
 class OpenMailbox implements Mailbox {
@@ -82,9 +88,9 @@ class OpenMailbox implements Mailbox {
   readonly #stop = new AbortController()
   readonly #unsubscribe: readonly (() => void)[]
   readonly #following: Promise<void>
-  /** In order of preference. */
+  /** One mailbox for each home node, in order of preference. */
   #homeMailboxes: readonly HomeMailbox[] = []
-  /** Of home nodes that the name no longer lists. */
+  /** Resolves when the mailboxes at home nodes that the name no longer lists have closed. */
   #leaving: Promise<void> = Promise.resolve()
   #closing: Promise<void> | undefined
   #ring: RingWish | undefined
@@ -126,7 +132,7 @@ class OpenMailbox implements Mailbox {
     this.#following = this.#followOn()
     this.#following.catch(() => {})
     const end = () => {
-      // Told by `close`.
+      // A later call of `close` rethrows the error.
       this.close().catch(() => {})
     }
     if (context.closed.aborted) end()
@@ -178,7 +184,7 @@ class OpenMailbox implements Mailbox {
 
   async #close(): Promise<void> {
     for (const stop of this.#unsubscribe) stop()
-    // What is being taken is acknowledged yet.
+    // The envelope that is being processed finishes first, so that it is still acknowledged.
     await this.#parts.incoming.close()
     this.#stop.abort()
     await this.#following
@@ -193,10 +199,14 @@ class OpenMailbox implements Mailbox {
   }
 
   /**
-   * A push does not say which home node it is of, nor is it known to be what one keeps under that id: where there
-   * are several, it is acknowledged once it was fetched. Otherwise one of them, that learnt the id, could push
-   * anything under it, and what another keeps would be gone unread. Senders prefer the first home node that
-   * answers, so the others are fetched from only if that one lacks the envelope.
+   * Arranges the acknowledgement of a pushed envelope.
+   *
+   * A push does not say which home node sent it, and need not be what a home node stores under that id. So with several
+   * home nodes, the envelope is acknowledged only after it was fetched. Otherwise a home node that has learned the id
+   * could push anything under it, and the real envelope at another would be deleted unread.
+   *
+   * Senders prefer the first home node that answers, so the others are fetched from only if that one lacks the
+   * envelope.
    */
   #afterPush(messageId: Uint8Array, taken: Taken): void {
     const homes = this.#homeMailboxes
@@ -235,7 +245,7 @@ class OpenMailbox implements Mailbox {
       } catch (error) {
         if (!(error instanceof ClientError)) throw error
         if (isOver(error)) return
-        // What is known stays; home nodes refuse whoever is listed no more.
+        // After a failed lookup the known home nodes stay in use. They refuse a device that is no longer listed anyway.
       }
     }
   }

@@ -1,10 +1,10 @@
-/** Our key packages at one home node. */
+/** Keeps one home node supplied with our key packages. */
 import type { PublishKeyPackagesBody } from '../../../proto/requests/messages.js'
 import type { Clock } from '../../core/ports.js'
 import type { KeyPackageSupply } from './mail.js'
 import { dayMs, keyPackagesFull, keyPackagesLeast, keyPackagesPerDayMax } from './timings.js'
 
-/** @returns how many are left there, as the node says */
+/** Publishes key packages, and returns how many the node says it now has. */
 export type PublishKeyPackages = (body: PublishKeyPackagesBody) => Promise<number>
 
 export class PublishedKeyPackages {
@@ -22,15 +22,16 @@ export class PublishedKeyPackages {
   }
 
   /**
-   * Asks how many are left, and fills up. The question is the last resort, published again: a node tells how
-   * many are left whenever it is given some. A new device sends its first supply along with that question.
-   * @throws what `publish` and the supply throw
+   * Asks how many key packages the node has left, and publishes more if they are few. It asks by publishing the
+   * last-resort package again, because a node reports the count in answer to every publication. A new device sends its
+   * first batch along with that request.
+   * @throws any error of `publish` or of the supply
    */
   async fill(publish: PublishKeyPackages): Promise<void> {
     const lastResort = await this.#lastResortNow()
     const isNew = lastResort && this.#made === 0 && this.#supply.isNewAt?.(this.#node)
     const first = isNew ? await this.#make(keyPackagesFull) : []
-    // A supply without one is not asked about: nobody could tell whether it is used up.
+    // Without a last-resort package there is no way to ask for the count, so a full batch is published.
     const left = lastResort && (await publish(this.#body(first, lastResort)))
     if (lastResort) await this.#supply.notePublished?.(this.#node, lastResort)
     if (left !== undefined && left >= keyPackagesLeast) return
@@ -45,7 +46,7 @@ export class PublishedKeyPackages {
     return (await this.#supply.make(count)).packages
   }
 
-  /** The supply knows when it is time for another, and is asked once a day. */
+  /** Returns the current last-resort package. The supply decides when to replace it, and is asked once a day. */
   async #lastResortNow(): Promise<Uint8Array | undefined> {
     const nowMs = this.#clock.elapsedMs()
     if (this.#lastResort && nowMs - this.#lastResort.askedAtMs < dayMs) {

@@ -1,6 +1,7 @@
 /**
- * Leaves the address at which this browser can be rung with a node that does not learn whose it is. Home nodes get only a
- * number, and ask that node. docs/protocol/messages.md, "Rings".
+ * Registers this browser's Web Push address at a push relay: a node that does not learn our name. Our home nodes get
+ * only a push token, which they send to that relay. See docs/protocol/messages.md, "Rings" (the wire name of push
+ * notifications).
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ringNumberBytes } from '../../../proto/limits.js'
@@ -14,27 +15,28 @@ import { shuffled } from '../../core/shuffled.js'
 import type { Deadline } from '../../core/waiting.js'
 import { withNodeOf } from './home-nodes.js'
 
-/** What is needed to renew it, or to take it back. */
+/** A registered push address, with all that is needed to renew or withdraw it. */
 export interface LeftPushAddress {
-  /** Key of the node that rings. */
+  /** The key of the push relay. */
   readonly node: Uint8Array
-  /** By which makers of browsers know that node: the address is good for nobody else. */
+  /** The relay's VAPID key, by which the browser's push service recognises it. No other sender can use the address. */
   readonly ringKey: Uint8Array
-  /** Only this browser knows it. */
+  /** The secret that only this browser knows. Its hash is the push token. */
   readonly secret: Uint8Array
   readonly address: string
 }
 
-/** What home nodes are told. */
+/** Returns the push target that home nodes are given: the relay and the push token. */
 export function ringPlaceOf({ node, secret }: LeftPushAddress): RingPlace {
   return { node, number: sha256(secret) }
 }
 
 /**
- * @param homes of the name, which must not have the address
- * @param subscribe gets an address from the browser, for a node with this key alone
- * @returns undefined: no other node rings pages
- * @throws ClientError of asking nodes, and what `subscribe` throws
+ * Picks a push relay at random, and registers a push address there.
+ * @param homes The name's home nodes, which must not learn the address.
+ * @param subscribe Gets a push address from the browser that works only for this VAPID key.
+ * @returns Undefined if no other node relays push notifications.
+ * @throws ClientError the errors of node requests, and any error of `subscribe`
  */
 export function leavePushAddress(
   context: Context,
@@ -57,7 +59,10 @@ export function leavePushAddress(
   })
 }
 
-/** @returns false: the node rings no more, or has another key @throws ClientError of asking nodes */
+/**
+ * Renews a registered push address. Returns false if the node no longer relays push notifications, or has another key.
+ * @throws ClientError the errors of node requests
+ */
 export function renewPushAddress(
   context: Context,
   left: LeftPushAddress,
@@ -71,7 +76,10 @@ export function renewPushAddress(
   })
 }
 
-/** @throws ClientError of asking nodes */
+/**
+ * Withdraws a push address from its relay.
+ * @throws ClientError the errors of node requests
+ */
 export function takePushAddressBack(
   context: Context,
   left: LeftPushAddress,
@@ -82,7 +90,10 @@ export function takePushAddressBack(
   )
 }
 
-/** Works on a new lane, whose sender tags are used for nothing else. @throws ClientError `unreachable` */
+/**
+ * Runs `work` on a new lane, whose sender tags are used for nothing else.
+ * @throws ClientError `unreachable`
+ */
 async function asNobody<Result>(
   context: Context,
   deadline: Deadline,
@@ -99,7 +110,7 @@ async function asNobody<Result>(
   }
 }
 
-/** @returns undefined: it rings nobody, or does not answer */
+/** Returns a node's VAPID key, or undefined if the node does not relay push notifications or does not answer. */
 async function ringKeyOf(
   federation: Federation,
   node: Uint8Array,

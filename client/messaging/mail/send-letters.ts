@@ -1,4 +1,4 @@
-/** Letters on their way to mailboxes: by a home node of the recipient, or by whoever relays them there. */
+/** Sends envelopes to mailboxes: to a home node of the recipient, or to another node that relays them there. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { CommitOrder, SendBody, SendOutcome } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
@@ -10,24 +10,24 @@ import { type Addressees, expectHomes } from './addressees.js'
 import { withNodeOf } from './home-nodes.js'
 import type { Addressee, Letter, Ordered, Posted } from './mail.js'
 
-/** A home node that was silent is passed over for so long, so that not every letter waits for it. */
+/** How long a home node that did not answer is skipped, so that not every envelope waits for its timeout. */
 const silenceKeptMs = 60_000
 const nowhere = new Uint8Array()
 
-/** One letter on its way. */
+/** The state of one attempt to send an envelope. */
 interface Posting {
-  /** Of the lane that sends it. */
+  /** The context of the lane that sends the envelope. */
   readonly context: Context
   readonly letter: Letter
   readonly deadline: Deadline
-  /** Why home nodes have not taken it so far, by their keys. */
+  /** The error of each home node that has not accepted the envelope so far, by node key (hex). */
   readonly failures: Map<string, ClientError>
 }
 
 export class LetterSender {
   readonly #context: Context
   readonly #addressees: Addressees
-  /** By the clock that never jumps. */
+  /** When each home node last failed to answer, by the monotonic clock. */
   readonly #silentAtMs = new Map<string, number>()
 
   constructor(context: Context, addressees: Addressees) {
@@ -35,14 +35,14 @@ export class LetterSender {
     this.#addressees = addressees
   }
 
-  /** @throws ClientError as `Mail.post` */
+  /** Implements `Mail.post`, and throws the same errors. */
   post(letter: Letter, deadline: Deadline): Promise<Posted> {
     return this.#context.apart(letter.recipient, deadline, (context) =>
       this.#post({ context, letter, deadline, failures: new Map() }),
     )
   }
 
-  /** @throws ClientError as `Mail.postInOrder` */
+  /** Implements `Mail.postInOrder`, and throws the same errors. */
   postInOrder(
     letter: Letter,
     order: CommitOrder,
@@ -68,7 +68,7 @@ export class LetterSender {
   async #post(posting: Posting): Promise<Posted> {
     const { letter, deadline, failures } = posting
     let to = await this.#addressees.find(letter.recipient, deadline)
-    // A registration of some minutes ago may have listed none yet.
+    // The cached registration may be some minutes old, and home nodes may have been added since.
     if (to.homeNodes.length === 0) {
       to = await this.#addressees.findNewest(letter.recipient, deadline)
     }
@@ -84,26 +84,30 @@ export class LetterSender {
     }
     const refusals = to.homeNodes.map((node) => failures.get(bytesToHex(node)))
     const full = refusals.find((one) => one?.details.refusal?.code === 'mailbox-full')
-    // A relay could only be refused in turn; where one home is silent, it has room for all that is known.
+    // If every home node is full, a relay would be refused too. A node that did not answer may have space, so then try
+    // a relay.
     const areFull = refusals.every((one) => one?.details.refusal?.code === 'mailbox-full')
     if (full !== undefined && areFull) throw full
     const passedOver = to.homeNodes.filter((node) => !failures.has(bytesToHex(node)))
     try {
-      // Whoever could relay it may be gone for good: some of the time is for the homes.
+      // All possible relays may be down for good, so half of the time is reserved for the skipped home nodes.
       const share = this.#context.federation.share(deadline, 2)
       return await relay(
         passedOver.length > 0 ? { ...posting, deadline: share } : posting,
         to.homeNodes,
       )
     } catch (error) {
-      // Nobody else helps: a home that was passed over may have come back.
+      // No relay has accepted the envelope, but a skipped home node may have come back.
       const last = await this.#postAtHomes(posting, passedOver)
       if (last === undefined) throw error
       return last
     }
   }
 
-  /** @returns undefined when none of them takes it; `failures` tells why */
+  /**
+   * Tries each of these home nodes in turn. Returns undefined if none accepts the envelope; `failures` then has the
+   * reasons.
+   */
   async #postAtHomes(
     { context, letter, deadline, failures }: Posting,
     homes: readonly Uint8Array[],
@@ -112,7 +116,7 @@ export class LetterSender {
     for (const [i, node] of [...homes].sort((a, b) => hasIt(a) - hasIt(b)).entries()) {
       const key = bytesToHex(node)
       try {
-        // One more share for whoever relays it.
+        // One extra share of the time is reserved for a relay.
         const among = homes.length - i + 1
         const answer = await withNodeOf(context, node, deadline, among, (introduced, share) =>
           send(context, letter, undefined, introduced, share),
@@ -130,14 +134,17 @@ export class LetterSender {
     return undefined
   }
 
-  /** Where all nodes seem to be silent, it was our own way to them: then none is passed over. */
+  /**
+   * Returns the home nodes that have not failed to answer recently. If all nodes seem silent, our own connection was
+   * the cause, and none is skipped.
+   */
   #responsive(homes: readonly Uint8Array[]): readonly Uint8Array[] {
     const responsive = homes.filter((node) => !this.#isSilent(node))
     const isAnybody = responsive.length > 0 || this.#context.federation.hasOthers(homes)
     return isAnybody ? responsive : homes
   }
 
-  /** Whether a home node was silent lately, here or for whoever asked it something else. */
+  /** Whether a home node has recently failed to answer, either this sender or any other request. */
   #isSilent(node: Uint8Array): boolean {
     const { clock, federation } = this.#context
     const atMs = this.#silentAtMs.get(bytesToHex(node))
@@ -145,7 +152,7 @@ export class LetterSender {
     return isSilentHere || federation.isSilent(node)
   }
 
-  /** The newest registration, when there is one that is later than the one known. */
+  /** Looks the recipient up again, and returns the result if its registration is newer than the known one. */
   async #newerThan(
     known: Addressee,
     { deadline, failures }: Posting,
@@ -161,7 +168,7 @@ export class LetterSender {
   }
 }
 
-/** Has any other node take the letter, to hand it on. */
+/** Sends the envelope to any node other than the recipient's home nodes, which forwards it. */
 async function relay(
   { context, letter, deadline, failures }: Posting,
   homes: readonly Uint8Array[],
@@ -174,7 +181,8 @@ async function relay(
       async (node, share) => {
         const answer = await send(context, letter, undefined, node, share)
         if (answer.outcome === 'conflict') throw new Error('Refused above')
-        // Only a home node's word that it stores it counts, by the registration that is known here.
+        // Only a node that the known registration lists as a home node counts as storing the envelope, whatever this
+        // one answers.
         return { outcome: 'queued', node: node.presence.nodeKey, untilMs: answer.untilMs }
       },
       except,

@@ -1,39 +1,50 @@
-/** When a mailbox does what: every interval and bound, with its reason. */
+/** The intervals and limits of a mailbox, each with its reason. */
 
 export interface MailboxTimings {
   /**
-   * Idle for so long, a home node is pinged: ten reply blocks for what it pushes, and the answer tells
-   * whether it still knows our session. A minute is how long a restarted node may miss us; beside the cover
-   * traffic of a mixnet client, which sends many packets each second, a few packets a minute are nothing.
+   * The idle time after which a home node is pinged. The ping gives it ten reply blocks for pushes, and the answer
+   * shows whether it still knows our session. So a restarted node goes without our session for at most a minute. A few
+   * packets a minute are negligible beside a mixnet client's cover traffic of many packets a second.
    */
   readonly pingMs: number
-  /** Pushes get lost, and nobody repeats them: the mailbox is looked into as often. */
+  /** The interval of routine fetches. They are needed because pushes can be lost, and are not repeated. */
   readonly fetchMs: number
-  /** Hints to fetch are heeded no more often: anybody who knows our address can give them. */
+  /** The minimum pause between fetches that are triggered by hints, which anyone who knows our address can send. */
   readonly hintPauseMs: number
-  /** Nor does it ask sooner whether the session goes on, when somebody says that it ends. */
+  /**
+   * The minimum pause between pings that are triggered by notices that the session is ending, which anyone can send
+   * too.
+   */
   readonly checkPauseMs: number
-  /** Acknowledgements wait so long for company: an exchange costs the same for one and for 64. */
+  /** How long an acknowledgement waits to be batched with others. A request costs the same for one as for 64. */
   readonly acknowledgeMs: number
-  /** So many of them wait no longer: with them go the reply blocks that their pushes have used. */
+  /**
+   * The number of queued acknowledgements at which they are sent at once. Their request replaces the reply blocks that
+   * the pushes have used.
+   */
   readonly acknowledgedAtOnce: number
-  /** One request, with its repeats; a large page comes in dozens of packets. */
+  /** The timeout of one request, including its retransmissions. A large page arrives in dozens of packets. */
   readonly requestMs: number
-  /** After a failure, doubled by each that follows, up to the longest. */
+  /** The pause after a failure. It doubles with each further failure, up to `backoffMsMax`. */
   readonly backoffMs: number
   readonly backoffMsMax: number
-  /** A node that only restarts is missed at most a minute: the longest after silence of less than `briefMs`. */
+  /**
+   * The longest pause while a node has been silent for less than `briefMs`, so that a node that only restarts is found
+   * again within a minute.
+   */
   readonly briefBackoffMsMax: number
   readonly briefMs: number
   /** How often a home node is asked how many of our key packages it has left. */
   readonly supplyMs: number
-  /** How often a home node is asked which words for contacts it knows: another device may have left a new one. */
+  /**
+   * How often a home node is asked which contact tokens it knows, since another device may have published a new one.
+   */
   readonly wordsMs: number
-  /** How often it is told, and so written down, that a mailbox has been read. */
+  /** How often `onRead` reports that a mailbox has been fetched completely. Each report is written to the store. */
   readonly readMs: number
-  /** How often the own name is looked up, whose home nodes another device may have changed. */
+  /** How often our own name is looked up, since another device may have changed its home nodes. */
   readonly homesMs: number
-  /** What closing gives the last acknowledgements. */
+  /** The timeout for the last acknowledgements when the mailbox closes. */
   readonly closeMs: number
 }
 
@@ -56,30 +67,45 @@ export const mailboxTimings: MailboxTimings = {
   closeMs: 3_000,
 }
 
-/** Of the first page: what comes back by ten reply packets; most mailboxes have less. */
+/** The size limit of the first page of a fetch. It fits into ten reply packets, and most mailboxes hold less. */
 export const firstPageBytes = 12_800
-/** Of later pages: one of the largest envelopes, or 46 of the smallest. */
+/** The size limit of later pages: one of the largest envelopes, or 46 of the smallest. */
 export const laterPageBytes = 65_000
-/** Then the mailbox does something else, and goes on after a pause: a node can invent envelopes for ever. */
+/**
+ * The maximum number of pages in one round. The mailbox then does other work and continues after a pause, since a node
+ * could invent envelopes for ever.
+ */
 export const pagesMax = 32
 
-/** A session is renewed when so much of it is over, and not twice in a minute whatever a node says. */
+/**
+ * The fraction of a session after which it is renewed. It is never renewed twice within `sessionMsMin`, whatever a node
+ * says.
+ */
 export const renewedPart = 0.9
 export const sessionMsMin = 60_000
-/** Longer than reply blocks live: what a node promises beyond it is not waited for. */
+/** The longest session that is assumed, whatever a node promises. It exceeds the lifetime of reply blocks. */
 export const sessionMsMax = 25 * 3_600_000
 
-/** Key packages are one-time: with fewer left than the least, they are made up to the full number. */
+/** Key packages are single-use. When a home node has fewer than this, they are replenished to `keyPackagesTarget`. */
 export const keyPackagesLeast = 10
 export const keyPackagesFull = 25
-/** Made for one home node in a day: one that says that none are left, whatever it was given, gets no more. */
+/**
+ * The maximum number of key packages made for one home node in a day. It bounds the work for a node that always claims
+ * to have none left.
+ */
 export const keyPackagesPerDayMax = 250
 export const dayMs = 86_400_000
 
-/** Acknowledgements that wait for a home node; what is dropped beyond them comes again and is known then. */
+/**
+ * The maximum number of queued acknowledgements for a home node. Further ones are dropped; those envelopes are fetched
+ * again and recognised as duplicates.
+ */
 export const acknowledgementsMax = 1_024
-/** Pushed envelopes that wait to be taken, and their bytes: what is beyond them is fetched. */
+/**
+ * The maximum number, and total size, of pushed envelopes that wait to be processed. Further ones are dropped and
+ * fetched later.
+ */
 export const pushedMax = 256
 export const pushedBytesMax = 4 * 1_024 * 1_024
-/** Envelopes that were taken and are known again, by 64 characters each. */
+/** The number of processed envelopes that are remembered to detect duplicates. Each takes 64 characters. */
 export const knownMax = 4_096

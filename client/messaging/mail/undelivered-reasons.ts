@@ -1,4 +1,7 @@
-/** Why a text has not arrived, as its sender reads it. Rows keep the sentence; programs in other languages find its code again. */
+/**
+ * The reasons that a sender is shown for a message that has not arrived. Rows store the English sentence, and
+ * `undeliveredReasonOf` maps it back to its code for translation.
+ */
 
 export const undeliveredReasons = {
   'not-registered': (name: string) => `'${name}' is not registered.`,
@@ -18,7 +21,7 @@ export const undeliveredReasons = {
 
 export type UndeliveredReason = keyof typeof undeliveredReasons
 
-/** Undefined: none of these, as what a node had to say. */
+/** Returns the code of a stored reason. Returns undefined for any other sentence, such as a node's error message. */
 export function undeliveredReasonOf(sentence: string, name: string): UndeliveredReason | undefined {
   const codes = Object.keys(undeliveredReasons) as UndeliveredReason[]
   return codes.find((code) => undeliveredReasons[code](name) === sentence)

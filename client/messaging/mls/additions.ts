@@ -1,6 +1,7 @@
 /**
- * ts-mls checks all members that a commit adds side by side and awaits them in turn. Of two that it refuses nobody catches
- * one, and that ends a Node.js process. So several are checked here before, one after the other.
+ * Works around an unhandled rejection in ts-mls. It validates all Add proposals of a commit concurrently, but awaits
+ * them in turn. If it refuses two, the second rejection is never caught, which ends a Node.js process. So this module
+ * validates several additions beforehand, one at a time.
  */
 import type { CiphersuiteImpl, ClientState, Proposal } from 'ts-mls'
 import { applyProposals } from 'ts-mls/clientState.js'
@@ -8,8 +9,9 @@ import { emptyPskIndex } from 'ts-mls/pskIndex.js'
 import { toLeafIndex } from 'ts-mls/treemath.js'
 
 /**
- * @param committer leaf index of whoever makes the commit
- * @throws what ts-mls throws for the first that cannot be added
+ * Checks that each member that a commit adds can be added.
+ * @param committer The leaf index of the member who makes the commit.
+ * @throws the error of ts-mls for the first member that cannot be added
  */
 export async function expectAddable(
   suite: CiphersuiteImpl,
@@ -19,7 +21,7 @@ export async function expectAddable(
 ): Promise<void> {
   const additions = proposals.filter(({ proposalType }) => proposalType === 'add')
   if (additions.length < 2) return
-  // A device that comes in again goes out in the same commit: with its former leaf it would be there twice.
+  // A device that rejoins is removed in the same commit. Without the removals, it would appear twice in the tree.
   const removals = proposals.filter(({ proposalType }) => proposalType === 'remove')
   const isOwn = committer === state.privatePath.leafIndex
   for (const addition of additions) {

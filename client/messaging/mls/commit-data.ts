@@ -5,7 +5,7 @@ import * as wire from '../../../proto/wire.js'
 import { decodeClaim, encodeRoles, type RoleClaim, rolesBytesMax } from './roles.js'
 
 export interface CommitData {
-  /** Undefined: the committer knows of no roles. */
+  /** The roles that the commit states. Undefined if the committer knows of no roles. */
   readonly claim: RoleClaim | 'malformed' | undefined
   readonly unlistedLeaves: readonly number[]
 }

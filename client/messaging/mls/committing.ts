@@ -1,4 +1,4 @@
-/** Changes of a group: who is in it, and fresh keys. */
+/** Creates commits, which change the members of a group or renew this device's keys. */
 import type { ClientState, CreateCommitResult, KeyPackage, Proposal } from 'ts-mls'
 import { createCommit } from 'ts-mls/createCommit.js'
 import { encodeMlsMessage } from 'ts-mls/message.js'
@@ -26,40 +26,46 @@ import { expectStillSound, expectUniqueKeys, leavesOf } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
 
-/** Nothing to add and nobody to remove: a commit that only renews this device's keys. */
+/** The change that a commit makes. If it adds and removes no one, the commit only renews this device's keys. */
 export interface Change {
-  /** Key packages, opened before. */
+  /** The key packages of the devices to add, already verified by `openKeyPackage`. */
   readonly add?: readonly Uint8Array[]
-  /** Leaf indices; not this device's own, which MLS lets only others remove. */
+  /**
+   * The leaf indices to remove. They must not include this device's own leaf, which MLS lets only other members remove.
+   */
   readonly remove?: readonly number[]
   /** The roles after the commit. The caller checks that this device may make it. */
   readonly claim?: RoleClaim | undefined
-  /** Those of `remove` that go only because their names no longer list them. The commit carries them as authenticated data. */
+  /**
+   * The leaves in `remove` that are removed only because their names no longer list them. The commit carries them as
+   * authenticated data.
+   */
   readonly unlisted?: readonly number[]
 }
 
 export interface Committed {
-  /** An MLS message for the sequencer and the members. */
+  /** The commit, as an MLS message for the sequencer and the members. */
   readonly commit: Uint8Array
-  /** An MLS message for all that were added; undefined when none was. */
+  /** The Welcome for all added devices, as an MLS message. Undefined if none was added. */
   readonly welcome: Uint8Array | undefined
   /**
-   * The group before the commit, which goes on if another commit wins. It replaces the state that was given,
+   * The group before the commit, which continues if another commit wins. It replaces the state that was passed in,
    * since the key that encrypted this commit must not encrypt another one.
    */
   readonly current: Group
-  /** The group after the commit, once the sequencer has taken it. */
+  /** The group after the commit, for use once the sequencer has accepted it. */
   readonly next: Group
 }
 
 /**
- * Nothing has happened to the group yet: save `current` and `next`, then send. When the sequencer took the
- * commit, go on with `next` and `forget(current)`; when another one won, `forget(next)`, let `current` receive the
- * winner, and make the change anew from there.
+ * Creates a commit without applying it. The caller saves `current` and `next`, and then sends the commit.
+ * - If the sequencer accepts it, continue with `next`, and call `wipeGroup(current)`.
+ * - If another commit wins, call `wipeGroup(next)`, let `current` receive the winner, and make the change again from
+ *   there.
  *
- * A commit that only adds carries no fresh keys of this device (RFC 9420 section 12.4).
- * @throws RefusedError when the change is not possible (a package that is not certified, a member twice, an
- *   empty leaf), and what `isCertified` throws; the state that was given can then still be used
+ * A commit that only adds members does not renew this device's keys (RFC 9420 section 12.4).
+ * @throws RefusedError if the change is impossible (an uncertified key package, a duplicate member, a blank leaf), and
+ *   any error of `isCertified`. The state that was passed in is then still usable.
  */
 export function commit(engine: Engine, group: Group, change: Change): Promise<Committed> {
   return using(group, (state) => commitFrom(engine, state, change))
@@ -91,7 +97,7 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
     throw new RefusedError('oversized', `A group can have at most ${groupDevicesMax} devices.`)
   }
   expectStillSound(state.ratchetTree, newState.ratchetTree)
-  // A copy of its own, so that either can be forgotten while the other lives.
+  // `next` is a deep copy, so that either state can be wiped while the other stays in use.
   const next = decodeGroup(engine, encodeGroup({ mls: { ...newState, roles } }))
   const leaf = leafToNodeIndex(toLeafIndex(state.privatePath.leafIndex))
   const used = await consumeRatchet(state.secretTree, leaf, 'commit', engine.suite)
@@ -117,8 +123,8 @@ function summaryOf(state: GroupState, { add = [], remove = [], claim }: Change):
 }
 
 /**
- * The state to commit from. A commit that brings a new leaf of ours says what our program can do by now, and not what it
- * could when it joined. One that only adds leaves our leaf as it is.
+ * Returns the state to commit from. If the commit replaces our leaf, the new leaf announces this client's current
+ * capabilities, not those it had when it joined. A commit that only adds members leaves our leaf unchanged.
  */
 function withPresentAbilities(state: ClientState, { add = [], remove = [] }: Change): ClientState {
   const at = state.privatePath.leafIndex * 2
@@ -129,8 +135,10 @@ function withPresentAbilities(state: ClientState, { add = [], remove = [] }: Cha
 }
 
 /**
- * Why a key package cannot be added to a group: somebody could copy the key of a member, and nobody could be added then.
- * Undefined: it can. @param remove leaf indices that the same change removes
+ * Returns an error message if a key package repeats a key that is already in the tree, and otherwise undefined. An
+ * attacker could copy a member's key into a package, and the whole commit would then fail, so that no one could be
+ * added.
+ * @param remove The leaf indices that the same change removes.
  */
 export function copiedKeyOf(
   group: Group,
@@ -141,7 +149,10 @@ export function copiedKeyOf(
   return refusedBy(() => expectNewKeysOf(tree, [keyPackage]))?.message
 }
 
-/** @throws RefusedError that names whose key is there already */
+/**
+ * Checks that no added key package repeats a key in the tree.
+ * @throws RefusedError that names the owner of the key
+ */
 function expectNewKeys({ ratchetTree }: ClientState, { add = [], remove = [] }: Change): void {
   expectNewKeysOf(without(ratchetTree, remove), add)
 }
@@ -172,9 +183,11 @@ function proposalsOf({ add = [], remove = [] }: Change): Proposal[] {
 }
 
 /**
- * Whether a key package is in its time was judged where it was opened, by the nodes' clocks. ts-mls does so once more, by
- * this computer's clock, and would refuse last resorts whose time is over. Both numbers are written as 64 bits: what is
- * beyond them is compared and not written, so that the package stays the same.
+ * Returns a key package that passes the lifetime check of ts-mls at any time.
+ *
+ * `openKeyPackage` has already checked the lifetime by the nodes' clocks. ts-mls checks it again by this computer's
+ * clock, and would refuse an expired last-resort package. Both bounds are encoded in 64 bits, so moving them by 2^64
+ * affects the comparison but not the encoded package.
  */
 function timeless(keyPackage: KeyPackage): KeyPackage {
   const { leafNode } = keyPackage

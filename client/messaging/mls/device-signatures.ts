@@ -1,6 +1,6 @@
 /**
- * Our signatures in MLS's clothes. MLS's suite with P-256 wants ECDSA signatures in DER and public keys in
- * SEC1 uncompressed form (RFC 9420 section 5.1.2); the rest of Rookery has r || s and compressed keys.
+ * Adapts device keys and signatures to the encodings of MLS. Its P-256 suite needs ECDSA signatures in DER and public
+ * keys in SEC1 uncompressed form (RFC 9420 section 5.1.2). The rest of Rookery uses r || s and compressed keys.
  */
 import { p256 } from '@noble/curves/nist.js'
 import type { Signature as MlsSignature } from 'ts-mls'
@@ -11,10 +11,16 @@ import { exactBuffer } from '../../core/hpke.js'
 
 const uncompressedBytes = 65
 
-/** Keys whose other form is kept: it takes up to 0.1 ms to work out, and a text in a large group asks for a hundred. */
+/**
+ * The maximum number of cached key conversions. Each takes up to 0.1 ms, and a message in a large group needs a
+ * hundred.
+ */
 const knownKeysMax = 4_096
 
-/** @param deviceKey SEC1 compressed, 33 bytes @returns 65 bytes @throws RefusedError `malformed`: no point */
+/**
+ * Converts a SEC1 compressed key (33 bytes) to the uncompressed form (65 bytes).
+ * @throws RefusedError `malformed` if the key is not a point of the curve
+ */
 export const uncompressedKey = remembering((deviceKey) => {
   try {
     return p256.Point.fromBytes(deviceKey).toBytes(false)
@@ -23,7 +29,10 @@ export const uncompressedKey = remembering((deviceKey) => {
   }
 })
 
-/** The other way round; undefined for anything but the one uncompressed form of a point of the curve. */
+/**
+ * Converts an uncompressed key to the compressed form. Returns undefined unless the input is the canonical encoding of
+ * a point of the curve.
+ */
 export const compressedKey = remembering((key): Uint8Array | undefined => {
   if (key.length !== uncompressedBytes || key[0] !== 4) return undefined
   try {
@@ -33,7 +42,7 @@ export const compressedKey = remembering((key): Uint8Array | undefined => {
   }
 })
 
-/** Keeps what was worked out last, for whoever does not change it. */
+/** Caches the most recent results of a function of a key. Callers share the results, and must not modify them. */
 function remembering<Result>(work: (key: Uint8Array) => Result): (key: Uint8Array) => Result {
   const known = new Map<string, Result>()
   return (key) => {
@@ -49,12 +58,15 @@ function remembering<Result>(work: (key: Uint8Array) => Result): (key: Uint8Arra
   }
 }
 
-/** @param signature r || s, 64 bytes */
+/** Converts a signature from r || s (64 bytes) to DER. */
 export function derSignature(signature: Uint8Array): Uint8Array {
   return p256.Signature.fromBytes(signature, 'compact').toBytes('der')
 }
 
-/** Undefined for anything but the one DER form of two numbers in [1, n-1]. */
+/**
+ * Converts a DER signature to r || s. Returns undefined unless the input is the canonical DER of two numbers in [1,
+ * n-1].
+ */
 export function compactSignature(der: Uint8Array): Uint8Array | undefined {
   try {
     const signature = p256.Signature.fromBytes(der, 'der')
@@ -66,15 +78,18 @@ export function compactSignature(der: Uint8Array): Uint8Array | undefined {
 
 const ecdsa = { name: 'ECDSA', hash: 'SHA-256' }
 
-/** For WebCrypto, which has the same rule as `Signatures`, and takes 0.2 ms where plain JavaScript takes 3.5 ms. */
+/**
+ * Imports a key into WebCrypto, which accepts the same signatures as `Signatures`, and verifies in 0.2 ms where plain
+ * JavaScript takes 3.5 ms.
+ */
 const checkingKey = remembering((key) => {
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
   return crypto.subtle.importKey('raw', exactBuffer(key), algorithm, false, ['verify'])
 })
 
 /**
- * What ts-mls calls to sign and verify. The signing key that it hands over is ignored (ours are empty): the
- * private key stays behind `signer`, so that no state of a group that is written down ever holds it.
+ * Returns the implementation with which ts-mls signs and verifies. It ignores the signing key that ts-mls passes (ours
+ * are empty): the private key stays behind `signer`, so that no saved group state ever contains it.
  */
 export function mlsSignature(signer: Signer): MlsSignature {
   return {

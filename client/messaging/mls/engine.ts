@@ -1,6 +1,6 @@
 /**
- * One device's way to speak MLS (RFC 9420, by ts-mls): who it is, how it signs, and whom it believes. It has no
- * state: groups are values (`Group`) that its functions take and give back.
+ * The MLS configuration of one device (RFC 9420, through ts-mls): its identity, its signer, and how it validates
+ * credentials. The engine has no state: groups are values (`Group`) that the functions of this folder take and return.
  */
 import type { CiphersuiteImpl, ClientConfig, Credential } from 'ts-mls'
 import { defaultKeyPackageEqualityConfig } from 'ts-mls/keyPackageEqualityConfig.js'
@@ -16,19 +16,19 @@ import { groupSuite } from './suite.js'
 export { suiteName } from './suite.js'
 
 /**
- * Whether a certified registration lists the key (33 bytes, compressed) as a device of the name. Asked for
- * every member whenever a group is joined, and whenever a commit of ours adds one. What it throws comes out
- * of the function that asked, with the group as it was: nothing is decided while the answer is not known.
+ * Whether a certified registration lists the key (33 bytes, compressed) as a device of the name. It is called for every
+ * member when a group is joined, and when a commit of ours adds one. If it throws, the calling function rethrows the
+ * error and leaves the group unchanged, so nothing is decided while the answer is unknown.
  */
 export type IsCertified = (name: string, deviceKey: Uint8Array) => boolean | Promise<boolean>
 
 export interface EngineParts {
-  /** In normal form. */
+  /** Our name, in normal form. */
   readonly name: string
-  /** Of this device: P-256, the key of the certified registration. */
+  /** This device's P-256 signer, whose key the certified registration lists. */
   readonly signer: Signer
   readonly signatures: Signatures
-  /** For secrets and nonces. Key pairs come from WebCrypto, which brings its own randomness. */
+  /** The source of secrets and nonces. Key pairs come from WebCrypto, which has its own randomness. */
   readonly random: RandomBytes
   readonly isCertified: IsCertified
 }
@@ -37,32 +37,37 @@ export interface Engine {
   readonly name: string
   readonly signer: Signer
   readonly signatures: Signatures
-  /** SEC1 compressed, 33 bytes. */
+  /** This device's public key: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
-  /** SEC1 uncompressed, as MLS has it: 65 bytes. */
+  /** The same key as MLS encodes it: SEC1 uncompressed, 65 bytes. */
   readonly mlsKey: Uint8Array
   readonly suite: CiphersuiteImpl
   readonly config: ClientConfig
 }
 
-/** Carries what `isCertified` threw through ts-mls, so that it is not taken for a lie in a message. */
+/** Wraps an error of `isCertified` on its way through ts-mls, so that it is not mistaken for an invalid message. */
 export class CertificationUnknown extends Error {
   override readonly name = 'CertificationUnknown'
 }
 
-/** Of all members of a group; a kept key costs 40 bytes in every saved state. */
+/**
+ * The budget of skipped message keys for all members of a group together. Each kept key adds 40 bytes to every saved
+ * state.
+ */
 const keptKeysMax = 2_048
-/** Of one member, however large the group is. */
+/** The minimum number of skipped message keys that are kept per member, however large the group is. */
 const keptKeysMin = 64
 
 /**
- * - Five epochs: a message may be overtaken by as many changes of its group, each of which goes through a
- *   sequencer and so takes seconds; each costs a copy of the tree in every saved state (2 KB with ten members).
- * - 1,024 generations in a pair, 64 in a group of 32 and more: so many messages of one sender and epoch may still be on
- *   their way when a later one arrives. Whoever was away reads one home node after the other, and each may have hundreds
- *   that are older than those of the last. In groups every receipt for somebody else leaves a key that nobody uses.
- * - 1,000 steps: so many messages of one sender and epoch may be lost for good (a mailbox that expired) before
- *   the next can no longer be read. A member that lies about its generation costs us some 150 ms.
+ * Returns how many old keys ts-mls keeps in a group with this number of devices.
+ * - Five epochs: a message may be overtaken by that many commits, each of which takes seconds to pass the sequencer.
+ *   Each epoch adds a copy of the tree to every saved state (2 KB with ten members).
+ * - 1,024 generations with two devices, down to 64 with 32 or more: that many messages of one sender and epoch may
+ *   arrive after a later one. A device that was offline fetches its home nodes in turn, and each may hold hundreds of
+ *   messages older than those of the previous one. In groups, every receipt for another member also leaves an unused
+ *   key.
+ * - 1,000 ratchet steps: that many messages of one sender and epoch may be lost for good, as in an expired mailbox,
+ *   before the next one becomes unreadable. A member that lies about its generation costs us about 150 ms.
  */
 export function keyRetention(members: number) {
   return {
@@ -72,7 +77,10 @@ export function keyRetention(members: number) {
   }
 }
 
-/** @throws RefusedError for a name that is not normal or a key that is no point */
+/**
+ * Creates the engine of a device.
+ * @throws RefusedError if the name is not in normal form, or the key is not a point of the curve
+ */
 export async function openEngine(parts: EngineParts): Promise<Engine> {
   expectNormalName(parts.name)
   return {
@@ -87,10 +95,10 @@ export async function openEngine(parts: EngineParts): Promise<Engine> {
     }),
     config: {
       keyRetentionConfig: keyRetention(2),
-      // Whether a key package is in its time is judged where it is opened, by the caller's clock.
+      // `openKeyPackage` checks the lifetime of a key package, by the caller's clock.
       lifetimeConfig: { maximumTotalLifetime: 0n, validateLifetimeOnReceive: false },
       keyPackageEqualityConfig: defaultKeyPackageEqualityConfig,
-      // The envelope pads.
+      // MLS adds no padding, because the envelope does.
       paddingConfig: { kind: 'alwaysPad', paddingLength: 0 },
       authService: {
         validateCredential: (credential, key) => certify(parts.isCertified, credential, key),
@@ -118,7 +126,10 @@ export function nameCredential(name: string): Credential {
   return { credentialType: 'basic', identity: asciiBytes(name) }
 }
 
-/** The name in a basic credential, or undefined for any other credential and for what is no normal name. */
+/**
+ * Returns the name in a basic credential. Returns undefined for any other credential, and for a name that is not in
+ * normal form.
+ */
 export function credentialName(credential: Credential): string | undefined {
   if (credential.credentialType !== 'basic' || !('identity' in credential)) return undefined
   const { identity } = credential

@@ -1,7 +1,7 @@
 /**
- * A P-256 key pair that all members of a group's epoch can derive, and nobody else. A commit that goes to the
- * sequencer is sealed for it too: whoever lost the place opens the winner's commit at once, though its envelope
- * is for the group's creator.
+ * The epoch key: a P-256 key pair that only the members of a group's epoch can derive. A commit that goes to the
+ * sequencer is sealed for it too. So a member who loses the slot can open the winning commit at once, although that
+ * envelope is addressed to the group's creator.
  */
 import { mlsExporter } from 'ts-mls/keySchedule.js'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
@@ -11,16 +11,18 @@ import type { Engine } from './engine.js'
 import { type Group, liveState } from './group.js'
 
 const label = 'rookery commit'
-/** Enough that its remainder modulo the order of the curve is uniform (FIPS 186-5, A.2.1). */
+/** The seed is long enough to be uniform modulo the order of the curve (FIPS 186-5, A.2.1). */
 const seedBytes = 48
 
 export interface EpochKey {
-  /** SEC1 compressed, 33 bytes. */
+  /** The public key: SEC1 compressed, 33 bytes. */
   readonly publicKey: Uint8Array
   readonly opener: Opener
 }
 
-/** Bytes that all members of the epoch can derive, and nobody else; others for each label. */
+/**
+ * Derives a secret with the MLS exporter. Only the members of the epoch can compute it, and it differs for each label.
+ */
 export function epochSecret(
   { suite }: Engine,
   group: Group,
@@ -31,7 +33,10 @@ export function epochSecret(
   return mlsExporter(exporterSecret, label, new Uint8Array(), bytes, suite)
 }
 
-/** By which members see whether they are in the same state: RFC 9420 section 8.7. 32 bytes. */
+/**
+ * Returns the 32-byte epoch authenticator, by which members check that they are in the same state (RFC 9420 section
+ * 8.7).
+ */
 export function epochAuthenticator(group: Group): Uint8Array {
   return liveState(group).keySchedule.epochAuthenticator
 }

@@ -1,6 +1,7 @@
 /**
- * The bytes of a group's state, as `encodeGroupState` of ts-mls writes them. Each message that comes or goes has them written anew, and most
- * of them are the members' public keys, which stay: so the bytes of a node of the tree are kept with it.
+ * Encodes a group's state to the same bytes as `encodeGroupState` of ts-mls, but faster. The state is saved for every
+ * message sent or received, and consists mostly of the members' public keys, which rarely change. So the encoding of
+ * each tree node is cached.
  */
 import type { ClientState } from 'ts-mls'
 import { optionalEncoder } from 'ts-mls/codec/optional.js'
@@ -24,7 +25,7 @@ import { encodeNode, type Node, type RatchetTree, stripBlankNodes } from 'ts-mls
 import { secretTreeEncoder } from 'ts-mls/secretTree.js'
 import { unappliedProposalsEncoder } from 'ts-mls/unappliedProposals.js'
 
-/** Nodes are replaced, and never changed. Nothing in them is secret. */
+/** The cached encodings. Caching is safe because tree nodes are immutable and contain no secrets. */
 const encodedNodes = new WeakMap<Node, Uint8Array>()
 
 const nodeEncoder: BufferEncoder<Node> = (node) => {
@@ -38,7 +39,7 @@ const treeEncoder: BufferEncoder<RatchetTree> = contramapBufferEncoder(
   stripBlankNodes,
 )
 
-/** The types of these properties, in this order. */
+/** A tuple of the types of the named properties, in this order. */
 type PartsOf<Whole, Names extends readonly (keyof Whole)[]> = {
   -readonly [At in keyof Names]: Whole[Names[At]]
 }

@@ -1,7 +1,7 @@
 /**
- * What a group is from its first to its last day: a GroupContext extension of our own, which every member
- * must understand, and which no commit may change. Its bytes are part of every epoch's key schedule, so that
- * two members of a group cannot have been told different facts.
+ * The immutable metadata of a group (`GroupFacts` on the wire). It is a GroupContext extension of our own, which every
+ * member must support and no commit may change. Its bytes enter every epoch's key schedule, so two members cannot have
+ * been given different metadata.
  */
 import type { GroupContext } from 'ts-mls'
 import { decodeExact, encode, expectLength } from '../../../proto/codec.js'
@@ -12,22 +12,25 @@ import * as wire from '../../../proto/wire.js'
 import { expectShowable } from '../content/showable.js'
 
 export interface GroupFacts {
-  /** A pair is a conversation of two names, however many devices they have. */
+  /** A `pair` is a direct conversation of two names, however many devices they have. */
   readonly kind: 'pair' | 'group'
-  /** One line; empty for a pair. */
+  /** The title, in one line. Empty for a direct conversation. */
   readonly title: string
-  /** Ordered messages are sent to this name. */
+  /** The creator's name, to which commits are addressed when they go to the sequencer. */
   readonly creatorName: string
-  /** The one home node of the creator that puts commits in order: Ed25519, 32 bytes. */
+  /** The key of the sequencer, the home node of the creator that orders commits: Ed25519, 32 bytes. */
   readonly sequencerNodeKey: Uint8Array
 }
 
-/** From the range for private use (RFC 9420 section 17.3). */
+/** The type of the extension, from the range for private use (RFC 9420 section 17.3). */
 export const factsType = 0xf52b
 
 const kinds: readonly (GroupFacts['kind'] | undefined)[] = [undefined, 'pair', 'group']
 
-/** @throws RefusedError for facts that nobody would take */
+/**
+ * Encodes a group's metadata.
+ * @throws RefusedError if `decodeGroupMetadata` would refuse it
+ */
 export function encodeGroupFacts(facts: GroupFacts): Uint8Array {
   const bytes = encode(wire.GroupFacts, {
     kind: kinds.indexOf(facts.kind),
@@ -39,7 +42,10 @@ export function encodeGroupFacts(facts: GroupFacts): Uint8Array {
   return bytes
 }
 
-/** @throws RefusedError `malformed`, `oversized` or `invalid-name` */
+/**
+ * Decodes and validates a group's metadata.
+ * @throws RefusedError `malformed`, `oversized` or `invalid-name`
+ */
 export function decodeGroupFacts(bytes: Uint8Array): GroupFacts {
   const what = 'Group facts'
   const message = decodeExact(wire.GroupFacts, bytes, groupFactsBytesMax, what)
@@ -61,7 +67,10 @@ export function decodeGroupFacts(bytes: Uint8Array): GroupFacts {
   }
 }
 
-/** @throws RefusedError unless they are the group's one extension */
+/**
+ * Returns the metadata in a GroupContext.
+ * @throws RefusedError unless it is the group's only extension
+ */
 export function factsOf(context: GroupContext): GroupFacts {
   const [extension, ...others] = context.extensions
   if (extension?.extensionType !== factsType || others.length > 0) {

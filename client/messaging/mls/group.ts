@@ -1,4 +1,4 @@
-/** A group as one member's device sees it: made, joined, described, written down and read again. */
+/** One device's state of an MLS group: how it is created, described, serialised and wiped. */
 import type { ClientState, LeafNode } from 'ts-mls'
 import { decodeGroupState, createGroup as mlsCreateGroup } from 'ts-mls/clientState.js'
 import { concatBytes } from '../../../proto/basics/bytes.js'
@@ -13,55 +13,58 @@ import { generateOwnPackage, lifetimeFrom } from './key-packages.js'
 import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
 
 /**
- * The secret state of a group. It is used once: every function that changes it gives back the next one and
- * destroys what the old one must not use again. Whoever keeps one across a failed transaction reads it again
- * from its bytes; using a spent one is a bug, and throws.
+ * The secret state of a group. A value is used once: every function that changes it returns the next state, and
+ * destroys the keys that the old one must not use again. After a failed transaction, the caller must decode the group
+ * again from its saved bytes. Using a spent value is a bug, and throws.
  */
 export interface Group {
   readonly mls: GroupState
 }
 
-/** The roles are stored with the MLS state, so that both go back together when a commit is undone. */
+/** The roles are stored with the MLS state, so that both are rolled back together when a commit is undone. */
 export type GroupState = ClientState & { readonly roles?: Roles | undefined }
 
 export interface Member {
   readonly leafIndex: number
   readonly name: string
-  /** SEC1 compressed, 33 bytes. */
+  /** The device's public key: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
 }
 
 export interface GroupDescription extends GroupFacts {
-  /** 32 bytes. */
+  /** The id of the group: 32 bytes. */
   readonly groupId: Uint8Array
-  /** From 0; each commit is one. */
+  /** The epoch, which starts at 0 and rises by one with each commit. */
   readonly epoch: number
-  /** One per device, by leaf index. */
+  /** One entry for each device, ordered by leaf index. */
   readonly members: readonly Member[]
-  /** Leaf index of this device. */
+  /** The leaf index of this device. */
   readonly ownLeaf: number
-  /** False once this device was removed: the rest is then what it last knew. */
+  /** False once this device has been removed. The other fields then show the last state that it knew. */
   readonly isActive: boolean
-  /** Undefined: the group has no admins, or this device has missed them. */
+  /** The roles. Undefined if the group has no admins, or this device has missed them. */
   readonly roles: Roles | undefined
-  /** In a group with admins, the keys of devices whose leaves do not say that they enforce roles. */
+  /** In a group with admins, the keys of devices whose leaves do not announce that they enforce roles. */
   readonly olderDevices: readonly Uint8Array[]
 }
 
 const groupVersion = 1
-/** The same, after the roles and their length (uint32, big-endian). */
+/**
+ * The format of a group with roles: the length of the roles (uint32, big-endian), the roles, and then the state as in
+ * version 1.
+ */
 const withRolesVersion = 2
 const spent = new WeakSet<Group>()
 
-/** The state inside; of a spent group there is none. */
+/** Returns the MLS state of a group. Throws if the value is spent. */
 export function liveState(group: Group): GroupState {
   if (spent.has(group)) throw new Error('This state of a group was used already.')
   return group.mls
 }
 
 /**
- * Runs something that changes a group. Nobody else can use the group meanwhile, so that no key is used twice; nor
- * afterwards, unless it throws or `isUnchanged` says of its outcome that the group is as it was.
+ * Runs an operation that changes a group, and marks the value as spent so that no key is used twice. The value becomes
+ * usable again only if the operation throws, or if `isUnchanged` says that its outcome left the group as it was.
  */
 export async function using<Outcome>(
   group: Group,
@@ -81,13 +84,13 @@ export async function using<Outcome>(
 }
 
 export interface NewGroup extends GroupFacts {
-  /** 32 random bytes. */
+  /** The id of the group: 32 random bytes. */
   readonly groupId: Uint8Array
 }
 
 /**
- * A new group whose only member is this device.
- * @throws RefusedError for facts that nobody would take
+ * Creates a group whose only member is this device.
+ * @throws RefusedError if the metadata is invalid
  */
 export async function createGroup(
   engine: Engine,
@@ -132,16 +135,19 @@ export function membersOf(tree: ClientState['ratchetTree']): Member[] {
   return members
 }
 
-/** @returns undefined for a leaf that is blank or not there */
+/** Returns the member at a leaf index, or undefined if the leaf is blank or outside the tree. */
 export function memberAt(tree: ClientState['ratchetTree'], leafIndex: number): Member | undefined {
   const node = tree[leafIndex * 2]
   return node?.nodeType === 'leaf' ? memberOf(leafIndex, node.leaf) : undefined
 }
 
-/** Leaves are replaced, and never changed; each message asks for all of them. */
+/** Caches the name and key of each leaf. Leaves are immutable, and every message needs all of them. */
 const knownLeaves = new WeakMap<LeafNode, Omit<Member, 'leafIndex'>>()
 
-/** @throws Error for a leaf without a normal name */
+/**
+ * Returns the member that a leaf describes.
+ * @throws Error if the leaf has no valid name or device key
+ */
 export function memberOf(leafIndex: number, leaf: LeafNode): Member {
   const known = knownLeaves.get(leaf)
   if (known !== undefined) return { leafIndex, ...known }
@@ -152,7 +158,10 @@ export function memberOf(leafIndex: number, leaf: LeafNode): Member {
   return { leafIndex, name, deviceKey }
 }
 
-/** Secret bytes: whoever has them reads the group. They do not hold the device's private key. */
+/**
+ * Serialises a group. The bytes are secret, since they allow decrypting the group's messages. They do not contain the
+ * device's private key.
+ */
 export function encodeGroup(group: Group): Uint8Array {
   const state = liveState(group)
   if (state.roles === undefined) return concatBytes(Uint8Array.of(groupVersion), encodeState(state))
@@ -162,7 +171,10 @@ export function encodeGroup(group: Group): Uint8Array {
   return concatBytes(header, roles, encodeState(state))
 }
 
-/** @throws RefusedError `malformed` or `unsupported-version` for bytes that `encodeGroup` did not make */
+/**
+ * Restores a group from its saved bytes.
+ * @throws RefusedError `malformed` or `unsupported-version` if `encodeGroup` did not produce them
+ */
 export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
   const hasRoles = bytes[0] === withRolesVersion && bytes.length >= 5
   if (bytes[0] !== groupVersion && !hasRoles) {
@@ -170,13 +182,13 @@ export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
   }
   const start = hasRoles ? 5 + new DataView(bytes.buffer, bytes.byteOffset).getUint32(1) : 1
   const roles = hasRoles ? decodeRoles(bytes.subarray(5, start)) : undefined
-  // What is decoded are views, and keys are overwritten once they are used: not in the caller's bytes.
+  // The decoder returns views of its input, and keys are overwritten after use. A copy keeps the caller's bytes intact.
   const copy = Uint8Array.from(bytes.subarray(start))
   let decoded: ReturnType<typeof decodeGroupState>
   try {
     decoded = decodeGroupState(copy, 0)
   } catch {
-    // The decoder throws for lengths beyond the end.
+    // The decoder throws if a length field points beyond the end.
     decoded = undefined
   }
   const [state, length] = decoded ?? []
@@ -186,12 +198,18 @@ export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
   return { mls: { ...state, clientConfig: engine.config, ...(roles && { roles }) } }
 }
 
-/** The same group once more, for whoever knows that nobody uses this one again. */
+/**
+ * Returns a fresh `Group` value that shares this one's state. The caller must be sure that the original is never used
+ * again.
+ */
 export function handedOn(engine: Engine, group: Group): Group {
   return { mls: { ...liveState(group), clientConfig: engine.config } }
 }
 
-/** Overwrites the secrets of a state that is not wanted any more: a commit's loser, or what it replaced. */
+/**
+ * Overwrites the secrets of a state that is no longer needed: that of a commit which lost, or the one that a commit has
+ * replaced.
+ */
 export function forget(group: Group): void {
   const { keySchedule, secretTree, privatePath, historicalReceiverData } = liveState(group)
   spent.add(group)

@@ -1,6 +1,7 @@
 /**
- * From a Welcome to a group: RFC 9420 section 12.4.3.1, step by step with the parts of ts-mls. Its own function
- * refuses trees that are right (see tree-checks.ts), and does not tell who signed the Welcome.
+ * Joins a group from a Welcome, following RFC 9420 section 12.4.3.1 step by step with the primitives of ts-mls. The
+ * join function of ts-mls itself refuses some valid trees (see tree-checks.ts), and does not report who signed the
+ * Welcome.
  */
 import { p256 } from '@noble/curves/nist.js'
 import type {
@@ -39,17 +40,17 @@ import { expectValidTree, type IsForLater } from './tree-checks.js'
 
 export interface Joined {
   readonly group: Group
-  /** Who added this device: the signer of the Welcome. */
+  /** The member who added this device, and signed the Welcome. */
   readonly inviter: Member
 }
 
 /**
- * Members are checked with `isCertified`, but for those that the caller wants to check itself, later. Not checked: that
- * this device is not in a group of that id already, and whether its user wants to be; the caller asks `describe` and
- * `inviter`.
- * @param welcome an MLS message
- * @param own the key package that `messageFacts(welcome)` names
- * @throws RefusedError `malformed` for anything wrong; what `isCertified` throws
+ * Joins a group from a Welcome. It checks each member with `isCertified`, except those that the caller will check
+ * later. The caller must also check, with `describeGroup` and `inviter`, that this device is not already in a group
+ * with that id, and that the user wants to join.
+ * @param welcome The Welcome, as an MLS message.
+ * @param own Our key package that `readMessageHeader(welcome)` refers to.
+ * @throws RefusedError `malformed` if anything is invalid, and any error of `isCertified`
  */
 export async function join(
   engine: Engine,
@@ -144,7 +145,7 @@ async function signerOf(engine: Engine, groupInfo: GroupInfo, tree: RatchetTree)
   return signer
 }
 
-/** The private keys of this leaf, and of its ancestors that the inviter's commit has just renewed. */
+/** Derives the private keys of our leaf, and of those of its ancestors that the inviter's commit has renewed. */
 async function privatePathOf(
   { suite }: Engine,
   tree: RatchetTree,
@@ -173,7 +174,10 @@ async function privatePathOf(
   return path
 }
 
-/** @throws RefusedError `malformed` */
+/**
+ * Decodes a Welcome.
+ * @throws RefusedError `malformed` unless it is one of our cipher suite
+ */
 function decodeWelcome(bytes: Uint8Array): Welcome {
   let decoded: ReturnType<typeof decodeMlsMessage>
   try {

@@ -1,4 +1,7 @@
-/** Key packages: with which others add this device to their groups while it is away. RFC 9420 section 10. */
+/**
+ * Creates and verifies key packages, with which other members add this device to groups while it is offline (RFC 9420
+ * section 10).
+ */
 import type { Capabilities, KeyPackage, Lifetime, PrivateKeyPackage } from 'ts-mls'
 import {
   generateKeyPackageWithKey,
@@ -17,51 +20,55 @@ import { factsType } from './group-facts.js'
 import { rolesType } from './roles.js'
 
 export interface OwnKeyPackage {
-  /** To be published. */
+  /** The encoded public package, to be published. */
   readonly package: Uint8Array
-  /** By which a Welcome names it: 32 bytes. */
+  /** The 32-byte reference by which a Welcome identifies the package. */
   readonly ref: Uint8Array
-  /** To be kept secret, and deleted once it was used, except for the last resort. */
+  /** The private keys. They must be kept secret, and deleted after use unless this is a last-resort package. */
   readonly secrets: Uint8Array
 }
 
 export interface OpenedKeyPackage {
   readonly name: string
-  /** SEC1 compressed, 33 bytes. */
+  /** The device's public key: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
-  /** Those that were opened. */
+  /** The encoded package that was verified. */
   readonly bytes: Uint8Array
   readonly notAfterMs: number
   readonly isLastResort: boolean
 }
 
-/** draft-ietf-mls-extensions: marks a package that may be used more than once. */
+/** The extension that marks a last-resort package, which may be used more than once (draft-ietf-mls-extensions). */
 const lastResortType = 10
 const secretsVersion = 1
 const scalarBytes = 32
 const dayMs = 86_400_000
-/** Clocks may differ by as much as a registration's issue time may. */
+/** The tolerated clock difference, which is the same as for the issue time of a registration. */
 const toleranceMs = dayMs
 /**
- * So long outside of its time a last resort still serves: whoever comes back after months finds what was written
- * meanwhile. Not for ever: a device that nobody has used for longer is probably lost, and could be read by its finder.
+ * How long a last-resort package is still accepted outside its lifetime, so that a user who returns after months finds
+ * the messages sent meanwhile. It is limited because a device that is unused for longer is probably lost, and its
+ * finder could read them.
  */
 export const lastResortToleranceMs = 365 * 86_400_000
 
-/** Says that a device orders commits by secret ids (order.ts). From the range for private use. */
+/**
+ * The capability of ordering commits by secret ids (order.ts). Like the following types, it is from the range for
+ * private use.
+ */
 export const secretOrderType = 0xf52c
-/** Says that a device takes texts with tabs, and with the invisible characters that scripts need. */
+/** The capability of accepting text with tabs, and with the invisible characters that some scripts need. */
 export const wholeTextType = 0xf52d
-/** Says that a device knows states of texts that their recipient tells, and requests to be added again. */
+/** The capability of handling message states that a recipient reports (`TextStateContent`), and rejoin requests. */
 export const textStateType = 0xf52e
-/** Says that a device knows reactions, edits, deletions, lifetimes and texts with files. */
+/** The capability of handling reactions, edits, deletions, lifetimes and attachments. */
 export const reactionType = 0xf52f
-/** Says that a device accepts the requester's signature in a forwarded join request. */
+/** The capability of accepting the requester's signature in a forwarded join request. */
 export const signedRequestType = 0xf530
-/** Says that a device understands announced removals, and marks unlisted devices in its commits. */
+/** The capability of handling announced removals, and of marking unlisted devices in commits. */
 export const removalType = 0xf532
 
-/** What every device of Rookery can do, and says of itself. */
+/** The capabilities that this client announces in its key packages and leaves. */
 export const capabilities: Capabilities = {
   versions: ['mls10'],
   ciphersuites: [suiteName],
@@ -77,8 +84,10 @@ export const capabilities: Capabilities = {
 }
 
 /**
- * @param lifetimeMs from `nowMs`, a day less at most; from a day to `keyPackageLifetimeMsMax`
- * @param isLastResort whether it may be given out again and again when no other is left
+ * Creates a key package for this device.
+ * @param lifetimeMs The lifetime from `nowMs`, between a day and `keyPackageLifetimeMsMax`. Rounding shortens it by up
+ *   to a day.
+ * @param isLastResort Whether a node may hand the package out repeatedly when it has no other.
  */
 export async function makeKeyPackage(
   engine: Engine,
@@ -109,8 +118,9 @@ export interface KeyPackageTerms {
 }
 
 /**
- * In whole days, since home nodes read it: seconds would tell them, and whoever takes their disks, when the device was there.
- * @param lifetimeMs a day at least
+ * Returns a lifetime that is rounded to whole days. Home nodes can read it, and exact seconds would tell them, or
+ * anyone who seizes their disks, when the device was online.
+ * @param lifetimeMs At least a day.
  */
 export function lifetimeFrom(nowMs: number, lifetimeMs: number): Lifetime {
   return {
@@ -140,9 +150,10 @@ export async function generateOwnPackage(
 }
 
 /**
- * Verifies what a node gave out. Not checked: that a certified registration lists the device; `commit` asks.
- * @param nowMs by the nodes' clocks
- * @throws RefusedError `oversized`, `malformed`, `bad-signature` or `stale` (out of its time)
+ * Decodes and verifies a key package from a node. It does not check that a certified registration lists the device;
+ * `commit` does.
+ * @param nowMs The time by the nodes' clocks.
+ * @throws RefusedError `oversized`, `malformed`, `bad-signature`, or `stale` (outside its lifetime)
  */
 export async function openKeyPackage(
   engine: Engine,
@@ -178,7 +189,7 @@ function expectAbilities(offered: Capabilities): void {
   if (!isAble) throw refused('its device cannot do what every group needs')
 }
 
-/** @returns whether it is a last resort */
+/** Validates the extensions and keys of a package, and returns whether it is a last-resort package. */
 function expectExtensions(keyPackage: KeyPackage): boolean {
   const { extensions, leafNode, initKey } = keyPackage
   const [extension, ...others] = extensions
@@ -194,7 +205,7 @@ function expectExtensions(keyPackage: KeyPackage): boolean {
   return extension !== undefined
 }
 
-/** @returns ms since 1970 */
+/** Checks that `nowMs` is within a package's lifetime, and returns its end in ms since 1970. */
 function expectInTime(
   { notBefore, notAfter }: Lifetime,
   nowMs: number,
@@ -213,13 +224,16 @@ function expectInTime(
   throw new RefusedError('stale', sentence)
 }
 
-/** @returns ms since 1970 @throws RefusedError as `decodeKeyPackage` */
+/**
+ * Returns the end of a key package's lifetime, in ms since 1970.
+ * @throws RefusedError as `decodeKeyPackage` does
+ */
 export function endOfKeyPackageMs(bytes: Uint8Array): number {
   return Number(decodeKeyPackage(bytes).leafNode.lifetime.notAfter) * 1000
 }
 
 /**
- * Its form only: no signature is verified.
+ * Decodes a key package and checks its encoding, but verifies no signature.
  * @throws RefusedError `oversized` or `malformed`
  */
 export function decodeKeyPackage(bytes: Uint8Array): KeyPackage {
@@ -239,12 +253,15 @@ function decodedOrUndefined(bytes: Uint8Array): KeyPackage | undefined {
     if (message?.wireformat !== 'mls_key_package' || length !== bytes.length) return undefined
     return equalBytes(encodeMlsMessage(message), bytes) ? message.keyPackage : undefined
   } catch {
-    // The decoder throws for lengths beyond the end.
+    // The decoder throws if a length field points beyond the end.
     return undefined
   }
 }
 
-/** @throws RefusedError `malformed`: not the secrets that `makeKeyPackage` made */
+/**
+ * Decodes the private keys of one of our key packages.
+ * @throws RefusedError `malformed` if `makeKeyPackage` did not produce them
+ */
 export function decodeSecrets(secrets: Uint8Array): PrivateKeyPackage {
   expectLength(secrets, 1 + 2 * scalarBytes, 'Secrets of a key package')
   if (secrets[0] !== secretsVersion) {
@@ -261,7 +278,7 @@ function encodeKeyPackage(keyPackage: KeyPackage): Uint8Array {
   return encodeMlsMessage({ version: 'mls10', wireformat: 'mls_key_package', keyPackage })
 }
 
-/** In seconds. */
+/** Returns the start of the UTC day that contains `ms`, in seconds since 1970. */
 function beginOfDay(ms: number): bigint {
   return BigInt((Math.floor(ms / dayMs) * dayMs) / 1000)
 }

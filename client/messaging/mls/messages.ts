@@ -1,4 +1,4 @@
-/** Messages in a group: made, received, and looked at from outside. */
+/** Encrypts and decrypts the MLS messages of a group, and reads their unencrypted headers. */
 import type {
   AuthenticationService,
   ClientState,
@@ -37,7 +37,7 @@ import { rolesAfter } from './role-transition.js'
 import type { CommitSummary } from './roles.js'
 import { expectStillSound, leavesOf } from './tree-checks.js'
 
-/** What anybody can see of an MLS message who has opened its envelope. */
+/** The unencrypted part of an MLS message, which is visible to anyone who has opened its envelope. */
 export type MessageFacts =
   | { readonly kind: 'welcome'; readonly keyPackageRefs: readonly Uint8Array[] }
   | {
@@ -51,9 +51,9 @@ export type Received =
   | {
       readonly kind: 'application'
       readonly group: Group
-      /** The member whose device signed it, as it was in the message's epoch. It may have been removed since. */
+      /** The member whose device signed the message, as of the message's epoch. It may have been removed since. */
       readonly sender: Member
-      /** Who can read it: the members of its epoch. */
+      /** The members of the message's epoch, who can all decrypt it. */
       readonly audience: readonly Member[]
       readonly epoch: number
       readonly content: Uint8Array
@@ -62,29 +62,29 @@ export type Received =
       readonly kind: 'commit'
       readonly group: Group
       readonly committer: Member
-      /** Empty for who was removed itself. Whether their names list them, the caller finds out. */
+      /** The added devices. Empty if this device was itself removed. The caller checks that their names list them. */
       readonly added: readonly Member[]
       readonly removed: readonly Member[]
       /** Leaf indices that the committer says it removed only because their names no longer list them. */
       readonly unlistedLeaves: readonly number[]
       readonly isSelfRemoved: boolean
-      /** It was removed and added again: a Welcome brings it back. */
+      /** Whether the commit removed this device and added it again. A Welcome then brings it back. */
       readonly isSelfRenewed: boolean
       /** The caller checks that the committer's role allows the commit, before it saves the group. */
       readonly summary: CommitSummary
     }
-  /** To be kept until the commits before it have come; the group is as it was. */
+  /** The message must be kept until the preceding commits have arrived. The group is unchanged. */
   | { readonly kind: 'future-epoch'; readonly epoch: number }
   /**
-   * Says that this device sent it: an echo. Any member can make such a message, so that it proves nothing; a
-   * commit of one's own has won only if the sequencer's bytes are the very bytes of it.
+   * The message claims to be from this device. Any member can forge such an echo, so it proves nothing: our own commit
+   * has won only if the sequencer returns exactly its bytes.
    */
   | { readonly kind: 'own' }
   | { readonly kind: 'old-epoch' | 'replayed' | 'undecryptable'; readonly reason: string }
 
 export type Commit = Extract<Received, { kind: 'commit' }>
 
-/** @returns undefined for what is no MLS message that we use */
+/** Reads the unencrypted part of an MLS message. Returns undefined unless it is a Welcome or a PrivateMessage. */
 export function messageFacts(bytes: Uint8Array): MessageFacts | undefined {
   const message = decodeMessage(bytes)
   if (message?.wireformat === 'mls_welcome') {
@@ -97,8 +97,9 @@ export function messageFacts(bytes: Uint8Array): MessageFacts | undefined {
 }
 
 /**
- * Save the group that comes back before the message leaves: the key that encrypted it is gone.
- * @throws RefusedError `not-owner` after this device was removed
+ * Encrypts a content for the group. Save the returned group before sending the message, because the key that encrypted
+ * it is used up.
+ * @throws RefusedError `not-owner` if this device has been removed
  */
 export function encrypt(
   engine: Engine,
@@ -122,9 +123,11 @@ export function encrypt(
 }
 
 /**
- * Decrypts and verifies. Only with `application` and `commit` the group changes and the one that was given is
- * spent: save the new one, and what came, in one transaction. Throws nothing for hostile bytes.
- * @throws what `isCertified` throws; the group is then as it was
+ * Decrypts and verifies a message. It never throws for hostile bytes.
+ *
+ * Only the results `application` and `commit` change the group, and spend the value that was passed in. The caller must
+ * save the new group and the message in one transaction.
+ * @throws any error of `isCertified`. The group is then unchanged.
  */
 export function receive(engine: Engine, group: Group, bytes: Uint8Array): Promise<Received> {
   const run = (state: ClientState) => receiveBytes(engine, state, bytes)
@@ -171,10 +174,12 @@ function undecryptable(reason: string): Received {
 }
 
 /**
- * The member that the message says it is from. ts-mls does not tell it with an application message, so that the
- * sender data is decrypted here too: the same bytes under the same key give the same leaf, whose signature
- * over the content ts-mls then verifies. Until it has, this is a claim.
- * @throws whatever is wrong with it
+ * Returns the member that a message claims as its sender. The claim is unverified until ts-mls has checked the
+ * signature.
+ *
+ * ts-mls does not report the sender of an application message, so this function decrypts the sender data too. The same
+ * bytes under the same key give the same leaf whose signature over the content ts-mls then verifies.
+ * @throws Error if the message is invalid
  */
 async function senderOf(
   engine: Engine,
@@ -227,12 +232,15 @@ async function receiveApplication(
 }
 
 /**
- * Whoever was away receives commits long after they were made. By then a name may no longer list a device that was added, or
- * that made one. Whoever refused such a commit could never follow the group again.
+ * Accepts every credential in a received commit. A device that was offline receives commits long after they were made,
+ * when a name may no longer list the added device or the committer. If it refused such a commit, it could never follow
+ * the group again.
  */
 const acceptsAll: AuthenticationService = { validateCredential: async () => true }
 
-/** What a commit holds, before ts-mls looks at it. The same key decrypts it once more. */
+/**
+ * Decrypts a commit to read its proposals before ts-mls processes it. ts-mls then decrypts it again with the same key.
+ */
 async function proposalsIn(
   { suite }: Engine,
   { keySchedule, secretTree, ratchetTree, groupContext, clientConfig }: ClientState,
@@ -293,7 +301,8 @@ async function receiveCommit(
   const { claim, unlistedLeaves } = decodeCommitData(message.authenticatedData)
   const summary: CommitSummary = { sender: committer.name, added: proposed, removed, claim }
   if (isSelfRemoved) {
-    // Its secrets are not for us. ts-mls would miss a removal whose leaf goes to a new member at once.
+    // A removed device cannot decrypt the commit's secrets. ts-mls would not notice the removal if the same commit
+    // gives our leaf to a new member.
     const mls = { ...state, groupActiveState: { kind: 'removedFromGroup' } as const }
     const isSelfRenewed = proposals.some(({ proposal }) => isAdditionOf(proposal, engine.deviceKey))
     const facts = {
@@ -332,7 +341,10 @@ async function receiveCommit(
 
 type Tree = Group['mls']['ratchetTree']
 
-/** Facts of a group stay, members join by Welcome, and keys come from nowhere else. */
+/**
+ * Whether a commit may contain this proposal. Only Add and Remove are allowed: a group's metadata is immutable, members
+ * join by Welcome, and there are no external keys.
+ */
 function isUsed({ proposalType }: Proposal): boolean {
   return proposalType === 'add' || proposalType === 'remove'
 }
@@ -367,7 +379,9 @@ function isSameDevice(a: Member, b: Member): boolean {
   return a.name === b.name && equalBytes(a.deviceKey, b.deviceKey)
 }
 
-/** What the epoch that ended leaves behind, but for what its late messages still need. */
+/**
+ * Overwrites the secrets that a commit has made obsolete, except those that late messages of recent epochs still need.
+ */
 function wipeAfterCommit(
   before: Group['mls'],
   { newState, consumed }: { newState: Group['mls']; consumed: readonly Uint8Array[] },
@@ -386,7 +400,7 @@ function decodeMessage(bytes: Uint8Array): MLSMessage | undefined {
     const [message, length] = decodeMlsMessage(bytes, 0) ?? []
     return length === bytes.length ? message : undefined
   } catch {
-    // The decoder throws for lengths beyond the end.
+    // The decoder throws if a length field points beyond the end.
     return undefined
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The place of a group's next commit, as its sequencer knows it: under an id that is new in each epoch and that only
- * members can derive, so that the node cannot tell which changes are of one group.
+ * Identifies the slot of a group's next commit at the sequencer. The id is new in each epoch and only members can
+ * derive it, so the node cannot tell which commits belong to the same group.
  */
 import { orderGroupBytes } from '../../../proto/limits.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
@@ -12,8 +12,8 @@ import { isOfEarlierVersion } from './versions.js'
 const label = 'rookery order'
 
 /**
- * Two commits for one epoch must meet at one place. So while a device is in the group whose program does not know the
- * secret ids, all members ask by the group's own id and the number of the epoch.
+ * Returns the slot for the next commit. Two commits for one epoch must compete for the same slot. So while any device's
+ * client lacks support for secret ids, all members use the group's id and the number of the epoch instead.
  */
 export async function orderOf(engine: Engine, group: Group): Promise<CommitOrder> {
   const { ratchetTree, groupContext } = liveState(group)

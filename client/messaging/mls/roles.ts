@@ -12,14 +12,17 @@ import * as wire from '../../../proto/wire.js'
 
 export const memberRights = ['invite', 'rename', 'timer'] as const
 
-/** Something that admins can allow the other members: to add people, to change the title, or to set how long messages stay. */
+/**
+ * A right that admins can grant to the other members: to add people, to change the title, or to set how long messages
+ * are kept.
+ */
 export type MemberRight = (typeof memberRights)[number]
 
 /** The part of the roles that a commit states. */
 export interface RoleSettings {
-  /** Sorted names. */
+  /** The names of the admins, sorted. */
   readonly admins: readonly string[]
-  /** In the order of `memberRights`. */
+  /** The rights of the other members, in the order of `memberRights`. */
   readonly rights: readonly MemberRight[]
 }
 
@@ -30,13 +33,16 @@ export interface Roles extends RoleSettings {
 
 /** The roles as a commit states them. */
 export interface RoleClaim extends RoleSettings {
-  /** This commit turns admins on. */
+  /** Whether this commit turns admins on. */
   readonly isFirst: boolean
   /** Signed `RejoinRequest`s of the devices that the commit removes and adds again. */
   readonly requests: readonly Uint8Array[]
 }
 
-/** The facts by which a commit is judged. Unlike the rest of a received commit, they are complete for a removed device too. */
+/**
+ * The data by which a commit's permissions are checked. Unlike the rest of a received commit, it is complete for a
+ * removed device too.
+ */
 export interface CommitSummary {
   /** The committer's name. */
   readonly sender: string
@@ -50,7 +56,7 @@ export interface Device {
   readonly deviceKey: Uint8Array
 }
 
-/** Names a capability of a leaf, and the extension of a GroupInfo that holds the roles. */
+/** The type of both a leaf's capability of enforcing roles, and the GroupInfo extension that holds them. */
 export const rolesType = 0xf531
 
 export const rolesBytesMax = 32_768
@@ -65,13 +71,19 @@ export function encodeRoles(roles: Roles | RoleClaim): Uint8Array {
   })
 }
 
-/** @throws RefusedError */
+/**
+ * Decodes the roles in a Welcome or a saved group.
+ * @throws RefusedError if they are invalid
+ */
 export function decodeRoles(bytes: Uint8Array): Roles {
   const { settings, message } = decode(bytes)
   return { ...settings, seniority: readNames(message.seniority) }
 }
 
-/** @throws RefusedError */
+/**
+ * Decodes the roles that a commit states.
+ * @throws RefusedError if they are invalid
+ */
 export function decodeClaim(bytes: Uint8Array): RoleClaim {
   const { settings, message } = decode(bytes)
   return { ...settings, isFirst: message.isFirst ?? false, requests: message.requests ?? [] }

@@ -1,6 +1,6 @@
 /**
- * The one cipher suite that Rookery's groups have, put together from the parts of ts-mls. Its own `getCiphersuiteImpl`
- * brings all others too, and pages would load them.
+ * The only cipher suite that Rookery's groups use, assembled from the primitives of ts-mls. Its `getCiphersuiteImpl`
+ * would pull in all other suites, which web pages would then have to load.
  */
 import { Aes128Gcm, HkdfSha256 } from '@hpke/core'
 import type { CiphersuiteImpl, CiphersuiteName } from 'ts-mls'
@@ -18,7 +18,10 @@ const algorithms = {
   aead: 'AES128GCM',
 } as const
 
-/** @param own how this device signs, and where its randomness is from */
+/**
+ * Returns the implementation of the cipher suite.
+ * @param own This device's signature implementation and source of randomness.
+ */
 export async function groupSuite(
   own: Pick<CiphersuiteImpl, 'signature' | 'rng'>,
 ): Promise<CiphersuiteImpl> {

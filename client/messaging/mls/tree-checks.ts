@@ -1,8 +1,11 @@
 /**
- * The checks of a ratchet tree that comes with a Welcome, or that a commit leaves behind: RFC 9420 sections 7.3, 7.9.2
- * and 12.4.3.1. ts-mls has such checks, but demands that all parents above an unmerged leaf list the same unmerged
- * leaves; trees of five leaves and more rightly differ there, and nobody could join them. And it compares the keys of
- * former members only, not those of whom a commit adds. Its hashes and signatures are used here.
+ * Validates a ratchet tree that comes with a Welcome or results from a commit (RFC 9420 sections 7.3, 7.9.2 and
+ * 12.4.3.1).
+ *
+ * ts-mls has such checks, with two faults. It demands that all parents above an unmerged leaf list the same unmerged
+ * leaves; valid trees of five or more leaves differ there, and could not be joined. And it looks for duplicate keys
+ * only among the existing members, not those that a commit adds. This module still uses its hash and signature
+ * functions.
  */
 import type { CiphersuiteImpl, GroupContext, LeafNode } from 'ts-mls'
 import { verifyLeafNodeSignature } from 'ts-mls/leafNode.js'
@@ -16,10 +19,13 @@ import { credentialName, type Engine } from './engine.js'
 import { memberOf } from './group.js'
 import { factsType } from './group-facts.js'
 
-/** Whether the caller checks later that the device key (33 bytes) belongs to the name. */
+/** Whether the caller will check later that the device key (33 bytes) belongs to the name. */
 export type IsForLater = (name: string, deviceKey: Uint8Array) => boolean
 
-/** @throws Error saying what is wrong; what `isCertified` throws, wrapped */
+/**
+ * Validates the structure, hashes, signatures and credentials of the tree in a Welcome.
+ * @throws Error that describes the fault, or `CertificationUnknown` if `isCertified` throws
+ */
 export async function expectValidTree(
   engine: Engine,
   tree: RatchetTree,
@@ -43,10 +49,11 @@ export async function expectValidTree(
 }
 
 /**
- * What a commit could break and ts-mls takes: hashes and signatures of what it brings are verified there, and those of the
- * rest still hold. A group that was broken before, by an earlier version, may go on until it is mended.
- * @param before the commit
- * @throws Error saying what is wrong, and of whom
+ * Checks that a commit has not broken the tree in a way that ts-mls accepts. ts-mls verifies the hashes and signatures
+ * of the new nodes, and those of the others still hold. A group that an earlier version had already broken may continue
+ * until it is repaired.
+ * @param before The tree before the commit.
+ * @throws Error that describes the fault and names the members concerned
  */
 export function expectStillSound(before: RatchetTree, after: RatchetTree): void {
   try {
@@ -65,7 +72,10 @@ function isSound(tree: RatchetTree): boolean {
   }
 }
 
-/** What needs no cryptography. @throws Error saying what is wrong, and of whom */
+/**
+ * Runs the checks that need no cryptography: size, structure and unique keys.
+ * @throws Error that describes the fault and names the members concerned
+ */
 function expectSoundTree(tree: RatchetTree): void {
   // A full tree of the next power of two is less than twice as wide; half of its nodes are leaves.
   const isTooLarge = tree.length >= 4 * groupDevicesMax || leavesOf(tree) > groupDevicesMax
@@ -78,7 +88,10 @@ export function leavesOf(tree: RatchetTree): number {
   return tree.filter((node) => node?.nodeType === 'leaf').length
 }
 
-/** Leaves and parents in their places, and unmerged leaves as an Add leaves them behind. */
+/**
+ * Checks that leaves and parents are at their proper indices, and that the lists of unmerged leaves are as Add
+ * proposals produce them.
+ */
 function expectStructure(tree: RatchetTree): void {
   const width = leafWidth(tree.length)
   for (const [i, node] of tree.entries()) {
@@ -94,7 +107,7 @@ function expectStructure(tree: RatchetTree): void {
   }
 }
 
-/** A leaf that is unmerged at a parent is below it, and unmerged at every parent between the two. */
+/** Checks that a leaf which is unmerged at a parent lies below it, and is unmerged at every parent between the two. */
 function expectUnmerged(tree: RatchetTree, leaf: number, parent: number, width: number): void {
   const leafNode = toNodeIndex(leaf * 2)
   const path = leaf < width ? directPath(leafNode, width) : []
@@ -108,7 +121,11 @@ function expectUnmerged(tree: RatchetTree, leaf: number, parent: number, width: 
   }
 }
 
-/** @param added leaves that are to come to it @throws Error that names two who have the same key */
+/**
+ * Checks that no encryption or signature key occurs twice.
+ * @param added Leaves that are about to be added to the tree.
+ * @throws Error that names the two owners of a duplicate key
+ */
 export function expectUniqueKeys(tree: RatchetTree, added: readonly LeafNode[] = []): void {
   const owners = new Map<string, string>()
   const note = (owner: string, purpose: string, key: Uint8Array) => {

@@ -1,4 +1,7 @@
-/** What the program of a member knows, by what its leaf says. Earlier ones get what they rely on. */
+/**
+ * Reads from a member's leaf which features its client supports, so that older clients are sent only what they can
+ * handle.
+ */
 import type { LeafNode } from 'ts-mls'
 import { type Group, liveState } from './group.js'
 import {
@@ -15,23 +18,24 @@ export function isOfEarlierVersion({ capabilities }: LeafNode): boolean {
   return !capabilities.extensions.includes(secretOrderType)
 }
 
-/** Of a leaf that is there no more nothing is known: false. */
+/** Whether a member's client predates secret commit orders. Returns false if the leaf no longer exists. */
 export function hasEarlierVersion(group: Group, leafIndex: number): boolean {
   const node = liveState(group).ratchetTree[leafIndex * 2]
   return node?.nodeType === 'leaf' && isOfEarlierVersion(node.leaf)
 }
 
 /**
- * Whether a member's program knows states of texts that their recipient tells, and requests to be added again. Of a leaf
- * that is there no more nothing is known: false.
+ * Whether a member's client supports message states that a recipient reports, and rejoin requests. Returns false if the
+ * leaf no longer exists.
  */
 export function knowsTextStates(group: Group, leafIndex: number): boolean {
   return announces(group, leafIndex, textStateType)
 }
 
 /**
- * Whether a member's leaf says that its program knows reactions, edits, deletions, lifetimes and texts with files. False: the leaf may be older than
- * the program, which then says so otherwise (`../contacts/reacting-devices.ts`).
+ * Whether a member's leaf announces support for reactions, edits, deletions, lifetimes and attachments. False is not
+ * final: the leaf may be older than the client, which then signals its support in another way
+ * (`../contacts/reacting-devices.ts`).
  */
 export function announcesReactions(group: Group, leafIndex: number): boolean {
   return announces(group, leafIndex, reactionType)
@@ -52,13 +56,13 @@ function announces(group: Group, leafIndex: number, type: number): boolean {
   return node?.nodeType === 'leaf' && node.leaf.capabilities.extensions.includes(type)
 }
 
-/** False: a program is in it that refuses texts with tabs, or with invisible characters other than joiners. */
+/** Whether all members accept text with tabs, and with invisible characters other than the joiners. */
 export function takesWholeTexts(group: Group): boolean {
   const nodes = liveState(group).ratchetTree
   return nodes.every((node) => node?.nodeType !== 'leaf' || isOfWholeTexts(node.leaf))
 }
 
-/** The same of devices that are to come into a new group. */
+/** Whether all devices that are about to form a new group accept such text, judged by their key packages. */
 export function allTakeWholeTexts(keyPackages: readonly Uint8Array[]): boolean {
   return keyPackages.every((bytes) => isOfWholeTexts(decodeKeyPackage(bytes).leafNode))
 }

@@ -1,65 +1,98 @@
-/** How much a messenger keeps for others, so that nobody can fill it. Times are in `timings.ts`. */
+/**
+ * The limits on what a messenger stores, so that other users cannot exhaust its space. Durations are in `timings.ts`.
+ */
 
-/** Groups into which one stranger brings us, before the user has accepted any: further ones are declined. */
+/**
+ * The maximum number of groups to which one stranger can add us before the user has accepted any. Further invitations
+ * are declined.
+ */
 export const requestsOfInviterMax = 8
-/** Texts that are kept of a conversation that the user has not accepted, and their characters. Others are held. */
+/**
+ * The maximum number of messages, and of their characters, that are stored for one message request. Further messages
+ * are held.
+ */
 export const requestTextsMax = 500
 export const requestCharactersMax = 200_000
-/** Characters of all such conversations. Beyond it each keeps only its first few texts, so that the next person has room. */
+/**
+ * The maximum number of characters in all message requests together. Beyond it, each request keeps only its first few
+ * messages (`firstCharactersMax`), so that the next sender still has space.
+ */
 export const requestsCharactersMax = 10_000_000
 export const firstCharactersMax = 4_000
-/** Texts of one name that were held, and are known by their ids: the last ones. Whoever wrote them knows the others. */
+/**
+ * The maximum number of ids of held messages that are remembered per sender, the newest ones. The sender knows the
+ * others.
+ */
 export const heldIdsMax = 512
-/** So many times texts that were held are asked for: for about a year. */
+/** The maximum number of times that a sender is asked to resend held messages. It covers about a year. */
 export const wantedTriesMax = 40
-/** MLS groups of one pair that are still read, besides the newest. */
+/** The maximum number of older MLS groups of a direct conversation that are still read, besides the newest. */
 export const pairGroupsMax = 8
-/** All conversations. A Welcome to a further one waits until there is room. */
+/** The maximum number of conversations. A Welcome to a further one waits until there is space. */
 export const conversationsMax = 10_000
-/** Of a deleted conversation so many texts are known by their ids, so that none comes back when it is said again. */
+/**
+ * The maximum number of message ids that are remembered for a deleted conversation, so that a resent message does not
+ * reappear.
+ */
 export const rememberedTextsMax = 2_000
-/** Of an edited text its first version is kept, and the last ones. */
+/** The maximum number of stored versions of an edited message: the original and the most recent ones. */
 export const textVersionsMax = 10
-/** Messages that cannot be read yet: of one group, and of all. They are at most 65,000 bytes each. */
+/**
+ * The maximum number of messages that cannot be decrypted yet, per group and in total. Each has at most 65,000 bytes.
+ */
 export const waitingOfGroupMax = 256
 export const waitingMax = 512
-/** Letters that were taken: for so many, a repeat is known as one. */
+/** The number of processed envelopes that are remembered, to recognise duplicates. */
 export const seenMax = 50_000
-/** Secrets of key packages: published ones, and those on their way. */
+/** The maximum number of single-use key packages whose secrets are stored, whether published or about to be. */
 export const packagesMax = 512
-/** Secrets of last resorts: at most one a day, each kept for four weeks after it was replaced. */
+/**
+ * The maximum number of last-resort packages whose secrets are stored. At most one is made a day, and each is kept for
+ * four weeks after it was replaced.
+ */
 export const lastResortsMax = 32
-/** Texts that no node has yet; more are refused until some have left. */
+/** The maximum number of messages that no node has accepted yet. Further ones are refused until some have been sent. */
 export const unsentMax = 5_000
-/** Letters of one conversation that wait to leave: its further texts are encrypted when these have left. */
+/**
+ * The maximum number of unsent envelopes of one conversation. Its further messages are encrypted only when these have
+ * been sent.
+ */
 export const lettersOfGroupMax = 256
-/** Drafts that are encrypted in one step. */
+/** The maximum number of drafts that are encrypted in one transaction. */
 export const draftsAtOnceMax = 32
-/** A text that nobody confirms is said again so often. */
+/** The maximum number of times that an unconfirmed message is resent. */
 export const timesAgainMax = 2
-/** Changes of one group that wait: more are refused. */
+/** The maximum number of pending changes of one group. Further ones are refused. */
 export const changesOfGroupMax = 64
-/** Commits of a group that are taken while its sequencer does not answer. For each, a state of the group is kept. */
+/**
+ * The maximum number of a group's commits that are applied while its sequencer does not answer. A group state is stored
+ * for each.
+ */
 export const unprovenMax = 16
-/** A commit that lost its place is made anew; after so many times the change is given up. */
+/** The maximum number of attempts for a change whose commit keeps losing its slot. The change is then abandoned. */
 export const commitTriesMax = 30
-/** A device renews its keys after so many messages, so that whoever missed most of them can still read on. */
+/**
+ * The number of messages after which a device renews its keys, so that a member who has missed most of them can still
+ * decrypt later ones.
+ */
 export const encryptedMax = 500
 /** All released clients keep the keys of this many past epochs, and silently drop older messages. */
 export const pastEpochsMax = 5
 /** Leaf updates of this many epochs are kept for members who were away. A member who has missed more is added again. */
 export const keptUpdatesMax = 32
-/** So many times, for a minute or two, messages that wait are read before members are asked. */
+/** The number of attempts, over a minute or two, to decrypt waiting messages before a resync asks other members. */
 export const readingTriesMax = 6
-/** Members who are asked at once whether we still follow a group; others are asked later. */
+/**
+ * The maximum number of members who are asked at once whether our group state is current. The others are asked later.
+ */
 export const askedAtOnceMax = 5
-/** One page of history. */
+/** The maximum number of messages in one page of history. */
 export const historyPageMax = 200
-/** People who ask to come into a group by its link, and wait for an answer: further strangers are not heard. */
+/** The maximum number of pending join requests in a group. Further requests from strangers are ignored. */
 export const knocksMax = 20
-/** Of one group and day. Whoever publishes a link has strangers try it all day. */
+/** The maximum number of join requests per group and day. A published link attracts strangers all day long. */
 export const knocksOfDayMax = 50
-/** Links of a group that serve no more, and are still known as such. */
+/** The number of a group's withdrawn join links that are still recognised as such. */
 export const formerLinksMax = 8
-/** Groups that we have asked to come into; the oldest are forgotten. */
+/** The maximum number of our own join requests that are stored. The oldest are dropped. */
 export const joiningMax = 50

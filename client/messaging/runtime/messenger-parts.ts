@@ -1,4 +1,4 @@
-/** What all files of a messenger work with, and the small functions that they share. */
+/** The dependencies that all modules of a messenger receive, and the small helpers that they share. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Opener } from '../../core/hpke.js'
@@ -14,25 +14,28 @@ export interface MessengerParts {
   readonly name: string
   readonly federationId: Uint8Array
   readonly engine: Engine
-  /** Opens envelopes for this device. */
+  /** Opens envelopes that are sealed for this device. */
   readonly opener: Opener
   readonly transactions: Transactions
   readonly nameCache: NameCache
   readonly mail: Mail
-  /** Our home nodes, as they stand now. */
+  /** Returns the current state of our home nodes. */
   readonly homes: () => readonly HomeState[]
   readonly clock: Clock
-  /** The time by the nodes' clocks, by which our texts are dated. */
+  /** Returns the time by the nodes' clocks, with which our messages are dated. */
   readonly timeMs: () => number
-  /** The earliest time that it can be: nothing is given up before it. */
+  /** Returns a lower bound of the current time. Timeouts that abandon work use it, so that they never fire early. */
   readonly earliestTimeMs: () => number
-  /** Whether that is more than what this computer's clock says: a node has been reached since this was opened. */
+  /**
+   * Whether a node has been reached since the messenger was opened, so that the time rests on more than this computer's
+   * clock.
+   */
   readonly isTimeKnown: () => boolean
   readonly random: RandomBytes
   readonly timings: Timings
-  /** Whether contacts are told our mixnet address, and written to at theirs. */
+  /** Whether direct mode is on: contacts are given our mixnet address, and we send to theirs. */
   readonly isDirect: boolean
-  /** Fires when the messenger is closed. */
+  /** Aborts when the messenger is closed. */
   readonly signal: AbortSignal
 }
 
@@ -40,53 +43,53 @@ export function callDeadline({ clock, timings, signal }: MessengerParts): Deadli
   return backgroundDeadline(clock, timings.callTimeoutMs, signal)
 }
 
-/** When something that failed so many times is tried again. */
+/** Returns when to retry an operation that has failed this number of times. */
 export function repeatAtMs(parts: MessengerParts, attempts: number): number {
   const { clock, timings, random } = parts
   return clock.nowMs() + backoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
 }
 
-/** Whether one of our home nodes answers now. */
+/** Whether at least one of our home nodes is currently reachable. */
 export function isOnline({ homes }: Pick<MessengerParts, 'homes'>): boolean {
   return homes().some(({ state }) => state === 'live')
 }
 
 /**
- * Whether a text of ours has waited in vain for as long as any does. Only the time of the nodes can say so, since a clock
- * that is ahead for an hour must cost nobody a text: while none is there, it goes on waiting.
+ * Whether an outgoing message has waited longer than `outboxMs`. Only the nodes' time decides that, because a local
+ * clock that is ahead for an hour must not cost a message. So while no node is reachable, the message keeps waiting.
  */
 export function isPast(parts: MessengerParts, madeAtMs: number): boolean {
   const { earliestTimeMs, timings } = parts
   return isOnline(parts) && earliestTimeMs() - madeAtMs > timings.outboxMs
 }
 
-/** No clock of nodes is further ahead. */
+/** The most that a node's clock can be ahead. */
 const aheadMsMax = 86_400_000
 
 /**
- * Whether somebody says that he has set something long after now. The later one of two settings counts: this one gives way to any
- * other, or nobody could ever change it again.
+ * Whether a setting claims a time far in the future. Normally the later of two settings wins, but such a setting yields
+ * to any other. Otherwise it could never be changed again.
  */
 export function isFromFuture({ timeMs }: MessengerParts, setAtMs: number): boolean {
   return setAtMs > timeMs() + aheadMsMax
 }
 
-/** The longest pause before a repeat, a check or catching up. */
+/** Returns the longest delay before a retry, a delivery check or a request for missing commits. */
 export function delayMsMaxOf({ catchUpMs, checkMaxMs, repeatMaxMs }: Timings): number {
   return Math.max(catchUpMs, checkMaxMs, repeatMaxMs)
 }
 
 /**
- * When something is due that was put off by `delayMsMax` at most. If it seems to be due later, the clock was ahead when it
- * was put off, and it is due now.
+ * Returns the due time of work that was postponed by at most `delayMsMax`. If it seems to be due later than that, the
+ * clock was ahead when it was postponed, so it is due now.
  */
 export function dueWithin({ clock }: MessengerParts, dueAtMs: number, delayMsMax: number): number {
   return dueAtMs > clock.nowMs() + delayMsMax ? 0 : dueAtMs
 }
 
 /**
- * Whether a repeat can help later. If not, the error's sentence says why.
- * @throws the error itself when it does not come from asking nodes: it is a fault or a bug
+ * Whether a failed operation may succeed when it is retried. If not, the error's message says why.
+ * @throws the error itself if it is a failure of the store or a bug, rather than that of a node request
  */
 export function canRepeat(error: unknown): boolean {
   if (!(error instanceof ClientError)) throw error
@@ -115,7 +118,9 @@ export function pairKey(name: string): string {
   return `@${name}`
 }
 
-/** Texts of one sender have ids of their own; nobody can take another's. */
+/**
+ * Returns the key of a message. It includes the sender, so that no member can take over the id of another's message.
+ */
 export function textKey(conversation: string, sender: string, id: Uint8Array): string {
   return `${conversation}/${sender}/${bytesToHex(id)}`
 }

@@ -1,6 +1,7 @@
 /**
- * Registrations that were looked up in this run, for steps. They must not wait for the mixnet: they read what the mail
- * remembers. A step that needs another name is given up, the name is looked up, and the step runs again.
+ * Gives transactions access to the registrations that were looked up in this run. A transaction must not wait for the
+ * mixnet, so it reads only the lookup cache of `Mail`. If it needs another name, it is aborted, the name is looked up,
+ * and the transaction runs again.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
@@ -8,12 +9,12 @@ import type { Clock } from '../../core/ports.js'
 import type { Deadline } from '../../core/waiting.js'
 import type { Addressee, AddresseeOptions, Mail } from '../mail/mail.js'
 
-/** A step needs to know a name that was not asked for lately. */
+/** Thrown when a transaction needs a name that was not looked up recently. */
 export class NotAsked extends Error {
   override readonly name = 'NotAsked'
   readonly isFresh: boolean
 
-  /** @param options `isFresh`: what is remembered does not serve */
+  /** @param options With `isFresh`, the lookup must bypass the cache. */
   constructor(
     readonly asked: string,
     { isFresh = false }: AddresseeOptions = {},
@@ -24,34 +25,37 @@ export class NotAsked extends Error {
 }
 
 /**
- * How old an answer may be that a step goes by: for letters it is asked for anew after five minutes, but to see who has
- * written is no reason to show nodes again whom we know.
+ * The maximum age of a lookup result that a transaction may use. Sending refreshes a name after five minutes, but
+ * merely checking a sender is no reason to show nodes again whom we know.
  */
 const validMs = 15 * 60_000
-/** A device that is not listed may have been added just now: nodes are asked again, but not at every message. */
+/**
+ * How long the result that a device is not listed is trusted. The device may have been added just now, so nodes are
+ * asked again, but not for every message.
+ */
 const denialMs = 60_000
 
 export interface NameCacheParts {
   readonly mail: Pick<Mail, 'addressee' | 'remembered'>
   readonly clock: Clock
-  /** Called with each answer, before anybody acts on it. */
+  /** Called with each lookup result, before any other code acts on it. */
   readonly onAnswer: (addressee: Addressee) => Promise<void>
 }
 
-/** What steps may read of the answers that the mail remembers. */
-/** About one round trip on the public network. */
+/** The time for which a lookup counts as just made: about one round trip on the public network. */
 const justAskedMs = 1_000
 
 export class NameCache {
   readonly #parts: NameCacheParts
   /**
-   * The mail asks for names by itself, too. By such an answer a step could take in a device that the contact does not list
-   * yet, and the next one would put it out.
+   * The results that have been passed to `onAnswer`. `Mail` also looks names up by itself. With such a result, a
+   * transaction could admit a device that the stored contact does not list yet, and the next one would remove it again.
    */
   readonly #followed = new WeakSet<Addressee>()
   /**
-   * By name, when nodes were asked afresh, if that was the last question. Whoever gets a first text is asked for afresh, too,
-   * and may add a device right after it: the next text, which asks by what is remembered, ends the time of denial.
+   * The time of each name's last lookup, if that one bypassed the cache. The recipient of a first message is looked up
+   * that way too, and may add a device right afterwards. So the next message, whose lookup uses the cache, clears the
+   * entry and ends the `unlistedTrustMs` period.
    */
   readonly #askedAfreshMs = new Map<string, number>()
 
@@ -59,7 +63,10 @@ export class NameCache {
     this.#parts = parts
   }
 
-  /** @returns undefined: nobody holds it @throws NotAsked */
+  /**
+   * Returns the cached registration of a name, or undefined if the name is not registered.
+   * @throws LookupNeeded
+   */
   known(name: string): Addressee | undefined {
     const answer = this.#parts.mail.remembered(name)
     if (answer === undefined || answer.ageMs > validMs) throw new NotAsked(name)
@@ -68,7 +75,10 @@ export class NameCache {
     return addressee
   }
 
-  /** Whether the newest registration lists the device. @throws NotAsked */
+  /**
+   * Whether the newest registration lists the device.
+   * @throws LookupNeeded
+   */
   isListed(name: string, deviceKey: Uint8Array): boolean {
     const addressee = this.known(name)
     if (addressee?.devices.some((device) => equalBytes(device, deviceKey))) return true
@@ -79,8 +89,9 @@ export class NameCache {
   }
 
   /**
-   * Whether the name has dropped the device. Unlike `isListed`, it distrusts an older answer that still lists the device.
-   * @throws NotAsked
+   * Whether the name has dropped the device. Unlike `isListed`, it distrusts an older result that still lists the
+   * device.
+   * @throws LookupNeeded
    */
   isUnlisted(name: string, deviceKey: Uint8Array): boolean {
     if (!this.known(name)?.devices.some((device) => equalBytes(device, deviceKey))) return true
@@ -89,13 +100,16 @@ export class NameCache {
     return false
   }
 
-  /** Whether a node has been asked about the name within the last moments, so that asking again would bring nothing newer. */
+  /** Whether the name was looked up a moment ago, so that another lookup would bring nothing newer. */
   wasJustAsked(name: string): boolean {
     const askedMs = this.#askedAfreshMs.get(name) ?? Number.NEGATIVE_INFINITY
     return this.#parts.clock.elapsedMs() - askedMs < justAskedMs
   }
 
-  /** @throws ClientError `unknown-name`, and those of asking nodes */
+  /**
+   * Looks a name up, and passes the result to `onAnswer`.
+   * @throws ClientError `unknown-name`, and the errors of node requests
+   */
   async ask(
     name: string,
     deadline: Deadline,

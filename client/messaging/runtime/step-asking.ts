@@ -1,4 +1,4 @@
-/** Steps that need registrations, which are asked for between their attempts. */
+/** Runs transactions that need registrations, and looks the names up between attempts. */
 import { ClientError } from '../../core/errors.js'
 import type { Deadline } from '../../core/waiting.js'
 import type { AddresseeOptions } from '../mail/mail.js'
@@ -6,12 +6,13 @@ import type { Transaction } from '../store/transactions.js'
 import { callDeadline, type MessengerParts } from './messenger-parts.js'
 import { NotAsked } from './name-cache.js'
 
-/** Names that one step may need: the members of a large group, twice. */
+/** The maximum number of lookups for one transaction: about twice the members of a large group. */
 const asksMax = 250
 
 /**
- * A step that may need registrations: what is not known is asked between its attempts, while other steps run.
- * @throws what the step throws; a ClientError of asking nodes, `unknown-name` not among them
+ * Runs a transaction that may need registrations. When it needs an unknown one, the name is looked up and the
+ * transaction is repeated. Other transactions run in the meantime.
+ * @throws any error of `work`, and the ClientErrors of node requests except `unknown-name`
  */
 export async function stepAsking<Result>(
   parts: MessengerParts,
@@ -28,7 +29,10 @@ export async function stepAsking<Result>(
   }
 }
 
-/** Learns what devices a name has now; that nobody holds it is an answer, too. @throws ClientError of asking nodes */
+/**
+ * Looks up the current devices of a name. An unregistered name is a valid result, not an error.
+ * @throws ClientError the errors of node requests
+ */
 export async function askIfHeld(
   { nameCache }: MessengerParts,
   name: string,

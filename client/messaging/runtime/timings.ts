@@ -1,88 +1,119 @@
-/** When a messenger does what: all of its times in one place, in milliseconds. */
+/** All delays, intervals and timeouts of a messenger, in milliseconds. */
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
 import type { RandomBytes } from '../../core/ports.js'
 
 export interface Timings {
-  /** Of one call to the mail. */
+  /** The timeout of one call to `Mail`. */
   readonly callTimeoutMs: number
-  /** Before the first repeat of what failed; it doubles up to the second. */
+  /** The delay before the first retry of a failed operation. It doubles up to `repeatMaxMs`. */
   readonly repeatFromMs: number
   readonly repeatMaxMs: number
-  /** What could not be saved for want of room is done again after so long. */
+  /** The delay before work is retried that could not be saved because the disk was full. */
   readonly noRoomMs: number
   /**
-   * Somebody holds the name and cannot be written to yet: that ends when she does something, not soon by itself. She is
-   * asked for again after as long as this, up to twice that, then ever more rarely.
+   * The delay before another lookup of a registered name that cannot receive messages yet. That changes only when its
+   * owner acts, so probably not soon. The first lookup follows after one to two times this delay, and later ones ever
+   * more rarely, up to `unreadyMaxMs`.
    */
   readonly unreadyFromMs: number
   readonly unreadyMaxMs: number
-  /** Letters to several names leave within this time, each at a moment of its own: they are of one size. So do copies when a program ends. */
+  /**
+   * The period over which the envelopes for several names are sent, each at a random time, because their equal size
+   * would link them. The copies for our other devices are spread likewise when a program ends.
+   */
   readonly spreadMs: number
   /**
-   * How long receipts wait on average, and copies for our own other devices, each time another while. Who is home to both sides sees one mailbox answer the
-   * other: in a simulation of 200 users, half a day showed all pairs without delay, 72 % with a minute, 15 % with ten.
+   * The mean of the random delay of receipts, and of copies for our other devices. A home node of both sides sees one
+   * mailbox answer the other. In a simulation of 200 users, half a day revealed all pairs without a delay, 72 % with
+   * one minute, and 15 % with ten.
    */
   readonly receiptDelayMs: number
-  /** The same for who relies on it: a program as old as `cc96a1a`, and in direct mode who posts what gets no receipt. */
+  /**
+   * The mean delay of receipts for senders that rely on a quick one: clients as old as `cc96a1a`, and contacts in
+   * direct mode, who resend through a node if no receipt comes.
+   */
   readonly soonReceiptDelayMs: number
-  /** While somebody looks at a device, it asks the other ones of its name no more often for what was written there. */
+  /** The minimum interval at which a device that is in use asks our other devices for their copies of our messages. */
   readonly attendMs: number
   /**
-   * A program that logs in and soon ends would show nodes whose receipts and questions follow at once. There they wait so much
-   * longer for one that does not log in.
+   * An extra delay of receipts and delivery checks in a program that logs in and soon ends. Sending them at once would
+   * show nodes whose they are, so they wait this much longer for a run that does not log in.
    */
   readonly loginPatienceMs: number
-  /** A letter that was sent directly is posted when no receipt came in this time. */
+  /** How long a directly sent envelope waits for a receipt before it is sent to a home node as well. */
   readonly directPatienceMs: number
-  /** For how long an own mixnet address is told to contacts; it is told again after half of it. */
+  /** How long the mixnet address that we give contacts is valid. It is sent again after half of this time. */
   readonly directLifetimeMs: number
-  /** The home node of a contact who may be reading is asked so soon what became of a text. */
+  /** The delay before the first delivery check for a message to a contact who may be online. */
   readonly firstCheckMs: number
-  /** Then, and in groups at once, a text without receipt is asked after ever more rarely, from this on. */
+  /**
+   * The first interval of the further delivery checks for a message without a receipt, and of all checks in groups. It
+   * grows up to `checkMaxMs`.
+   */
   readonly checkFromMs: number
   readonly checkMaxMs: number
   /**
-   * A text that a device has fetched and not confirmed for so long is said again; then after twice as long. Receipts take up
-   * to 40 minutes, and whoever opens the program once a day sends them a day later.
+   * The time after which a message that was fetched but not confirmed is resent; the next time it is twice as long.
+   * Receipts take up to 40 minutes, and a user who opens the program once a day sends them a day later.
    */
   readonly confirmMs: number
-  /** A letter that no node took in this time has expired. */
+  /** The time after which an envelope that no node has accepted expires. */
   readonly outboxMs: number
-  /** An invitation that nobody fetched in time is repeated. Where that is not possible, it is tried again so much later. */
+  /**
+   * An invitation that expired before it was fetched is repeated. If that is not possible, this is the delay before the
+   * next attempt.
+   */
   readonly inviteAgainMs: number
-  /** Whoever has been invited in vain for so long is taken out of the group: nodes forget then how it went on. */
+  /**
+   * The time after which an invited name that has never fetched its invitation is removed from the group. By then nodes
+   * have forgotten the group's commits.
+   */
   readonly invitedMs: number
-  /** For messages whose group or epoch is not known yet. */
+  /** How long a message is kept whose group or epoch is not known yet. */
   readonly waitingMs: number
-  /** A group whose next commit is missing for so long asks its sequencer. */
+  /** How long a group waits for a missing commit before it asks its sequencer. */
   readonly catchUpMs: number
-  /** Each registration of a contact is looked at once in this time. */
+  /** The interval within which each contact's registration is looked up once. */
   readonly contactCheckMs: number
-  /** The own devices of a name remove one that is no longer listed at once, other members one after the other, so far apart. */
+  /**
+   * The interval between the turns of members who could all make the same commit. For example, a name's own devices
+   * remove an unlisted device at once, and the other members try one after another.
+   */
   readonly turnMs: number
   /**
-   * Whoever was away for longer may have missed changes of groups for good: home nodes keep them for 14 days. Two of these
-   * are for changes that were on their way for a while.
+   * The absence after which a device may have missed commits for good. Home nodes keep them for 14 days, two of which
+   * are a margin for commits that were delayed on their way.
    */
   readonly awayMs: number
-  /** Texts that were held are asked for again after so long, then ever more rarely. */
+  /** The delay before a sender is asked again to resend held messages. It grows up to `wantedMaxMs`. */
   readonly wantedAgainMs: number
-  /** Less than mailboxes keep a letter: whoever was away for months finds one there. */
+  /**
+   * The longest such delay. It is shorter than the retention of mailboxes, so that a sender who returns after months
+   * finds a request there.
+   */
   readonly wantedMaxMs: number
-  /** Then our changes of a group go on, although nobody has said that we still follow it. */
+  /**
+   * The timeout of a resync. Afterwards our changes to the group resume, although no member has confirmed that our
+   * state is current.
+   */
   readonly doubtMs: number
   /** Leaves that an older client has made are replaced within this time, not all at once. */
   readonly renewalSpreadMs: number
-  /** A node that orders changes and has been silent for so long is taken for gone: the conversation moves to a new group. */
+  /** The time after which a silent sequencer is presumed gone. The conversation then moves to a new group. */
   readonly goneMs: number
-  /** The same for a group in which only renewals of keys wait. */
+  /** The same as `goneMs`, for a group in which only key renewals are pending. */
   readonly goneForRenewalsMs: number
   /** Other members commit an announced removal after this time, if the member who announced it has not. */
   readonly removalTakeoverMs: number
   readonly keyPackageLifetimeMs: number
-  /** Earlier versions take a last resort only so long, and refuse one that says more. */
+  /**
+   * The lifetime of a last-resort package. Older clients accept one only this long, and refuse one that states more.
+   */
   readonly lastResortLifetimeMs: number
-  /** Another one is published after so long: whoever goes away leaves one that is not older. */
+  /**
+   * The interval at which a new last-resort package is published, so that a device that goes offline leaves one that is
+   * at most this old.
+   */
   readonly lastResortRenewalMs: number
 }
 
@@ -130,8 +161,8 @@ export const defaultTimings: Timings = {
 }
 
 /**
- * What a user says of receipts is meant for whatever waits so that times tell less.
- * @param logsInBriefly whether the program logs in and soon ends
+ * Derives timings from the user's receipt delay, which also scales the other delays that hinder timing analysis.
+ * @param logsInBriefly Whether the program logs in and soon ends.
  */
 export function paceOf(
   receiptDelayMs = defaultTimings.receiptDelayMs,
@@ -145,24 +176,30 @@ export function paceOf(
   }
 }
 
-/** @returns a whole number from 0 */
+/** Returns a random integer from 0 up to, but not including, `bound`. */
 export function drawnBelow(bound: number, random: RandomBytes): number {
   const [a = 0, b = 0] = random(2)
   return Math.floor((bound * (a * 256 + b)) / 65_536)
 }
 
-/** A wait that says nothing about when it began: exponential, but for its longest ones. */
+/**
+ * Returns an exponentially distributed delay, which reveals nothing about when it began. It is capped at
+ * `longestDelayMs`.
+ */
 export function randomDelayMs(averageMs: number, random: RandomBytes): number {
   const share = (drawnBelow(65_536, random) + 1) / 65_536
   return Math.min(longestDelayMs(averageMs), Math.round(-averageMs * Math.log(share)))
 }
 
-/** One in fifty waits so long. */
+/** Returns the cap of `randomDelayMs`. About one delay in fifty reaches it. */
 export function longestDelayMs(averageMs: number): number {
   return 4 * averageMs
 }
 
-/** Doubles with each attempt up to `maxMs`, and is drawn from the upper half, so that many do not come at once. */
+/**
+ * Returns a retry delay that doubles with each attempt, up to `maxMs`. It is picked at random from the upper half, so
+ * that retries do not coincide.
+ */
 export function backoffMs(
   attempts: number,
   fromMs: number,

@@ -1,16 +1,16 @@
 /**
- * Runs several queues of work at once, and one piece after the other in each, when it is due. What is due is read
- * from the rows each time, so that a restart goes on where they say.
+ * A scheduler that runs several queues concurrently, and the tasks of each queue one at a time when they are due. It
+ * reads the due times from the stored rows each time, so work resumes after a restart.
  */
 import type { Clock } from '../../core/ports.js'
 
 export interface WorkQueue {
   readonly queue: string
-  /** By `clock.nowMs`. */
+  /** When the queue's next task is due, by `clock.nowMs`. */
   readonly dueAtMs: number
 }
 
-/** One for each queue, due when its first piece is. */
+/** Merges the entries of each queue into one, with the earliest due time. */
 export function soonest(all: Iterable<WorkQueue>): WorkQueue[] {
   const queues = new Map<string, number>()
   for (const { queue, dueAtMs } of all) {
@@ -22,17 +22,17 @@ export function soonest(all: Iterable<WorkQueue>): WorkQueue[] {
 export interface WorkQueuesParts {
   readonly clock: Clock
   readonly runningMax: number
-  /** A queue whose work throws is left alone for so long. */
+  /** Returns how long a queue is paused after its task has thrown this error. */
   pauseMs(fault: unknown): number
   due(): readonly WorkQueue[]
-  /** Does one piece of a queue's work, and changes what `due` says. */
+  /** Runs one task of a queue. The task must change what `due` returns. */
   run(queue: string): Promise<void>
   onFault(fault: unknown): void
 }
 
 /**
- * So many pieces start before timers and the network may run. Work that is due again each time, as by a row that is
- * not put off, then slows the rest of the program down but does not stop it.
+ * The number of tasks that may start before the scheduler yields to timers and the network. A task that is always due
+ * again, such as one whose row is never postponed, then slows the rest of the program down but does not stop it.
  */
 const startsMax = 256
 const breathMs = 1
@@ -40,12 +40,12 @@ const breathMs = 1
 export class WorkQueues {
   readonly #parts: WorkQueuesParts
   readonly #running = new Map<string, Promise<void>>()
-  /** By the clock that never jumps. */
+  /** When each paused queue may run again, by the monotonic clock. */
   readonly #pausedUntilMs = new Map<string, number>()
   #cancel: (() => void) | undefined
-  /** Pieces started since timers last ran. */
+  /** The number of tasks started since timers last ran. */
   #starts = 0
-  /** While it lets timers run. */
+  /** Set while the scheduler yields to the event loop. */
   #breath: Promise<void> | undefined
   #isClosed = false
 
@@ -53,7 +53,7 @@ export class WorkQueues {
     this.#parts = parts
   }
 
-  /** Starts what is due, and sets the alarm for what is due next. */
+  /** Starts the queues that are due, and sets a timer for the next one. */
   poke(): void {
     if (this.#isClosed) return
     this.#cancel?.()
@@ -73,7 +73,7 @@ export class WorkQueues {
       else if (this.#running.size < runningMax) this.#start(queue)
     }
     if (nextMs === Number.POSITIVE_INFINITY) return
-    // Timers of browsers and Node overflow beyond 24 days; once an hour is often enough to look again.
+    // Timers in browsers and Node.js overflow beyond 24 days. Checking again once an hour is often enough.
     const delayMs = Math.min(nextMs - nowMs, 3_600_000)
     this.#cancel = clock.startTimer(delayMs, () => {
       this.#starts = 0
@@ -81,12 +81,12 @@ export class WorkQueues {
     })
   }
 
-  /** Nothing is left that is due now. */
+  /** Whether no task is running or due now. */
   get isIdle(): boolean {
     return this.#running.size === 0 && this.#breath === undefined
   }
 
-  /** Resolves when it is. */
+  /** Resolves when the scheduler is idle. */
   async idle(): Promise<void> {
     while (!this.isIdle) {
       const breath = this.#breath === undefined ? [] : [this.#breath]
@@ -94,7 +94,7 @@ export class WorkQueues {
     }
   }
 
-  /** Starts nothing more, and waits for what runs. */
+  /** Starts no further task, and waits for the running ones. */
   async close(): Promise<void> {
     this.#isClosed = true
     this.#cancel?.()

@@ -1,25 +1,25 @@
-/** Texts without all else, as a search gets them. */
+/** The types with which a search reads the texts of messages, without their other fields. */
 
-/** What a search needs of a message. */
+/** The text of a message, with the few other fields that a search needs. */
 export interface BareText {
-  /** Of its message. */
+  /** The key of the message. */
   readonly key: string
   readonly place: number
   readonly text: string
-  /** When it disappears, by the nodes' clocks; absent: it stays. */
+  /** When the message disappears, by the nodes' clocks. Absent if it does not. */
   readonly endsAtMs?: number
 }
 
-/** Some texts of a conversation that follow each other. */
+/** A page of consecutive message texts from one conversation. */
 export interface TextPage {
-  /** The newest first. There may be none, although older ones follow. */
+  /** The texts, newest first. A page may be empty even though older pages follow. */
   readonly texts: readonly BareText[]
-  /** Pass it as `before` to get the next page. 0: this is the last one. */
+  /** The cursor to pass as `before` to get the next page, or 0 if this is the last page. */
   readonly from: number
 }
 
-/** Which page `texts` gives: the newest when nothing is said. */
+/** Selects the page that `texts` returns. The default is the newest page. */
 export interface TextsOptions {
-  /** `from` of the previous page. */
+  /** The `from` value of the previous page. */
   readonly before?: number
 }

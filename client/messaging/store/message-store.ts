@@ -1,7 +1,9 @@
 /**
- * What a messenger remembers, as a port: rows in tables, and one transaction for each of its steps. A step is
- * all that makes it safe: the next state of a group is durable together with the letters that it encrypted,
- * and with the texts that it decrypted, before a byte leaves or a mailbox is told to forget one.
+ * The interface of a messenger's store, and the types of its rows. Each step of the messenger is one transaction, and
+ * its safety rests on that: the next state of a group is saved together with the envelopes that it encrypted and the
+ * messages that it decrypted, before any byte is sent or any envelope is acknowledged.
+ *
+ * The names of tables and of row properties are stored as they are, and must not change.
  */
 import type { ContactWord } from '../../../proto/requests/contact-words.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
@@ -15,218 +17,256 @@ import type { TextLifetime } from '../content/text-lifetime.js'
 import type { Roles } from '../mls/roles.js'
 import type { TextPage } from './bare-texts.js'
 
-/** Rows are found by key; within a shelf they have places. */
+/**
+ * The fields that all rows share. A row is found by its `key`. It may also belong to a partition of its table (stored
+ * as `shelf`), in which it has a position (stored as `place`).
+ */
 export interface Row {
   readonly key: string
   readonly shelf?: string
   /**
-   * A whole number from 0, which is what counts when it is absent (`places.ts`); rows of one shelf are read by falling place,
-   * which hardly any two share.
+   * The position in the partition: an integer from 0, and 0 if absent (`positions.ts`). A partition is read by
+   * descending position. Two rows rarely share one.
    */
   readonly place?: number
 }
 
-/** How far a text is on its way to one name. */
+/** The delivery state of a message for one recipient. */
 export type DeliveryState =
-  /** Not sent yet. */
+  /** The message has not been sent yet. */
   | 'waiting'
-  /** It left for the mixnet; nobody has said that it arrived. */
+  /** The message was sent into the mixnet, but no node has confirmed it. */
   | 'sent'
-  /** A node that is no home of the name has it, to hand on. */
+  /** A node that is not a home node of the recipient has the message, and will forward it. */
   | 'queued'
-  /** It lies in the mailbox of the name. */
+  /** The message is in the recipient's mailbox. */
   | 'stored'
-  /** The program of the name has it and does not show it: its user has not accepted us. */
+  /** The recipient's client has the message but hides it, because its user has not accepted us. */
   | 'held'
-  /** A device of the name has it: it says so, encrypted, or, until then, its home node does, with a `reason`. */
+  /**
+   * A device of the recipient has the message. Until its encrypted receipt confirms that, the state rests on the home
+   * node's report, and has a `reason`.
+   */
   | 'delivered'
-  /** Nobody fetched it in time, or whoever did never confirmed it. */
+  /** No device fetched the message in time, or the device that did never confirmed it. */
   | 'expired'
-  /** It was given up, for the reason beside it. */
+  /** Sending was abandoned. `reason` says why. */
   | 'failed'
 
-/** How far a text is on its way to one recipient, and why. */
+/** The delivery state of a message for one recipient, with an explanation. */
 export interface Delivery {
   readonly state: DeliveryState
-  /** A sentence: why it failed, what it waits for, or by whose word it is delivered. */
+  /** An English sentence that says why the delivery failed, what it waits for, or who reported it as delivered. */
   readonly reason?: string
 }
 
-/** The file of a text of ours that no node has whole. */
+/** The upload state of our own message's file, while no node has all of it. */
 export interface Upload {
-  /** waiting: it is on its way, or leaves as soon as it can; failed: it was given up, and can be sent again. */
+  /** `waiting`: the upload is running, or starts as soon as it can. `failed`: it was abandoned, and can be retried. */
   readonly state: 'waiting' | 'failed'
-  /** A sentence: why it was given up. */
+  /** An English sentence that says why the upload was abandoned. */
   readonly reason?: string
 }
 
-/** What a note between the texts of a conversation tells. */
+/** The kind of event that a system message in a conversation records. */
 export type NoteKind =
   | 'created'
   | 'joined'
   | 'joined-later'
-  /** Its text is the `GroupEntry` by which the sender says that it let them in; empty: it has named none. */
+  /**
+   * Members were added. The text is the `GroupEntry` rule by which the sender says it admitted them, or empty if it
+   * named none.
+   */
   | 'added'
   | 'removed'
   | 'left'
   | 'renamed'
   | 'recreated'
   | 'messages-lost'
-  /** We came in by a link, and have no other chat with any member. */
+  /** We joined through a link, and have no other conversation with any member. */
   | 'unknown-members'
   | 'key-changed'
-  /** Texts stay for so many seconds from now on, as its text says; 0: for good. Without names the sender has only reported it. */
+  /**
+   * The lifetime of new messages was set. The text is the number of seconds, or 0 for no expiry. Without `names`, the
+   * sender has only reported an existing setting.
+   */
   | 'lifetime'
   /** Members have become admins, or are no longer admins. */
   | 'promoted'
   | 'demoted'
-  /** Its text lists the rights of members who are not admins, separated by commas. */
+  /** The rights of members who are not admins have changed. The text lists them, separated by commas. */
   | 'rights'
-  /** Instead of a deleted text: no row says it, but `isDeleted`. It names the admin who deleted it, unless the writer did. */
+  /**
+   * The placeholder for a deleted message, whose row has `isDeleted` instead of this kind. It names the admin who
+   * deleted the message, unless the author did.
+   */
   | 'deleted'
 
-/** Why another owner key holds a name than before, as far as that can be known. */
+/** The reason why a name has a different owner key than before, as far as it can be determined. */
 export type KeyChange =
-  /** The former key has signed the new one: whoever had it has replaced it. */
+  /** The previous key has signed the new one, so the holder of the previous key made the change. */
   | 'rotated'
-  /** The same, and devices are gone since: as after the loss of one. */
+  /** As `rotated`, and devices were also removed, as after the loss of a device. */
   | 'devices-dropped'
-  /** The name was given up and claimed again, perhaps by somebody else. */
+  /** The name was retired and then registered again, possibly by a different person. */
   | 'claimed-again'
 
-/** What a name thinks of a text. */
+/** One name's stored reaction to a message. */
 export interface ReactionPart {
-  /** Empty: taken back. */
+  /** The emoji, or empty if the reaction was withdrawn. */
   readonly emoji: string
-  /** By the clock of who reacted: the latest counts. */
+  /** The time of the reaction by its sender's clock. The latest reaction counts. */
   readonly atMs: number
 }
 
-/** By name. */
+/** The reactions to a message, by the name that reacted. */
 export type Reactions = Readonly<Record<string, ReactionPart>>
 
-/** A text as it was at some time. */
+/** One version of an edited message. */
 export interface TextVersion {
-  /** Of the text itself, or of an edit. */
+  /** The id of the original message, or of the edit that made this version. */
   readonly id: Uint8Array
   readonly text: string
-  /** By the writer's clock. */
+  /** When the version was written, by the author's clock. */
   readonly atMs: number
 }
 
-/** Which text an amendment is about. */
+/** The kind of a message update, and the message that it applies to. */
 export interface AmendedText {
-  /** lifetime: of no text, but of all that follow in the conversation. */
+  /** The kind of update. `lifetime` applies to no single message, but to all later ones in the conversation. */
   readonly what: 'reaction' | 'edit' | 'deletion' | 'lifetime'
-  /** Who wrote the text. */
+  /** The author of the updated message. */
   readonly writer: string
-  /** Of the text. */
+  /** The id of the updated message. */
   readonly id: Uint8Array
-  /** When the text was written first. */
+  /** When the updated message was originally sent. */
   readonly sentAtMs: number
 }
 
-/** Shelf: its conversation. Place: its time and, within a millisecond, its number. */
+/**
+ * A message or system message in a conversation's history. The partition is the conversation. The position is the
+ * message's time, plus a counter within the millisecond.
+ */
 export interface HistoryRow extends Row {
   readonly conversation: string
   readonly kind: 'text' | 'note'
   readonly direction: 'in' | 'out'
-  /** The name that said it. */
+  /** The name that sent the message. */
   readonly sender: string
-  /** Of the text, 16 bytes, chosen by its sender. */
+  /** The id of the message: 16 bytes, chosen by its sender. */
   readonly id: Uint8Array
-  /** What was said; of a note, the new title or a reason; of `key-changed`, a `KeyChange` or nothing. */
+  /**
+   * The body of the message. In a system message it is the new title or a reason, and for `key-changed` a `KeyChange`
+   * or empty.
+   */
   readonly text: string
   readonly note?: NoteKind
-  /** Whom a note is about. */
+  /** The names that a system message is about. */
   readonly names?: readonly string[]
   readonly replyTo?: Uint8Array
   readonly file?: AttachedFile
   readonly upload?: Upload
-  /** By the sender's clock, ms since 1970. */
+  /** The time of sending by the sender's clock, in ms since 1970. */
   readonly sentAtMs: number
-  /** When it came, by the home node's clock but not after ours. */
+  /** The time of arrival by the home node's clock, but no later than our own clock. */
   readonly arrivedAtMs: number
-  /** By name, of our own texts. */
+  /** For our own messages, the delivery state by recipient name. */
   readonly deliveries?: Readonly<Record<string, Delivery>>
-  /** It came while the sender's key was changed and not accepted. */
+  /** True if the message arrived while its sender had a changed key that the user had not accepted. */
   readonly isDoubtful?: boolean
-  /** It arrived shortly after its sender's device was removed. */
+  /** True if the message arrived shortly after its sender's device was removed. */
   readonly isAfterRemoval?: boolean
   readonly reactions?: Reactions
-  /** Of an edited text: what it was, and last what it is. */
+  /** The versions of an edited message, oldest first. The last is the current one. */
   readonly versions?: readonly TextVersion[]
-  /** Of a text that was edited here: how far the last edit is. */
+  /** For a message that was edited on this device, the delivery state of the last edit by recipient name. */
   readonly editDeliveries?: Readonly<Record<string, Delivery>>
-  /** Its writer has deleted it for all: nothing of it is here any more. */
+  /** True if the message was deleted for all members. None of its content remains in the row. */
   readonly isDeleted?: boolean
-  /** Another device of ours has brought it: who wrote it is known by its word alone. */
+  /**
+   * True if a history transfer copied the message from another of our devices. Only that device vouches for who wrote
+   * it.
+   */
   readonly isBrought?: boolean
-  /** As its writer knew it. Absent: nobody had ever set one. */
+  /** The conversation's lifetime setting, as the author knew it. Absent if none had ever been set. */
   readonly lifetime?: TextLifetime
-  /** When it goes, by the nodes' clocks; absent: it stays, or has not left yet. */
+  /** When the message disappears, by the nodes' clocks. Absent if it does not, or has not been sent yet. */
   readonly endsAtMs?: number
   /**
-   * It is no message, but our amendment of one: it has an id and deliveries as a text has, so that it arrives as surely.
-   * Its shelf is one of its own (`../conversations/amendments.ts`).
+   * Set if the row is not a message, but our own update of one. It has an id and deliveries like a message, so that it
+   * is delivered as reliably. Such rows have a partition of their own (`../conversations/amendments.ts`).
    */
   readonly amends?: AmendedText
 }
 
-/** How we stand to a conversation. */
+/** Our membership status in a conversation. */
 export type Standing =
-  /** We are in it. */
+  /** We are an active member. */
   | 'open'
-  /** Somebody unknown began it; the user has not said yet whether to have it. */
+  /** A stranger has started the conversation, and the user has not accepted or dismissed it yet. */
   | 'request'
   | 'left'
   | 'removed'
 
 export interface ConversationRow extends Row {
   readonly kind: 'pair' | 'group'
-  /** Of a group; empty for a pair. */
+  /** The title of a group. Empty for a direct conversation (`pair`). */
   readonly title: string
-  /** Who made it. */
+  /** The name that created the conversation. */
   readonly creator: string
   readonly standing: Standing
-  /** Other devices of ours are in this group, and a member lets this one in: until then it is `removed` here. */
+  /**
+   * True if our other devices are in this group, and a member has yet to add this one. Until then `standing` is
+   * `removed`.
+   */
   readonly isAwaited?: boolean
-  /** MLS groups of the conversation, hex; more than one only in a pair. */
+  /** The ids (hex) of the conversation's MLS groups. Only a direct conversation can have more than one. */
   readonly groups: readonly string[]
-  /** The conversation that goes on instead. */
+  /** The key of the conversation that has replaced this one. */
   readonly successor?: string
-  /** The successor, if it took over automatically; `../groups/commits/successors.ts`. */
+  /** The key of the successor, if it took over automatically (`../groups/commits/successors.ts`). */
   readonly continuedIn?: string
   readonly successorOffers?: readonly SuccessorOffer[]
-  /** Texts that came while it was a request, and their characters. */
+  /** The number of messages that arrived while the conversation was a request, and of their characters. */
   readonly requestTexts: number
   readonly requestCharacters?: number
-  /** Of a group: who brought us into it. */
+  /** For a group, the member who added us. */
   readonly inviter?: string
-  /** It counts as accepted because another device of ours has brought this one in, and the user may not have answered. */
+  /**
+   * True if the conversation counts as accepted only because another of our devices added this one. The user may not
+   * have answered the request.
+   */
   readonly isAssumed?: boolean
-  /** Names that hold texts of ours. */
+  /** The recipients that are holding our messages back, because their users have not accepted us. */
   readonly heldBy?: readonly string[]
-  /** The user has put it away: until a text comes, or also then. */
+  /** Set if the user has archived the conversation: until the next message arrives, or permanently. */
   readonly archived?: 'until-text' | 'always'
-  /** What the user has said on this device: nothing tells of new texts; it stands first. */
+  /** The user's settings on this device: no notifications of new messages, and listed first. */
   readonly isMuted?: boolean
   readonly isPinned?: boolean
-  /** The user has deleted it, and nobody has written in it since: no list shows it. */
+  /** True if the user has deleted the conversation and no message has arrived since. No list shows it. */
   readonly isDeleted?: boolean
-  /** When the last text came that the user has deleted with it, by the nodes' clocks: what we wrote until then stays away. */
+  /**
+   * The arrival time of the last message that the user deleted with the conversation, by the nodes' clocks. Messages up
+   * to that time that come from our other devices are dropped.
+   */
   readonly deletedUntilMs?: number
-  /** How long texts stay that are written now. Absent: nobody has ever set that. */
+  /** The lifetime of new messages. Absent if it has never been set. */
   readonly lifetime?: TextLifetime
-  /** Who has set it, as far as that is known. */
+  /** The member who set the lifetime, if known. */
   readonly lifetimeBy?: string
-  /** Our inviter may not set the lifetime, and no member who may has stated it to us yet. */
+  /** True if our inviter may not set the lifetime, and no member who may has stated it to us yet. */
   readonly isLifetimeUnconfirmed?: boolean
-  /** When the next text of it goes, or some other time before that, by the nodes' clocks. */
+  /**
+   * A time at or before which the conversation's next message disappears, and at which expiry is checked again. It is
+   * by the nodes' clocks.
+   */
   readonly nextEndMs?: number
-  /** Of a group: how people come in by its link. Absent: it has never had one. */
+  /**
+   * The group's join link and its join requests (`door` is the stored name). Absent if the group has never had a link.
+   */
   readonly door?: DoorPart
-  /** Names that were in the group and are out: no link lets them in by itself. */
+  /** The former members of the group. No link admits them without approval. */
   readonly formerMembers?: readonly string[]
 }
 
@@ -236,38 +276,42 @@ export interface SuccessorOffer {
   readonly by: string
 }
 
-/** The link of a group, and who has come with it. */
+/**
+ * The join link of a group, and the join requests that came through it. `knocks` is the stored name of join requests.
+ */
 export interface DoorPart {
-  /** Absent: there is none now. */
+  /** The current link. Absent if it is turned off. */
   readonly link?: LinkPart
-  /** When a member last changed it, by the clock of that one, and the id of the change. */
+  /** The time of the link's last change, by the clock of the member who made it, and the id of that change. */
   readonly setAtMs: number
   readonly id: Uint8Array
-  /** Secrets of links that serve no more, the last ones. */
+  /** The secrets of the most recently withdrawn links. */
   readonly former: readonly Uint8Array[]
   readonly knocks: readonly KnockPart[]
-  /** Those that came on one day, counted from 1970 by the nodes' clocks. */
+  /** The number of join requests on one day. Days are counted from 1970, by the nodes' clocks. */
   readonly knocksOfDay?: { readonly day: number; readonly count: number }
 }
 
-/** Secret. */
+/** The secret of a join link, and its admission rule. */
 export interface LinkPart {
   readonly secret: Uint8Array
   readonly entry: GroupEntry
 }
 
-/** Somebody who asks to come in. */
+/** A join request that this device has received, directly or from another member. */
 export interface KnockPart {
   readonly name: string
   readonly id: Uint8Array
   readonly deviceKey: Uint8Array
-  /** When it came, by the nodes' clocks. */
+  /** When the request arrived, by the nodes' clocks. */
   readonly atMs: number
-  /** unchecked: whether the name has this device is not known yet; declined: the user does not want to see it. */
+  /**
+   * `unchecked`: it is not known yet whether the name lists this device. `declined`: the user has hidden the request.
+   */
   readonly state: 'unchecked' | 'waiting' | 'declined'
-  /** The signed `Knock`, if the requester sent it to us. We forward it to the other members. */
+  /** The signed join request, if the requester sent it to us. We forward it to the other members. */
   readonly request?: Uint8Array
-  /** The rule by which this device is adding it. */
+  /** The rule by which this device is adding the requester. */
   readonly admitted?: GroupEntry
   readonly attempts: number
   readonly dueAtMs: number
@@ -284,43 +328,51 @@ export interface RemovalPart {
   /** When the announcement arrived, by the nodes' clocks. */
   readonly atMs: number
   readonly name: string
-  /** The member who announced it. */
+  /** The member who announced the removal. */
   readonly by: string
-  /** When this device commits it, if no other device has. */
+  /** When this device commits the removal, if no other device has. */
   readonly dueAtMs: number
 }
 
-/** What is known of an MLS group without its secrets. */
+/** The state of an MLS group, without its secrets. */
 export interface GroupRow extends Row {
   readonly conversation: string
   readonly epoch: number
   readonly creator: string
-  /** Node key of the creator's home that orders the commits. */
+  /** The key of the sequencer: the creator's home node that orders the commits. */
   readonly sequencer: Uint8Array
   readonly members: readonly LeafRow[]
   readonly ownLeaf: number
-  /** Absent: the group has no admins. */
+  /** The admins and rights. Absent if the group has no admins. */
   readonly roles?: Roles
   /** In a group with admins, the keys of devices whose clients may not enforce roles. */
   readonly olderDevices?: readonly Uint8Array[]
-  /** Keys of devices that are in it by the word of whoever invited us; `../groups/unknown-members.ts`. */
+  /**
+   * The keys of member devices that only our inviter vouches for, and that were not looked up yet
+   * (`../groups/unknown-members.ts`).
+   */
   readonly unchecked?: readonly Uint8Array[]
   readonly removals?: readonly RemovalPart[]
-  /** Members that have no device in the group for now; `../groups/departures.ts`. */
+  /** The members that temporarily have no device in the group (`../groups/departures.ts`). */
   readonly awaited?: readonly string[]
-  /** Another member has written in it. */
+  /** Whether another member has sent a message in the group. */
   readonly isConfirmed: boolean
-  /** Until then, the member whose Welcome told us the roles. That member may replace it with another one. */
+  /**
+   * Until `isConfirmed`, the member whose Welcome told us the roles. That member may replace it with another Welcome.
+   */
   readonly inviter?: string
-  /** Read, but not written in any more. */
+  /** Whether a newer group has replaced this one. It is still read, but no longer written to. */
   readonly isSuperseded: boolean
-  /** Messages that this device encrypted since it last renewed its keys. */
+  /** The number of messages that this device has encrypted since it last renewed its keys. */
   readonly encrypted: number
-  /** When this device next replaces its leaf key (`../groups/commits/leaf-updates.ts`). Until `isReady`, it waits for a message of another name. */
+  /**
+   * When this device next replaces its leaf key (`../groups/commits/leaf-updates.ts`). Until `isReady`, it waits for a
+   * message from another name.
+   */
   readonly leafUpdate?: { readonly dueAtMs: number; readonly isReady: boolean }
 }
 
-/** Secret: `encodeGroup` of the engine. */
+/** The secret state of an MLS group, as `encodeGroup` serialises it. */
 export interface StateRow extends Row {
   readonly state: Uint8Array
 }
@@ -331,53 +383,57 @@ export interface LetterPart {
   readonly receiptKey: Uint8Array
 }
 
-/** A commit on its way to its place. */
+/** The envelope that submits a commit to the sequencer. */
 export interface OrderedPart extends LetterPart {
-  /** Absent in rows of earlier versions: the group's own id, and `epoch`. */
+  /** The slot that the commit claims. Absent in rows of earlier versions, where it is the group's id and `epoch`. */
   readonly order?: CommitOrder
 }
 
-/** A commit of ours of which it is not known yet whether it has its place. Key: the group. */
+/** A commit of ours that the sequencer has not confirmed yet. The key is the group. */
 export interface PendingRow extends Row, OrderedPart {
   readonly epoch: number
   readonly commit: Uint8Array
   readonly welcome?: Uint8Array
-  /** Secret: the group once the commit has won. */
+  /** The secret state of the group after the commit, which is used if the commit wins. */
   readonly next: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
-  /** Indices of the leaves that it removes only because their names no longer list them. */
+  /** The indices of the leaves that the commit removes only because their names no longer list them. */
   readonly unlisted?: readonly number[]
-  /** The sequencer has not answered since then, by the nodes' clocks, while others did. */
+  /** Since when the sequencer has not answered while other nodes did, by the nodes' clocks. */
   readonly silentSinceMs?: number | undefined
   readonly attempts: number
   readonly dueAtMs: number
 }
 
-/** The last commit of a group, until it is known that it has its place. Key: the group. */
+/** The last commit of a group, until the sequencer has confirmed that it holds its slot. The key is the group. */
 export interface UnprovenRow extends Row, OrderedPart {
-  /** Its place. */
+  /** The epoch whose slot the commit claims. */
   readonly epoch: number
   readonly commit: Uint8Array
-  /** Secret: the group before it, to go back to when another commit has the place. */
+  /** The secret state of the group before the commit, for rolling back if another commit holds the slot. */
   readonly before: Uint8Array
-  /** It is not taken yet: it takes us out. */
+  /** Whether the commit is not applied yet, because it removes this device. */
   readonly isHeld: boolean
   readonly isOwn: boolean
   readonly takenAtMs: number
   readonly attempts: number
   readonly dueAtMs: number
-  /** As in `PendingRow`. */
+  /** Since when the sequencer has not answered, as in `PendingCommitRow`. */
   readonly silentSinceMs?: number | undefined
-  /** Commits that came after it while the sequencer did not answer. They are asked about next, in this order. */
+  /** The commits that followed while the sequencer did not answer. They are checked next, in this order. */
   readonly later?: readonly UnprovenRow[]
 }
 
-/** A change that a group should see, until a commit has made it. Shelf: the group. */
+/**
+ * A pending change of a group, stored until a commit has made it. The partition is the group, and `wishes` is the
+ * table's stored name.
+ */
 export interface GroupChangeRow extends Row {
   readonly group: string
   /**
-   * renew: a device that has fallen behind is taken out and comes in again, by one commit. The last five change roles
-   * (`../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name` is a right.
+   * The kind of change. `refresh` renews our keys. `renew` removes a device that has fallen behind and adds it again,
+   * in one commit. The last five change roles (`../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
+   * is a right.
    */
   readonly want:
     | 'add'
@@ -390,24 +446,24 @@ export interface GroupChangeRow extends Row {
     | 'restrict'
     | 'succeed'
   readonly name: string
-  /** With `renew`: the device's signed `RejoinRequest`, if it has asked. */
+  /** For `renew`, the device's signed `RejoinRequest`, if it has sent one. */
   readonly request?: Uint8Array
-  /** Absent: every device of the name. */
+  /** The device that the change applies to. Absent if it applies to every device of the name. */
   readonly deviceKey?: Uint8Array
   readonly attempts: number
   readonly dueAtMs: number
 }
 
-/** What waits for a name that somebody holds and nobody can write to yet. */
+/** The field of rows that may wait for a registered name that cannot receive messages yet. */
 export interface ForUnready {
-  /** When that was last found out; absent: it does not wait for that. */
+  /** When the name was last found unable to receive. Absent if the row does not wait for that. */
   readonly unreadyAtMs?: number | undefined
 }
 
-/** A text that is not encrypted yet. Key: that of its history row. */
+/** An outgoing message that is not encrypted yet. The key is that of its history row. */
 export interface DraftRow extends Row, ForUnready {
   readonly conversation: string
-  /** As in `OutboxRow`. */
+  /** How often the message was resent, as in `OutboxRow`. */
   readonly timesAgain?: number
   readonly madeAtMs: number
   readonly attempts: number
@@ -415,48 +471,53 @@ export interface DraftRow extends Row, ForUnready {
 }
 
 export interface OutboxRow extends Row, LetterPart, ForUnready {
-  /** The epoch for which its text was encrypted. */
+  /** The epoch for which the envelope's message was encrypted. */
   readonly epoch?: number | undefined
-  /** When a node accepted it, by the nodes' clocks. */
+  /** When a node accepted the envelope, by the nodes' clocks. */
   readonly postedAtMs?: number
-  /** The letter's queue, whose letters leave one after the other. */
+  /** The envelope's queue (`lane` is the stored name). The envelopes of one queue are sent one after another. */
   readonly lane: string
   readonly recipient: string
-  /** Key of the history row whose text it carries. */
+  /** The key of the history row whose message the envelope carries. */
   readonly text?: string
-  /** Devices that are members by the Welcome which it carries. */
+  /** If the envelope carries a Welcome, the keys of the devices that it adds. */
   readonly invited?: readonly Uint8Array[]
-  /** When the first invitation was made whose place this one has taken, by the nodes' clocks. */
+  /** If this invitation repeats an expired one, when the first was made, by the nodes' clocks. */
   readonly invitedAtMs?: number
-  /** It may be lost: nothing waits for it. */
+  /** Whether the envelope may be lost, because nothing waits for it. */
   readonly isExpendable: boolean
   readonly group: string
   /**
-   * direct: sent to the recipient's own address, to be posted when no receipt comes; taken: a node has it, to be
-   * asked what became of it; fetched: a device has it by the word of its home node, to be said again when no receipt comes;
-   * unfetched: an invitation that has expired, until another one takes its place.
+   * How far the envelope has come.
+   * - `waiting`: it has yet to be sent.
+   * - `direct`: it was sent to the recipient's own address, and goes to a node if no receipt comes.
+   * - `taken`: a node has it, and will be asked for its delivery state.
+   * - `fetched`: the home node reports that a device has it. The message is resent if no receipt comes.
+   * - `unfetched`: it is an expired invitation, kept until another one replaces it.
    */
   readonly stage: 'waiting' | 'direct' | 'taken' | 'fetched' | 'unfetched'
-  /** How often its text was said again because nobody confirmed it. */
+  /** How often the message was resent because it was not confirmed. */
   readonly timesAgain?: number
   readonly attempts: number
   readonly dueAtMs: number
   readonly madeAtMs: number
   readonly takenBy?: Uint8Array
-  /** Kept so long by the node that has it. */
+  /** When the envelope expires at the node that has it. */
   readonly untilMs?: number
-  /** Once a home node has it, it goes to a second one. */
+  /** True if a redundant copy goes to a second home node once the first has the envelope. */
   readonly needsSpare?: boolean
-  /** It is such a spare: the home node that has it already. */
+  /** Set if this row is such a redundant copy: the key of the home node that already has the envelope. */
   readonly alreadyAt?: Uint8Array
 }
 
-/** A message that cannot be read yet. Key: its letter. Shelf: its group. */
+/** A received message that cannot be processed yet. The key identifies its envelope, and the partition is its group. */
 export interface WaitingRow extends Row {
   readonly group: string
   /**
-   * unproven: the group's last commit may have no place; in-order: what came before it has just become readable; no-room:
-   * there are too many conversations.
+   * Why the message waits. The less obvious values are:
+   * - `unproven`: the group's last commit may not hold its slot.
+   * - `in-order`: earlier messages have just become readable, and go first.
+   * - `no-room`: there are too many conversations.
    */
   readonly why:
     | 'unknown-group'
@@ -469,299 +530,355 @@ export interface WaitingRow extends Row {
   readonly message: Uint8Array
   readonly arrivedAtMs: number
   readonly untilMs: number
-  /** 0: what it waited for has come. */
+  /** When to try again. It is 0 once the thing that the message waited for has arrived. */
   readonly dueAtMs: number
   readonly attempts: number
 }
 
-/** What the sender of texts that came is still to be told. */
+/**
+ * Pending receipts, or other answers that the sender of received messages has yet to get. `owed` is the table's stored
+ * name.
+ */
 export interface OwedRow extends Row {
   readonly conversation: string
   readonly name: string
   readonly ids: readonly Uint8Array[]
   readonly dueAtMs: number
   /**
-   * Absent: that we have them. held: that they are not shown. refused: that they cannot be. wanted: that those can be sent again, since the user has
-   * accepted their sender, until they have come; wanted-later: not yet; deleted: not yet, and the user has deleted the
-   * conversation since, so that later ones are a new request. reactions: our own, by their ids, to all who are in the conversation.
-   * read: a read receipt for our other devices (`../conversations/read-receipts.ts`).
+   * The kind of answer. Absent for an ordinary receipt.
+   * - `held`: the messages are not shown.
+   * - `refused`: the messages cannot be shown.
+   * - `wanted`: the user has accepted the sender, who is asked to resend the messages until they arrive.
+   * - `wanted-later`: as `wanted`, but the user has not accepted the sender yet.
+   * - `deleted`: as `wanted-later`, but the user has deleted the conversation, so later messages are a new request.
+   * - `reactions`: `ids` are our own delayed reactions, for all members of the conversation.
+   * - `read`: a read receipt for our other devices (`../conversations/read-receipts.ts`).
    */
   readonly about?: 'held' | 'refused' | 'wanted' | 'wanted-later' | 'deleted' | 'reactions' | 'read'
-  /** How often they were asked for. */
+  /** How often the sender was asked to resend the messages. */
   readonly attempts?: number
 }
 
-/** Secret. Key: the reference of the key package. */
+/** One of our key packages, with its secrets. The key is the package's reference. */
 export interface PackageRow extends Row {
   readonly package: Uint8Array
   readonly secrets: Uint8Array
   readonly isLastResort: boolean
-  /** A Welcome has used this last resort. */
+  /** True if a Welcome has used this last-resort package. */
   readonly isUsed?: boolean
-  /** Since when every home node has a newer last resort, by the nodes' clocks. */
+  /** Since when every home node has had a newer last-resort package, by the nodes' clocks. */
   readonly replacedAtMs?: number
   readonly untilMs: number
 }
 
-/** Key: the name. Our own name has one too. */
+/** A contact. The key is its name. Our own name has a row too. */
 export interface ContactRow extends Row {
-  /** The owner key that the user trusts: of the first registration seen, or the one accepted last. */
+  /** The owner key that the user trusts: that of the first registration seen, or the one accepted last. */
   readonly pinnedKey: Uint8Array
   readonly ownerKey: Uint8Array
-  /** Of its registration; -1: nobody here has seen one (`../groups/pending-changes.ts`). */
+  /**
+   * The sequence number of the contact's registration, or -1 if this device has not seen one
+   * (`../groups/pending-changes.ts`).
+   */
   readonly sequence: number
   readonly devices: readonly Uint8Array[]
-  /** Since when the name has these devices, as far as we saw it change. */
+  /** When this device last saw the list of devices change. */
   readonly devicesSinceMs?: number
-  /** When devices (hex) were recently taken off the registration (`../groups/removed-senders.ts`). */
+  /**
+   * When devices were recently removed from the registration, by device key in hex (`../groups/removed-senders.ts`).
+   */
   readonly unlistedAtMs?: Readonly<Record<string, number>>
-  /** Those of these devices that may have been lost at any earlier time. */
+  /** The devices in `unlistedAtMs` that may have been lost at any earlier time. */
   readonly lostEarlier?: readonly Uint8Array[]
   readonly firstSeenMs: number
-  /** Mixnet addresses by device key (hex), for direct mode. */
+  /** The contact's mixnet addresses for direct mode, by device key (hex). */
   readonly addresses: Readonly<Record<string, { address: string; untilMs: number }>>
-  /** Until when the address that we told them serves. */
+  /** Until when the mixnet address that we gave the contact is valid. */
   readonly toldUntilMs: number
-  /** The user wants nothing of it. */
+  /** True if the user has blocked the contact. */
   readonly isBlocked?: boolean
-  /** When the user last blocked or unblocked it, on any device, by the nodes' clocks. */
+  /** When the user last blocked or unblocked the contact, on any device, by the nodes' clocks. */
   readonly blockedAtMs?: number
-  /** Of the owner key, if it is not the pinned one. */
+  /** Why the owner key has changed, if it is not the pinned one. */
   readonly keyChange?: KeyChange | undefined
-  /** Devices whose program knows reactions, edits, deletions, lifetimes and texts with files (`../contacts/reacting-devices.ts`). */
+  /**
+   * The devices whose client supports reactions, edits, deletions, lifetimes and attachments
+   * (`../contacts/reacting-devices.ts`).
+   */
   readonly reactingDevices?: readonly Uint8Array[]
-  /** Another device of ours has said which key the user trusts there: that counts once. */
+  /**
+   * True if a history transfer has reported which key the user trusts on another of our devices. Only the first such
+   * report counts.
+   */
   readonly isPinBrought?: boolean
-  /** Of our own name: when each other device (hex) was last told that ours does, by the nodes' clocks. */
+  /**
+   * In our own row: when each of our other devices (hex) was last told that this one supports message updates, by the
+   * nodes' clocks.
+   */
   readonly toldDevices?: Readonly<Record<string, number>>
 }
 
-/** Our mailbox at a home node. Key: the node (hex); empty: any, before such rows were kept. */
+/**
+ * When our mailbox at a home node was last read. The key is the node (hex). An empty key stands for any node, from
+ * before these rows were stored.
+ */
 export interface HomeRow extends Row {
-  /** All that it kept had been taken then, by its clock. */
+  /** When everything that the node held had last been fetched, by the node's clock. */
   readonly readAtMs: number
-  /** The same by our clock; absent: nobody noted it. */
+  /** The same time by our own clock. Absent if it was not recorded. */
   readonly readAtOwnMs?: number
 }
 
 /**
- * A group that may have gone on without us while we were away: nothing is built on its state until a member has shown that
- * it is current. Key: the group.
+ * A resync of a group that may have advanced while we were offline. No commit builds on our state until a member has
+ * confirmed that it is current. The key is the group, and `doubts` is the table's stored name.
  */
 export interface DoubtRow extends Row {
-  /** By the nodes' clocks. */
+  /** When the resync began, by the nodes' clocks. */
   readonly sinceMs: number
-  /** Ids of our requests to be added again: a receipt of one says that the state is current. */
+  /** The ids of our rejoin requests. A receipt for one of them confirms that our state is current. */
   readonly asked: readonly Uint8Array[]
-  /** We miss changes, and the node that orders them has forgotten them. */
+  /** Whether we have missed commits that the sequencer no longer has. */
   readonly isForgotten: boolean
-  /** The cause is our own long absence. Other members can bring about every other cause. */
+  /** True if the cause is our own long absence. Other members can bring about every other cause. */
   readonly isAfterAbsence?: true
   /** The member whose commit has removed this device and added it again. */
   readonly renewedBy?: string
-  /** Our epoch when we learned that. A member may repeat the missing commits. */
+  /** Our epoch when `isForgotten` was set. A member may still repeat the missing commits. */
   readonly forgottenEpoch?: number | undefined
   readonly attempts: number
   readonly dueAtMs: number
 }
 
-/** A member's device that asked to be added again, or was. Key: the group and the device (hex). */
+/**
+ * Records that a member's device has asked to rejoin, or was added again. The key is the group and the device (hex).
+ * Other modules use this table (`returns`) for the records that the optional fields describe.
+ */
 export interface ReturnRow extends Row {
-  /** Requests that are not later than this are over. */
+  /** Rejoin requests that are not later than this time count as handled. */
   readonly atMs: number
   /** Only in rows of `../groups/resync/missed-updates.ts`: a leaf update that is kept for absent members. */
   readonly commit?: Uint8Array
   /** The key of the device that made that update. */
   readonly committer?: Uint8Array
-  /** When that update was last repeated, by this device's clock. Absent unless it is of our name, and unconfirmed. */
+  /**
+   * When that update was last repeated, by this device's clock. Absent unless our own name made it, and it is
+   * unconfirmed.
+   */
   readonly repeatedAtMs?: number
   /** Only in rows of `../groups/sent-settings.ts`: an encoded content that we have sent, and its recipients. */
   readonly setting?: { readonly content: Uint8Array; readonly names: readonly string[] }
-  /** The epoch of that content or of our leave note, or the one to which the updates lead that a device was sent. */
+  /** The epoch of that content or of our leave note, or the epoch that the leaf updates sent to a device lead to. */
   readonly epoch?: number
 }
 
-/** A letter that was taken. Place: its number. */
+/** Records an envelope that was processed, to recognise duplicates. The position is its sequence number. */
 export interface SeenRow extends Row {
-  /** Of a text that has not come yet (`../conversations/early-amendments.ts`). */
+  /**
+   * The reactions to, or the deletion of, a message that has not arrived yet (`../conversations/early-amendments.ts`).
+   */
   readonly reactions?: Reactions
   readonly isDeleted?: boolean
   /** When another device of ours read a message that has not arrived here yet. */
   readonly readAtMs?: number
 }
 
-/** A message of others that was not shown yet (`../conversations/unread-messages.ts`). Key: that of its history row. Shelf: its conversation. */
+/**
+ * Marks a received message as unread (`../conversations/unread-messages.ts`). The key is that of its history row, the
+ * partition is its conversation, and `news` is the table's stored name.
+ */
 export interface NewsRow extends Row {}
 
-/** A text that goes at some time (`../conversations/endings.ts`). Key: that of its history row. Shelf: its conversation. */
+/**
+ * Schedules the expiry of a disappearing message (`../conversations/endings.ts`). The key is that of its history row,
+ * the partition is its conversation, and `endings` is the table's stored name.
+ */
 export interface EndingRow extends Row {}
 
-/** A file that is here, all of it or some pieces. Key: its message. */
+/** A file that is stored on this device, completely or in part. The key is that of its message. */
 export interface FileRow extends Row {
   readonly pieces: number
   readonly keptAtMs: number
-  /** No node has all of it yet. */
+  /** Whether the file still has to be uploaded, because no node has all of it. */
   readonly isLeaving: boolean
 }
 
-/** Key: the message and the number. Shelf: the message. Place: the number. */
+/**
+ * One chunk of a locally stored file. The key is the message and the chunk's number. The partition is the message, and
+ * the position is the number.
+ */
 export interface PieceRow extends Row {
-  /** As nodes have it. */
+  /** The encrypted chunk, as nodes store it. */
   readonly piece: Uint8Array
 }
 
-/** Where old messages are that go out. */
+/** The progress of an outgoing history transfer, which walks the history from newest to oldest in two rounds. */
 export interface TransferRounds {
-  /** Those that stand lower, down to `until`, have still to go. */
+  /** The messages at positions below this one, down to `until`, have yet to be sent. */
   readonly before: number
-  /** 0 in the first round. The second one brings what has come since the first began, and may stand further up. */
+  /**
+   * The lowest position of this round. It is 0 in the first round. The second round sends the messages that arrived
+   * since the first began, and so ends at a higher position.
+   */
   readonly until: number
-  /** The place of what was written when the first round began. */
+  /** The position that a new message had when the first round began. */
   readonly begunAt: number
-  /** That nodes have got for it. */
+  /** The number of bytes uploaded to nodes for this transfer. */
   readonly bytes: number
-  /** When a node had the whole part; when the other device was last told of it, and how often. */
+  /**
+   * When a node had the whole current part. The next two fields say when, and how often, the other device was notified
+   * of it.
+   */
   readonly partAtMs: number
   readonly toldAtMs: number
   readonly toldTimes: number
 }
 
-/** Old messages that go to another device of ours, or come from one. Key: `../conversations/transfers.ts`. */
+/** A history transfer to or from another of our devices. `../conversations/transfers.ts` defines the key. */
 export interface TransferRow extends Row {
   readonly direction: 'in' | 'out'
-  /** Key of the other device. */
+  /** The key of the other device. */
   readonly device: Uint8Array
-  /** 16 random bytes: the next time there are others. */
+  /** The id of the transfer: 16 random bytes, new for each transfer. */
   readonly transfer: Uint8Array
   readonly state: 'going' | 'done' | 'stopped' | 'failed'
-  /** A sentence: why it failed. */
+  /** An English sentence that says why the transfer failed. */
   readonly reason?: string
-  /** That the new device has, and about how many there are. */
+  /** The number of messages that the receiving device has. `allMessages` is the estimated total. */
   readonly messages: number
   readonly allMessages: number
-  /** Of the last part that the new device has; 0: none. */
+  /** The number of the last part that the receiving device has, or 0 if it has none. */
   readonly number: number
-  /** One that it has still to take. */
+  /** The part that the receiving device has yet to download. */
   readonly part?: HistoryPart
-  /** Of what goes out. */
+  /** The progress of an outgoing transfer. */
   readonly rounds?: TransferRounds
 }
 
-/** What somebody calls himself, as he said it last. */
+/** The latest profile that a name has sent, without its picture. */
 export interface SaidProfile {
-  /** 16 bytes. */
+  /** The id of this version of the profile: 16 bytes. */
   readonly id: Uint8Array
-  /** Empty: none. */
+  /** The display name, or empty for none. */
   readonly displayName: string
   readonly hasPicture: boolean
-  /** By the clock of who said it. */
+  /** When the profile was set, by its owner's clock. */
   readonly setAtMs: number
-  /** Since when the name is here, by the nodes' clocks. */
+  /** Since when this device has had this display name, by the nodes' clocks. */
   readonly sinceMs: number
 }
 
-/** Key: the name. Our own has one too. */
+/** The profile of a name, and which of its devices have ours. The key is the name. Our own name has a row too. */
 export interface ProfileRow extends Row {
-  /** Absent: nothing, or it was removed here. */
+  /** The name's profile. Absent if it has sent none, or the profile was removed on this device. */
   readonly said?: SaidProfile
-  /** Of one that was removed here: it can be asked for again. */
+  /** The id of a profile that was removed on this device, so that it can be requested again. */
   readonly removedId?: Uint8Array
-  /** Which of its devices (hex) got our profile, by the id of that one, and when: by the nodes' clocks. */
+  /** For each of the name's devices (hex): the id of our profile that it was sent, and when, by the nodes' clocks. */
   readonly told?: Readonly<Record<string, ToldProfile>>
 }
 
 export interface ToldProfile {
   readonly id: Uint8Array
   readonly atMs: number
-  /** The device has said that it has it. */
+  /** Whether the device has confirmed that it has the profile. */
   readonly isConfirmed: boolean
 }
 
-/** By which home nodes know letters of contacts. Key: the name whose home nodes they are; our own has one too. */
+/**
+ * The contact tokens by which a name's home nodes recognise envelopes from its contacts (`words` is their stored name).
+ * The key is the name. Our own name has a row too.
+ */
 export interface WordsRow extends Row {
-  /** Latest first. Of others only the latest. */
+  /** The tokens, newest first. For other names only the newest is kept. */
   readonly words: readonly ContactWord[]
-  /** When the latest came or was made, by the nodes' clocks. */
+  /** When the newest token arrived or was created, by the nodes' clocks. */
   readonly sinceMs: number
-  /** Of others: who held the name then. */
+  /** For another name, its owner key at that time. */
   readonly ownerKey?: Uint8Array
-  /** Of our own: which home nodes (hex) have them, by the number of the latest, and since when. */
+  /** For our own name: the number of the newest token that each home node (hex) has, and since when. */
   readonly leftAt?: Readonly<Record<string, { readonly number: number; readonly atMs: number }>>
 }
 
-/** The picture of a profile: a small JPEG. Key: the name. */
+/** The picture of a profile, a small JPEG. The key is the name. */
 export interface PictureRow extends Row {
   readonly picture: Uint8Array
 }
 
-/** A group that we have asked to come into by its link. Key: the mark in the link (hex). */
+/** Our own request to join a group through its link. The key is the group's mark in the link (hex). */
 export interface JoiningRow extends Row {
-  /** Secret. */
+  /** The secret of the link. */
   readonly secret: Uint8Array
   readonly title: string
-  /** Id of our knock. */
+  /** The id of our join request. */
   readonly id: Uint8Array
-  /** By the nodes' clocks. */
+  /** When we made the request, by the nodes' clocks. */
   readonly askedAtMs: number
-  /** Who was asked. */
+  /** The members to whom the request was sent. */
   readonly asked: readonly AskedPart[]
-  /** Nobody has let us in for a week. */
+  /** True if no member has admitted us within a week. */
   readonly isUnanswered?: boolean
 }
 
 export interface AskedPart {
   readonly name: string
   readonly devices: readonly Uint8Array[]
-  /** Why the link is of no use there. */
+  /** The reason that this member gave for refusing the request. */
   readonly refusal?: RefusalReason
 }
 
 /**
- * A poll that was opened here, with our ballot: a key, and what undoes the blinding, which nobody else may have. Backups leave it out,
- * since a ballot that two places cast counts for neither. Key: the hash of its file (hex).
+ * A poll that was opened on this device, with our ballot's key and blinding secret, which no one else may have. Backups
+ * omit the row, since a ballot that two devices cast counts for neither. The key is the hash of the poll file (hex).
  */
 export interface PollRow extends Row {
   readonly file: Uint8Array
-  /** When it was opened first, and when it ends, by the nodes' clocks. */
+  /** When the poll was first opened, and when it ends, by the nodes' clocks. */
   readonly openedAtMs: number
   readonly endsAtMs: number
-  /** Absent: members were not asked yet. */
+  /** The state of obtaining our ticket. Absent if the federation's members have not been asked yet. */
   readonly draw?: Draw
-  /** When a quorum had signed it. */
+  /** When a quorum had signed the ticket. */
   readonly drawnAtMs?: number
-  /** Why this device asks for none: a sentence. */
+  /** An English sentence that says why this device requests no ticket. */
   readonly obstacle?: string
   readonly vote?: VoteRow
 }
 
 export interface VoteRow {
-  /** From 0. */
+  /** The index of the chosen option, from 0. */
   readonly choice: number
   readonly leavesAtMs: number
-  /** Its time was not drawn. */
+  /** True if the user chose to send the ballot at once, instead of at a random time. */
   readonly isNow?: boolean
-  /** How often its time has passed while nothing ran. */
+  /** How often the ballot's sending time has passed while the program was not running. */
   readonly missed?: number
-  /** How often members were asked that a quorum does without. */
+  /** How often the remaining members were asked after a quorum already had the ballot. */
   readonly further?: number
-  /** Once it was ready to leave: always the same. */
+  /** The encoded ballot, once it was ready to be sent. Every attempt sends these same bytes. */
   readonly ballot?: Uint8Array
   readonly receipts: readonly Receipt[]
 }
 
-/** A poll that we were making when it was interrupted: members count polls, and take this one again. Key: its kind. */
+/**
+ * A poll whose creation was interrupted. Members count the polls that we create, and accept this same one again. The
+ * key is the kind of poll.
+ */
 export interface PollDraftRow extends Row {
   readonly head: Uint8Array
   readonly signature: Uint8Array
-  /** Once members have given their keys. */
+  /** The poll file, once the members have given their keys. */
   readonly file?: Uint8Array
 }
 
-/** Our pass of one day for one service, or what has come of drawing it. Key: the hash of the service's poll file (hex), and the day. */
+/**
+ * Our pass for one day and one service, or the state of obtaining it. The key is the hash of the service's poll file
+ * (hex), and the day.
+ */
 export interface PassRow extends Row {
   readonly endsAtMs: number
   readonly draw: Draw
-  /** Once a quorum has signed it. */
+  /** The pass, once a quorum has signed it. */
   readonly pass?: string
 }
 
@@ -802,34 +919,43 @@ export type Table = keyof Tables
 export type Change =
   | { readonly [T in Table]: { readonly table: T; readonly put: Tables[T] } }[Table]
   | { readonly table: Table; readonly remove: string }
-  /** Removes the rows of a shelf whose place is lower. */
+  /** Removes the rows of a partition whose position is lower than `removeBelow`. */
   | { readonly table: Table; readonly shelf: string; readonly removeBelow: number }
 
 /**
- * What comes back is equal to what was put, and never the same object twice. Rows are made of texts, finite numbers, truth
- * values and bytes, in plain objects and lists: no other kind comes back from every memory.
+ * The storage of a messenger. A row that is read equals the one that was written, and is a new object each time. Rows
+ * may contain only strings, finite numbers, booleans and bytes, in plain objects and arrays, because not every
+ * implementation preserves other types.
  */
 export interface MessageMemory {
-  /** Every row of a table, in any order. */
+  /** Returns every row of a table, in any order. */
   all<T extends Table>(table: T): Promise<readonly Tables[T][]>
   get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
-  /** Rows of a shelf with a place lower than `before`, which may be any number, the highest first. */
+  /**
+   * Returns the rows of a partition whose position is lower than `before`, highest first. `before` may be any number.
+   */
   page<T extends Table>(
     table: T,
     shelf: string,
     before: number,
     limit: number,
   ): Promise<readonly Tables[T][]>
-  /** Of the history, by a memory that has a quicker way to them than its rows. `textPage` reads from any memory. */
+  /**
+   * Returns a page of message texts, if the store has a faster way to them than reading the history rows.
+   * `readTextPage` works with any store.
+   */
   texts?(conversation: string, before: number): Promise<TextPage>
   /**
-   * Resolves when all of them are durable; when it rejects, all or none are.
-   * @throws NothingSavedError when it is certain that none are
+   * Saves changes atomically. It resolves when all are durable. If it rejects, either all or none were saved.
+   * @throws NothingSavedError if it is certain that none were saved
    */
   commit(changes: readonly Change[]): Promise<void>
 }
 
-/** The memory holds what it held before, and may take the same changes later, as when a disk has room again. */
+/**
+ * Thrown when a commit has left the store unchanged. The same changes may succeed later, for example once the disk has
+ * space again.
+ */
 export class NothingSavedError extends Error {
   override readonly name = 'NothingSavedError'
 }

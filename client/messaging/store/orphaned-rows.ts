@@ -4,10 +4,16 @@ import { amendmentsShelf, targetKeyOf } from './amendment-shelf.js'
 import { type Change, type MessageMemory, NothingSavedError } from './message-store.js'
 import { rowsOf } from './row-pages.js'
 
-/** The key of a row in `endings` that marks the work as done. The row is on no shelf, so no version reads it as an expiry. */
+/**
+ * The key of a row in `endings` that marks the clean-up as done. The row is in no partition, so no version reads it as
+ * an expiry.
+ */
 const doneKey = 'orphans removed'
 
-/** Must be called before a messenger opens the store. Does nothing once it has succeeded. */
+/**
+ * Removes the orphaned rows. It must be called before a messenger opens the store, and does nothing once it has
+ * succeeded.
+ */
 export async function removeOrphanedRows(memory: MessageMemory): Promise<void> {
   if (await memory.get('endings', doneKey)) return
   const hasContent = async (key: string) => {

@@ -1,12 +1,17 @@
-/** Places on shelves and counts of rows, as every memory takes them: databases differ at the edges. */
+/**
+ * Normalises row positions and page sizes for all store implementations, because databases differ in the edge cases.
+ */
 import type { Row } from './message-store.js'
 
-/** Shelves are read from below `Number.MAX_SAFE_INTEGER`, and numbers above it are not exact. */
+/**
+ * The highest valid position. Partitions are read from below `Number.MAX_SAFE_INTEGER`, above which numbers are not
+ * exact.
+ */
 export const placeMax = Number.MAX_SAFE_INTEGER - 1
 
 /**
- * @returns 0 for a row that names a shelf and no place; undefined without a shelf
- * @throws RangeError for a place at which no page would find the row
+ * Returns a row's position in its partition: 0 if it states none, and undefined if it is in no partition.
+ * @throws RangeError for a position at which no page would find the row
  */
 export function placeOnShelf({ shelf, place = 0 }: Row): number | undefined {
   if (shelf === undefined) return undefined
@@ -14,7 +19,7 @@ export function placeOnShelf({ shelf, place = 0 }: Row): number | undefined {
   throw new RangeError(`A row has the place ${place}: it is a whole number from 0 to ${placeMax}.`)
 }
 
-/** @returns a whole number, 0 for whatever is below 1 */
+/** Converts a page limit to an integer. Any limit below 1 becomes 0. */
 export function rowCount(limit: number): number {
   return limit >= 1 ? Math.min(Math.floor(limit), placeMax) : 0
 }

@@ -1,11 +1,13 @@
-/** Whole shelves of a memory, read page by page. */
+/** Reads a whole partition of a table, page by page. */
 import type { MessageMemory, Table, Tables } from './message-store.js'
 
 const pageRowsMax = 200
 
 /**
- * The rows of a shelf by falling place, as they are asked for. None is left out where several share a place.
- * @param pageRows how many are read at a time @param start only those with a lower place
+ * Yields the rows of a partition by descending position, and reads them on demand. It skips none where several share a
+ * position.
+ * @param pageRows The number of rows that are read at a time.
+ * @param start Only rows with a lower position are yielded.
  */
 export async function* rowsOf<T extends Table>(
   memory: Pick<MessageMemory, 'page'>,
@@ -15,7 +17,7 @@ export async function* rowsOf<T extends Table>(
   start = Number.MAX_SAFE_INTEGER,
 ): AsyncGenerator<Tables[T], void, undefined> {
   let before = start
-  /** Of the place at which the last page ended. */
+  /** The keys of the rows already yielded at the position where the last page ended. */
   let known = new Set<string>()
   let limit = pageRows
   for (;;) {
@@ -23,7 +25,7 @@ export async function* rowsOf<T extends Table>(
     const added = page.filter(({ key }) => !known.has(key))
     yield* added
     if (page.length < limit) return
-    // More rows than that share a place.
+    // More rows share one position than fit into a page, so the page must grow.
     if (added.length === 0) limit *= 2
     const place = page.at(-1)?.place ?? 0
     known = new Set(page.filter((row) => row.place === place).map(({ key }) => key))

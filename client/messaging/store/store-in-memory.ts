@@ -1,4 +1,4 @@
-/** A message memory that lasts as long as the process: for tests and passing conversations. */
+/** Creates a message store that lasts only as long as the process, for tests and temporary conversations. */
 import type { Change, MessageMemory, Row, Table, Tables } from './message-store.js'
 import { placeOnShelf, rowCount } from './places.js'
 
@@ -26,7 +26,7 @@ export function forgetfulMessageMemory(): MessageMemory {
         .map((row) => copied<T>(row))
     },
     async commit(changes) {
-      // Copied and checked first, so that a row that cannot be kept changes nothing.
+      // The changes are copied and checked first, so that an invalid row changes nothing.
       const copies = structuredClone(changes)
       for (const change of copies) if ('put' in change) placeOnShelf(change.put)
       for (const change of copies) apply(rowsOf(change.table), change)

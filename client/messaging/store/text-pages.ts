@@ -1,4 +1,4 @@
-/** Reads the texts of a conversation page by page, for a search. */
+/** Reads the texts of a conversation's messages page by page, for a search. */
 import type { BareText, TextPage } from './bare-texts.js'
 import type { HistoryRow, MessageMemory } from './message-store.js'
 import { rowsOf } from './row-pages.js'
@@ -13,7 +13,7 @@ export function bareTexts(rows: readonly HistoryRow[]): BareText[] {
     })
 }
 
-/** From the memory's index if it has one, else from its rows. */
+/** Returns a page of message texts from the store's search index if it has one, and otherwise from the history rows. */
 export async function textPage(
   memory: MessageMemory,
   conversation: string,

@@ -1,7 +1,7 @@
 /**
- * The messenger's steps run one at a time. A step reads rows and changes some; they are durable in one
- * transaction before it ends. Events and the workers' wake-up come after that. A step that throws has changed
- * nothing.
+ * Runs the messenger's transactions ("steps") one at a time. A step reads rows and changes some, and its changes are
+ * saved atomically before it resolves. Only then are its events emitted and the workers woken. A step that throws has
+ * changed nothing.
  */
 import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
@@ -19,7 +19,7 @@ import {
 } from './message-store.js'
 import { textPage } from './text-pages.js'
 
-/** Kept in memory whole; the others are large, and read one row at a time. */
+/** The tables that are mirrored in memory. The others are large, and are read one row at a time. */
 const mirrored = [
   ...(['conversations', 'groups', 'pendings', 'unproven', 'wishes'] as const),
   ...(['drafts', 'outbox', 'waiting', 'owed', 'packages', 'contacts'] as const),
@@ -27,27 +27,27 @@ const mirrored = [
 ]
 export type MirroredTable = (typeof mirrored)[number]
 
-/** Reads rows as they are after the last step. */
+/** Reads the mirrored rows as the last completed step left them. */
 export interface Reading {
   find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined
   list<T extends MirroredTable>(table: T): Tables[T][]
 }
 
-/** Reads rows as they are in the middle of a step, and changes them. */
+/** Reads and changes rows within a step. Reads include the step's own changes, unless a method says otherwise. */
 export interface Transaction extends Reading {
   get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
-  /** Of a conversation's history, newest first. */
+  /** Returns a page of a conversation's history, newest first. */
   page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]>
-  /** As they were before the step, those first that go first. */
+  /** Returns a conversation's expiry rows as they were before the step, the soonest first. */
   endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]>
   /** Returns the stored files as they were before the step. */
   files(): Promise<readonly FileRow[]>
   put<T extends Table>(table: T, row: Tables[T]): void
   remove(table: Table, key: string): void
   removeBelow(table: Table, shelf: string, place: number): void
-  /** Told when the step is durable. */
+  /** Queues an event, which is emitted once the step is saved. */
   tell(event: MessengerEvent): void
-  /** A number that no other row has had, rising. */
+  /** Returns the next value of a rising counter. No stored row has had that number. */
   nextNumber(): number
 }
 
@@ -64,8 +64,9 @@ export class Transactions implements Reading {
   #isClosed = false
 
   /**
-   * @param tell is called with events of steps that are durable
-   * @param onStep is called after each step: there may be work
+   * Loads the mirrored tables from the store.
+   * @param emit Is called with the events of each step once it is saved.
+   * @param onStep Is called after each step that changed rows, since there may be new work.
    */
   static async open(
     memory: MessageMemory,
@@ -103,7 +104,7 @@ export class Transactions implements Reading {
     return [...(this.#rows.get(table)?.values() ?? [])] as Tables[T][]
   }
 
-  /** Of a conversation's history, newest first. */
+  /** Returns a page of a conversation's history, newest first. */
   page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]> {
     return this.#memory.page('history', conversation, before, limit)
   }
@@ -113,9 +114,11 @@ export class Transactions implements Reading {
   }
 
   /**
-   * Runs after every step before it. Never call it within a step.
-   * @throws what `work` throws, with nothing changed; ClientError `closed`, or `memory` when a transaction fails. Unless it is
-   *   certain that nothing was saved, so does every later step: only a messenger that reads everything again may go on
+   * Runs `work` as one transaction, after all steps that were requested earlier. Never call it from within a step.
+   *
+   * If saving fails, and it is not certain that nothing was saved, every later step fails too: only a messenger that
+   * reloads the store may continue.
+   * @throws any error of `work`, with nothing changed; ClientError `closed`, or `memory` if saving fails
    */
   step<Result>(work: (transaction: Transaction) => Promise<Result>): Promise<Result> {
     const result = this.#tail.then(() => this.#run(work))
@@ -123,7 +126,10 @@ export class Transactions implements Reading {
     return result
   }
 
-  /** Resolves when every step that was asked for before has ended. None begins after that: the memory is somebody else's. */
+  /**
+   * Waits for all steps that were requested earlier. No step begins afterwards, because another messenger may then own
+   * the store.
+   */
   async close(): Promise<void> {
     await this.#tail
     this.#isClosed = true
@@ -240,7 +246,7 @@ function nothingSaved(cause: NothingSavedError): ClientError {
   return new ClientError('memory', sentence, {}, { cause })
 }
 
-/** Whether a later step may succeed, although this one found no room. */
+/** Whether a step failed only because the disk was full, so that a later one may succeed. */
 export function isForNow(error: unknown): boolean {
   return error instanceof ClientError && error.cause instanceof NothingSavedError
 }

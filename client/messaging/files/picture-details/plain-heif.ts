@@ -1,54 +1,56 @@
 /**
- * HEIC and AVIF are boxes in boxes, with places counted from the beginning of the file. So nothing is taken out: what is no part of
- * the picture becomes zeros where it stands.
+ * Strips metadata from HEIC and AVIF. These formats consist of nested boxes with offsets from the start of the file, so
+ * nothing can be cut out. Instead, everything that is not part of the picture is overwritten with zeros.
  */
 import { type PlainPicture, wordAt } from './plain-picture.js'
 
 interface Box {
   readonly type: string
-  /** With its size and type. */
+  /** The offset of the box's header, which holds its size and type. The payload is `from` to `to`. */
   readonly at: number
   readonly from: number
   readonly to: number
 }
 
-/** Where a part of an item is. */
+/** The byte range of one part of an item. */
 interface Extent {
   readonly item: number
   readonly from: number
   readonly to: number
 }
 
-/** Coded pictures, and those that are put together from others. */
+/** The item types of coded images, and of images that are derived from others. */
 const pictures = new Set([
   ...['hvc1', 'hev1', 'lhv1', 'av01', 'avc1', 'vvc1'],
   ...['grid', 'iovl', 'iden', 'tmap'],
 ])
-/** Exif, XMP, and links. */
+/** The item types of metadata: Exif, XMP and links. */
 const notes = new Set(['Exif', 'mime', 'uri '])
 const keptOutside = new Set(['ftyp', 'meta', 'mdat'])
 const keptInMeta = new Set([
   ...['hdlr', 'pitm', 'iinf', 'iloc', 'iref', 'iprp', 'idat', 'dinf', 'grpl'],
 ])
-/** Descriptions, times, and whatever a maker likes. */
+/** The properties that hold metadata: descriptions, timestamps and vendor-specific data. */
 const tellingProperties = new Set(['udes', 'crtt', 'mdft', 'uuid'])
-/** Its place, a byte order, and a list of no tags: some programs look for these. */
+/** An Exif item with only the header offset, the byte order and an empty list of tags. Some programs expect these. */
 const emptyExif = Uint8Array.of(0, 0, 0, 0, 0x4d, 0x4d, 0, 0x2a, 0, 0, 0, 8, 0, 0, 0, 0, 0, 0)
 
-/** @returns undefined: it is damaged, moves, or is made in a way that is not known here */
+/** Returns the picture without metadata, or undefined if it is damaged, animated, or has an unsupported structure. */
 export function plainHeif(given: Uint8Array): PlainPicture | undefined {
   const content = given.slice()
   try {
     const end = clear(content)
     return end === undefined ? undefined : { parts: [content.subarray(0, end)], end: given.length }
   } catch (error) {
-    // A size or place that leads out of the file.
+    // A size or offset points outside the file.
     if (error instanceof RangeError) return undefined
     throw error
   }
 }
 
-/** @returns where the last box ends that is needed */
+/**
+ * Zeroes the metadata in place. Returns the end of the last needed box, or undefined if the structure is not supported.
+ */
 function clear(content: Uint8Array): number | undefined {
   const view = new DataView(content.buffer)
   const outside = boxesIn(view, 0, content.length)
@@ -84,12 +86,15 @@ function clear(content: Uint8Array): number | undefined {
   return outside.findLast(({ type }) => keptOutside.has(type))?.to
 }
 
-/** @throws RangeError */
+/**
+ * Lists the boxes in a byte range.
+ * @throws RangeError if a box extends beyond the range
+ */
 function boxesIn(view: DataView, from: number, to: number): Box[] {
   const boxes: Box[] = []
   for (let at = from; at < to; ) {
     const said = view.getUint32(at)
-    // One means that a longer number follows, and zero that it is the last.
+    // A size of 1 means that a 64-bit size follows, and 0 that the box extends to the end.
     const size = said === 1 ? Number(view.getBigUint64(at + 8)) : said === 0 ? to - at : said
     const box = { at, from: at + (said === 1 ? 16 : 8), to: at + size }
     if (box.from > box.to || box.to > to) throw new RangeError('A box ends outside.')
@@ -100,7 +105,7 @@ function boxesIn(view: DataView, from: number, to: number): Box[] {
   return boxes
 }
 
-/** @returns undefined: an old way, which no phone uses */
+/** Returns the type of each item, by id. Returns undefined for old versions of the entry, which no phone writes. */
 function itemTypes(view: DataView, { from, to }: Box): Map<number, string> | undefined {
   const isShort = view.getUint8(from) === 0
   const types = new Map<number, string>()
@@ -114,7 +119,10 @@ function itemTypes(view: DataView, { from, to }: Box): Map<number, string> | und
   return types
 }
 
-/** @returns undefined: a part is in another file, in another item, or of no said size */
+/**
+ * Returns the byte ranges of all items, or undefined if one is in another file, is in another item, or has no stated
+ * length.
+ */
 function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent[] | undefined {
   let at = from + 4
   const next = (bytes: number): number => {
@@ -158,7 +166,7 @@ function clearBetween(content: Uint8Array, store: Box, needed: readonly Extent[]
   content.fill(0, at, store.to)
 }
 
-/** Programs skip such a box. */
+/** Turns a box into a zeroed `free` box, which decoders skip. */
 function free(content: Uint8Array, { at, from, to }: Box): void {
   content.set([0x66, 0x72, 0x65, 0x65], at + 4)
   content.fill(0, from, to)

@@ -1,4 +1,7 @@
-/** A JPEG is a row of segments. Cameras and programs write what they like into some of them. */
+/**
+ * Strips metadata from a JPEG. The file is a sequence of segments, some of which hold arbitrary data from cameras and
+ * editors.
+ */
 import { asciiBytes, concatBytes } from '../../../../proto/basics/bytes.js'
 import { type PlainPicture, wordAt } from './plain-picture.js'
 import { exifOfTurn, turnIn } from './turn.js'
@@ -7,10 +10,10 @@ const scanBegins = 0xda
 const pictureEnds = 0xd9
 const comment = 0xfe
 const exifWord = 'Exif\0\0'
-/** Of the segment that says how large a pixel is: a small picture may follow. */
+/** The length of a JFIF segment, which states the pixel density, without the thumbnail that may follow. */
 const jfifBytes = 18
 
-/** @returns undefined: it is damaged, or no JPEG */
+/** Returns the picture without metadata, or undefined if it is damaged or not a JPEG. */
 export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
   const parts = [content.subarray(0, 2)]
   let [hasFrame, hasScan, hasExif] = [false, false, false]
@@ -18,7 +21,7 @@ export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
   while (at < content.length) {
     if (content[at] !== 0xff) return undefined
     const marker = content[at + 1] ?? 0
-    // Any number of these may stand before a marker.
+    // Any number of 0xff fill bytes may precede a marker.
     if (marker === 0xff) {
       at += 1
       continue
@@ -33,7 +36,7 @@ export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
       return undefined
     }
     const segment = content.subarray(at, end)
-    // Of a frame; the three others between them are tables.
+    // The markers 0xc0 to 0xcf start a frame, except for these three, which hold tables or are reserved.
     hasFrame ||= marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker)
     at = end
     if (marker === scanBegins) {
@@ -46,14 +49,14 @@ export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
       hasExif = true
     } else parts.push(plainSegment(marker, segment))
   }
-  // One that ends too early is shown as far as it goes.
+  // A truncated picture is kept, because viewers show the part that exists.
   return hasScan ? { parts, end: content.length } : undefined
 }
 
 function scanEnd(content: Uint8Array, from: number): number {
   for (let at = content.indexOf(0xff, from); at !== -1; at = content.indexOf(0xff, at + 1)) {
     const next = content[at + 1] ?? 0
-    // A zero says that this is no marker, and places to begin anew belong to the scan.
+    // 0xff 0x00 is an escaped byte and not a marker, and restart markers belong to the scan.
     if (next !== 0 && next !== 0xff && !(next >= 0xd0 && next <= 0xd7)) return at
   }
   return content.length
@@ -68,7 +71,7 @@ function turnSegment(segment: Uint8Array): Uint8Array {
   return concatBytes(head, asciiBytes(exifWord), exif)
 }
 
-/** What a picture needs to look as it does. */
+/** Returns the part of a segment that the picture needs to look the same, which may be nothing. */
 function plainSegment(marker: number, segment: Uint8Array): Uint8Array {
   const isFree = (marker >= 0xe0 && marker <= 0xef) || marker === comment
   if (!isFree) return segment

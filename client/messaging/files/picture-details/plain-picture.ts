@@ -1,8 +1,8 @@
-/** What the files of this folder give. */
+/** A picture without its metadata, as the strippers in this folder return it. */
 export interface PlainPicture {
-  /** What is left of it, in order. */
+  /** The remaining byte ranges, in order. */
   readonly parts: readonly Uint8Array[]
-  /** Where the picture ends in what was given. Phones put films and further pictures behind it. */
+  /** The offset at which the picture ends in the input. Phones append videos and further pictures after it. */
   readonly end: number
 }
 

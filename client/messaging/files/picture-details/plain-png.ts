@@ -1,16 +1,19 @@
-/** A PNG is a row of chunks, each with its size, name and checksum. */
+/** Strips metadata from a PNG. The file is a sequence of chunks, each with a length, a name and a checksum. */
 import { asciiBytes, concatBytes, uint32Bytes } from '../../../../proto/basics/bytes.js'
 import { type PlainPicture, wordAt } from './plain-picture.js'
 import { exifOfTurn, turnIn } from './turn.js'
 
-/** Colours, what one can see through, the size of a pixel, and what moves. Whatever else may be left out is. */
+/**
+ * The ancillary chunks that are kept: colour, transparency, pixel density and animation. All other ancillary chunks are
+ * dropped.
+ */
 const kept = new Set([
   ...['tRNS', 'cHRM', 'gAMA', 'iCCP', 'sRGB', 'sBIT', 'bKGD', 'hIST', 'pHYs', 'sPLT'],
   ...['cICP', 'mDCV', 'mDCv', 'cLLI', 'cLLi', 'acTL', 'fcTL', 'fdAT'],
 ])
 const headBytes = 8
 
-/** @returns undefined: it is damaged, or no PNG */
+/** Returns the picture without metadata, or undefined if it is damaged or not a PNG. */
 export function plainPng(content: Uint8Array): PlainPicture | undefined {
   const parts = [content.subarray(0, headBytes)]
   const view = new DataView(content.buffer, content.byteOffset, content.length)
@@ -19,7 +22,7 @@ export function plainPng(content: Uint8Array): PlainPicture | undefined {
     const end = at + 12 + view.getUint32(at)
     const name = wordAt(content, at + 4, 4)
     if (end > content.length || !/^[a-z]{4}$/i.test(name)) return undefined
-    // Without one whose name begins with a capital there is no picture.
+    // A name that begins with a capital marks a critical chunk, without which the picture cannot be decoded.
     if (/^[A-Z]/.test(name) || kept.has(name)) parts.push(content.subarray(at, end))
     if (name === 'eXIf') parts.push(turnChunk(content.subarray(at + 8, end - 4)))
     at = end
@@ -35,7 +38,6 @@ function turnChunk(given: Uint8Array): Uint8Array {
   return concatBytes(uint32Bytes(exif.length), named, uint32Bytes(checksum(named)))
 }
 
-/** CRC-32. */
 function checksum(bytes: Uint8Array): number {
   let rest = 0xffff_ffff
   for (const byte of bytes) {

@@ -1,14 +1,17 @@
-/** A WebP is a row of chunks, each with its name and size, in a box that has the size of all. */
+/**
+ * Strips metadata from a WebP. The file is a sequence of chunks, each with a name and a size, in a RIFF container that
+ * states the total size.
+ */
 import { asciiBytes, concatBytes } from '../../../../proto/basics/bytes.js'
 import { type PlainPicture, wordAt } from './plain-picture.js'
 import { exifOfTurn, turnIn } from './turn.js'
 
 const kept = new Set(['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF', 'ICCP'])
 const headBytes = 12
-/** In the first byte of `VP8X`: what else is there. */
+/** The bits in the first byte of `VP8X` that announce Exif and XMP chunks. */
 const flags = { exif: 0x08, xmp: 0x04 }
 
-/** @returns undefined: it is damaged, or no WebP */
+/** Returns the picture without metadata, or undefined if it is damaged or not a WebP. */
 export function plainWebp(content: Uint8Array): PlainPicture | undefined {
   const view = new DataView(content.buffer, content.byteOffset, content.length)
   if (content.length < headBytes || wordAt(content, 0, 4) !== 'RIFF') return undefined
@@ -22,7 +25,7 @@ export function plainWebp(content: Uint8Array): PlainPicture | undefined {
     const size = view.getUint32(at + 4, true)
     const name = wordAt(content, at, 4)
     if (at + 8 + size > end) return undefined
-    // Each begins at an even place.
+    // Each chunk begins at an even offset.
     const next = Math.min(end, at + 8 + size + (size % 2))
     if (name === 'EXIF') exif ??= turnChunk(content.subarray(at + 8, at + 8 + size))
     else if (kept.has(name)) {
@@ -43,7 +46,7 @@ export function plainWebp(content: Uint8Array): PlainPicture | undefined {
 }
 
 function turnChunk(given: Uint8Array): Uint8Array {
-  // Some programs write the word of JPEG before it.
+  // Some programs prepend the `Exif` prefix that JPEG uses.
   const begin = wordAt(given, 0, 4) === 'Exif' ? 6 : 0
   const exif = exifOfTurn(turnIn(given.subarray(begin)))
   if (exif === undefined) return new Uint8Array()

@@ -1,10 +1,13 @@
-/** How a camera was held, as Exif counts: 1 is upright, up to 8. Programs turn the picture by it. */
+/** Reads and writes the Exif orientation, by which viewers rotate a picture. Its values are 1 (upright) to 8. */
 
 const turnTag = 0x0112
 const upright = 1
 const turnMax = 8
 
-/** @param exif from its byte order on @returns upright when it says nothing that can be true */
+/**
+ * Returns the orientation, or 1 (upright) if the data has no valid one.
+ * @param exif The Exif data, starting at its byte-order mark.
+ */
 export function turnIn(exif: Uint8Array): number {
   const view = new DataView(exif.buffer, exif.byteOffset, exif.length)
   try {
@@ -17,23 +20,23 @@ export function turnIn(exif: Uint8Array): number {
       return turn >= upright && turn <= turnMax ? turn : upright
     }
   } catch (error) {
-    // Notes that end too early say nothing.
+    // Truncated Exif data counts as having no orientation.
     if (!(error instanceof RangeError)) throw error
   }
   return upright
 }
 
-/** Exif that says this and nothing else. @returns undefined: it need not be said */
+/** Returns Exif data that holds only the orientation. Returns undefined for an upright picture, which needs none. */
 export function exifOfTurn(turn: number): Uint8Array | undefined {
   if (turn === upright) return undefined
   const exif = new Uint8Array(26)
   const view = new DataView(exif.buffer)
-  // The byte order, and where the list of tags begins.
+  // The header consists of the byte order and the offset of the list of tags.
   view.setUint32(0, 0x4d4d002a)
   view.setUint32(4, 8)
   view.setUint16(8, 1)
   view.setUint16(10, turnTag)
-  // One number of two bytes.
+  // The tag's value is one unsigned 16-bit number.
   view.setUint16(12, 3)
   view.setUint32(14, 1)
   view.setUint16(18, turn)

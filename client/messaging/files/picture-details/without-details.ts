@@ -1,4 +1,4 @@
-/** Takes out of a picture what tells where, when and with what it was taken. Not a pixel changes. */
+/** Removes the metadata that reveals where, when and with which camera a picture was taken. No pixel changes. */
 import { concatBytes, plainBytes } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import { mediaTypeOf, unknownMediaType } from '../media-type.js'
@@ -16,17 +16,17 @@ const ways: Readonly<Record<string, (content: Uint8Array) => PlainPicture | unde
   'image/avif': plainHeif,
 }
 
-/** With these begin Exif, XMP and the notes of Photoshop, whatever they stand in. */
+/** The byte sequences with which Exif, XMP and Photoshop metadata begin, in any container. */
 const beginnings = ['II*\0\x08\0\0\0', 'MM\0*\0\0\0\x08', 'http://ns.adobe.com/', 'Photoshop 3.0\0']
-/** Cameras leave so much behind a picture that nobody else knows. */
+/** The maximum size of unrecognised data after a picture that is assumed to be the camera's own metadata. */
 const cameraNotesMax = 65_536
 
 /**
- * What is no picture, or only looks like one, stays as it is.
- * @throws ClientError `invalid-input`: it may tell something that cannot be removed with certainty
+ * Returns a picture without its metadata. Content that is not a picture, or only resembles one, is returned unchanged.
+ * @throws ClientError `invalid-input` if the picture may have metadata that cannot be removed reliably
  */
 export function withoutDetails(given: Uint8Array): Uint8Array {
-  // A Buffer does not copy where others do.
+  // `slice` of a Node.js Buffer does not copy, unlike that of a plain Uint8Array.
   const content = plainBytes(given)
   const type = mediaTypeOf(content)
   const plain = Object.hasOwn(ways, type) ? ways[type]?.(content) : undefined
@@ -46,18 +46,18 @@ function tellingError(reason: string): ClientError {
 }
 
 function mayTell(content: Uint8Array): boolean {
-  // Each byte is one character, and those below 128 are themselves.
+  // Latin-1 maps each byte to one character, and leaves the bytes below 128 unchanged.
   const text = new TextDecoder('latin1').decode(content)
   return beginnings.some((beginning) => text.includes(beginning))
 }
 
-/** Whether what stands behind a picture is of the camera: a film, further pictures, or notes. */
+/** Whether the data after a picture was appended by the camera: a video, further pictures, or metadata. */
 function isOfCamera(rest: Uint8Array): boolean {
   const begin = rest.findIndex((byte) => byte !== 0)
   if (begin === -1) return true
   const type = mediaTypeOf(rest.subarray(begin))
   const isMedia = /^(?:image|video)\//.test(type) || mediaTypeOf(rest).startsWith('video/')
-  // With this word Samsung ends its notes, which may have a film in them.
+  // Samsung ends its trailer, which may contain a video, with `SEFT`.
   const isSamsung = new TextDecoder('latin1').decode(rest.subarray(-4)) === 'SEFT'
   const isSmall = rest.length <= cameraNotesMax && [unknownMediaType, 'text/plain'].includes(type)
   return isMedia || isSamsung || isSmall
