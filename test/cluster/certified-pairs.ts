@@ -1,4 +1,4 @@
-/** Certified (slot, id) pairs from labels, so that runs repeat. */
+/** Derives certified (slot, id) pairs from labels, so that test runs are reproducible. */
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
 import { labelBytes } from '../support/federation.js'
@@ -11,13 +11,13 @@ export function pairs(count: number, label: string): CertifiedSlot[] {
   return Array.from({ length: count }, (_, i) => pair(`${label} ${i}`))
 }
 
-/** A slot below a prefix that somebody searched for. */
+/** Returns a pair whose slot hash begins with `prefix`, as if an attacker had searched for it. */
 export function crowded(prefix: string, label: string): CertifiedSlot {
   const { slot, id } = pair(label)
   return { slot: hexToBytes(prefix + bytesToHex(slot).slice(prefix.length)), id }
 }
 
-/** Spread, near to each other, and next to each other. */
+/** A mix of evenly spread slots, slots with a long common prefix, and slots that differ only in the last digit. */
 export const somePairs = [
   ...pairs(60, 'some'),
   ...[0, 1, 2, 3].map((i) => crowded('abcdef0123', `near ${i}`)),

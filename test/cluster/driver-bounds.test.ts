@@ -1,6 +1,6 @@
 /**
- * What anybody may cost a member at the driver's door, and what still gets through. docs/protocol/deciding.md,
- * "Bounds".
+ * Tests the limits on the memory and work that a peer can cost the driver, and that legitimate traffic still gets
+ * through. See docs/protocol/deciding.md, "Bounds".
  */
 import { sha256 } from '@noble/hashes/sha2.js'
 import t from 'tap'
@@ -37,7 +37,7 @@ const registration = registrationOf(genesis, 'alice', 'ann')
 const strangers = (count: number) =>
   Array.from({ length: count }, (_, i) => bytesToHex(sha256(uint32Bytes(i))))
 
-/** With all slots open that it may have. */
+/** Starts a member that has reached its limit of open slots. */
 function fullMember(): RigMember {
   const member = startMember(genesis, { settings: { slotsMax: 3 } })
   for (const name of ['x1', 'x2', 'x3', 'x4']) {
@@ -48,7 +48,7 @@ function fullMember(): RigMember {
 }
 
 t.test(
-  'members whose tables are full of other names still decide together (1, Termination)',
+  'members whose slot tables are full of other names still decide together (Termination)',
   async (t) => {
     const sponsors: Record<string, PeerMessage> = {
       'a vote for it': { kind: 'batch', batch: batchOf([voteFor(genesis, registration)], 1) },
@@ -57,13 +57,13 @@ t.test(
     }
     t.equal(fullMember().driver.status.undecided, 3)
     for (const [what, message] of Object.entries(sponsors)) {
-      await t.test(`what opens a slot beyond the limit: ${what}`, async (t) => {
+      await t.test(`a slot opens beyond the limit for ${what}`, async (t) => {
         const member = fullMember()
         member.receive(1, message, claimMessage(registration))
         t.equal(member.driver.status.undecided, 4)
       })
     }
-    await t.test('so many for each voter', async (t) => {
+    await t.test('each voter can open only a limited number of extra slots', async (t) => {
       const member = fullMember()
       for (let i = 0; i < 10; i++) {
         const one = registrationOf(genesis, `more${i}`, 'ann')
@@ -75,7 +75,7 @@ t.test(
       member.receive(1, claimMessage(registration))
       t.equal(member.driver.status.undecided, 7)
     })
-    await t.test('and the next manifest always fits', async (t) => {
+    await t.test('the slot of the next manifest always opens', async (t) => {
       const { manifest, approvals } = manifestAfter(genesis)
       const member = fullMember()
       member.receive(1, { kind: 'claim', claim: { kind: 'manifest', manifest, approvals } })
@@ -84,7 +84,7 @@ t.test(
   },
 )
 
-t.test('votes for unknown claims are bounded by who has voted, whoever tells them', async (t) => {
+t.test('buffered votes for unknown claims are limited per voter, not per sender', async (t) => {
   const member = startMember(genesis)
   const slots = Array.from({ length: 300 }, (_, i) => registrationOf(genesis, `name${i}`, 'ann'))
   const senders = strangers(300)
@@ -93,7 +93,7 @@ t.test('votes for unknown claims are bounded by who has voted, whoever tells the
     member.receive(sender, votesBy([2], [voteFor(genesis, one)], 1 + i))
   }
   member.sent()
-  // With the vote that has waited, ours and member 1's are q.
+  // The buffered vote, this member's vote and that of member 1 form a quorum.
   const locksAfter = (one: Registration) => {
     member.receive(1, claimMessage(one), votesBy([1], [voteFor(genesis, one)], 1_000))
     return castIn(member.sent()).length === 2
@@ -102,7 +102,7 @@ t.test('votes for unknown claims are bounded by who has voted, whoever tells the
   t.equal(locksAfter(slots[299] as Registration), true)
 })
 
-t.test("a member's old votes, said again, do not push out its newest of a slot", async (t) => {
+t.test('replayed old votes of a member do not evict its newest vote in a slot', async (t) => {
   const member = startMember(genesis)
   const newest = voteFor(genesis, registration, { round: 30 })
   member.receive(3, votesBy([1, 2], [newest], 100))
@@ -113,7 +113,7 @@ t.test("a member's old votes, said again, do not push out its newest of a slot",
   t.equal(member.disk.slots()[0]?.round, 30)
 })
 
-t.test('a question about ranges has one answer', async (t) => {
+t.test('a range request gets exactly one response', async (t) => {
   const member = startMember(genesis, { disk: diskWith(genesis, 3_000) })
   const ranges = Array.from({ length: askedRangesMax }, (_, i) => ({
     ...({ kind: 'summary', prefix: i.toString(16).padStart(2, '0') } as const),
@@ -131,7 +131,7 @@ t.test('a question about ranges has one answer', async (t) => {
   t.strictSame(member.sent(), [], 'and nonsense none')
 })
 
-t.test('whoever asks for everything again and again is told less and less', async (t) => {
+t.test('a peer that requests all certificates repeatedly is throttled', async (t) => {
   const count = 1_000
   const disk = diskWith(genesis, count)
   const member = startMember(genesis, { disk })
@@ -155,7 +155,7 @@ t.test('whoever asks for everything again and again is told less and less', asyn
   t.strictSame(member.sent(), [])
 })
 
-t.test('one sender that fills the queue takes no room of others', async (t) => {
+t.test('one sender that floods the input queue does not displace other senders', async (t) => {
   const member = startMember(genesis, { settings: { queueMax: 16 } })
   const junk = claimMessage(registrationOf(genesis, 'junk', 'liar'))
   for (let i = 0; i < 1_000; i++) member.queue(3, junk)
@@ -174,14 +174,14 @@ t.test('one sender that fills the queue takes no room of others', async (t) => {
   t.ok(open.has(bytesToHex(registration.slot)))
 })
 
-t.test('many senders together fill no more than the whole queue', async (t) => {
+t.test('many senders together cannot exceed the total size of the input queue', async (t) => {
   const member = startMember(genesis, { settings: { queueMax: 16 } })
   const junk = claimMessage(registration)
   for (const sender of strangers(1_000)) member.queue(sender, junk, junk)
   t.ok(member.driver.status.waiting <= 4 * 16)
 })
 
-t.test('whoever are no members take no room of members, however many they are', async (t) => {
+t.test('non-members cannot use up the queue space of members, however many they are', async (t) => {
   const member = startMember(genesis, { settings: { queueMax: 64 } })
   const junk = claimMessage(registrationOf(genesis, 'junk', 'liar'))
   const takes = (from: string) => member.driver.receive(from, junk) === undefined
@@ -194,16 +194,16 @@ t.test('whoever are no members take no room of members, however many they are', 
   t.ok(Array.from({ length: 100 }, () => takes(loud)).filter(Boolean).length < 16, 'all of them')
 })
 
-t.test('the same peer coming into reach again and again waits once', async (t) => {
+t.test('repeated connections of the same peer take one queue entry', async (t) => {
   const member = startMember(genesis)
   for (let i = 0; i < 100; i++) member.driver.connected(strangers(1)[0] ?? '')
   t.equal(member.driver.status.waiting, 1)
 })
 
-t.test('a member that closes hears nothing more, and ends', async (t) => {
+t.test('a member that is shutting down ignores new messages and finishes', async (t) => {
   const disk = newDisk(genesis)
   let durable: (() => void) | undefined
-  // Its disk takes a while, and meanwhile peers go on talking.
+  // The commit to disk is slow, and peers keep sending in the meantime.
   const store: MemberStore = {
     ...disk,
     commit: (writes, onDurable) =>
@@ -229,14 +229,14 @@ t.test('a member that closes hears nothing more, and ends', async (t) => {
 })
 
 t.test('claims whose predecessor is missing', async (t) => {
-  await t.test('wait only when their work is done', async (t) => {
+  await t.test('are buffered only if their proof of work is valid', async (t) => {
     const member = startMember(genesisOf(4, { admissionBits: 40 }))
     const worked = genesisOf(4, { admissionBits: 40 })
     const changes = { sequence: 1, previous: registration.id, action: 'update' } as const
     member.receive(3, claimMessage(registrationOf(worked, 'alice', 'ann', changes)))
     t.strictSame(recipientsOf(member.sent(), 'want-certificate'), [])
   })
-  await t.test("and one sender's do not push out another's", async (t) => {
+  await t.test('from one sender do not evict those from another', async (t) => {
     const member = startMember(genesis)
     const previous = registration.id
     const update = registrationOf(genesis, 'alice', 'ann', {
@@ -256,7 +256,7 @@ t.test('claims whose predecessor is missing', async (t) => {
   })
 })
 
-t.test('what opens no slot costs no check of an owner signature', async (t) => {
+t.test('does not verify the owner signature of a claim that opens no slot', async (t) => {
   let checks = 0
   const signatures: Signatures = {
     ...simulatedSignatures,
@@ -265,7 +265,7 @@ t.test('what opens no slot costs no check of an owner signature', async (t) => {
       return simulatedSignatures.verifyP256(...checked)
     },
   }
-  await t.test('a claim of an old epoch', async (t) => {
+  await t.test('a claim from an old epoch', async (t) => {
     const member = startMember(genesis, { parts: { signatures } })
     const next = manifestAfter(genesis)
     member.receive(1, { kind: 'manifest', manifest: next })
@@ -274,7 +274,7 @@ t.test('what opens no slot costs no check of an owner signature', async (t) => {
     member.receive(3, claimMessage(registration), claimMessage(registration))
     t.equal(checks, 0)
   })
-  await t.test('a claim without room', async (t) => {
+  await t.test('a claim that arrives when the slot table is full', async (t) => {
     const member = startMember(genesis, { settings: { slotsMax: 0 }, parts: { signatures } })
     member.receive(3, claimMessage(registration))
     t.equal(checks, 0)

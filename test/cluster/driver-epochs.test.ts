@@ -1,4 +1,4 @@
-/** From one epoch to the next at the driver's door: closing, settling, evidence. docs/protocol/epochs.md. */
+/** Tests epoch changes through the driver's interface: closing, settling and evidence. See docs/protocol/epochs.md. */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -42,23 +42,23 @@ const covered = (member: number, cover: ClosingCover = emptyCover): PeerMessage 
   cover,
 })
 
-/** Hears, in round 0, the prevotes by which it locks the claim. */
+/** Delivers the claim and enough prevotes of round 0 for the member to lock it. */
 function lock(member: RigMember, one: Registration): void {
   member.receive(1, claimMessage(one), votesBy([1, 2], [voteFor(genesis, one)], 5))
 }
 
-t.test('whoever names CLOSEs and never serves what they cover delays nobody', async (t) => {
+t.test('a peer that announces CLOSEs but withholds their content does not delay settling', async (t) => {
   const member = startMember(genesis)
   member.receive(1, manifest)
   member.sent()
-  await t.test('while the others name theirs too', async (t) => {
+  await t.test('if the signers announce their own CLOSEs too', async (t) => {
     member.receive(3, named(1), named(2))
     t.strictSame(recipientsOf(member.sent(), 'want-cover'), [3, 3])
     member.receive(1, named(1))
     member.receive(2, named(2))
     t.strictSame(recipientsOf(member.sent(), 'want-cover'), [1, 2])
   })
-  await t.test('nor when nobody else names them: those who wrote them are asked', async (t) => {
+  await t.test('if no other peer announces them, because the content is requested from the signers', async (t) => {
     for (let i = 0; i < 2; i++) {
       member.tick()
       t.strictSame(recipientsOf(member.sent(), 'want-cover'), [1, 2])
@@ -71,7 +71,7 @@ t.test('whoever names CLOSEs and never serves what they cover delays nobody', as
   })
 })
 
-t.test('in a new epoch, the same CLOSE writers are asked anew', async (t) => {
+t.test('requests CLOSE content from the same members again in a new epoch', async (t) => {
   const member = startMember(genesis)
   member.receive(1, manifest, covered(1), covered(2))
   member.receive(3, named(3))
@@ -82,7 +82,7 @@ t.test('in a new epoch, the same CLOSE writers are asked anew', async (t) => {
   t.strictSame(recipientsOf(member.sent(), 'want-cover'), [3])
 })
 
-t.test('what a CLOSE covers is told to one node once between two ticks', async (t) => {
+t.test('sends the content of a CLOSE to each node at most once per tick', async (t) => {
   const member = startMember(genesis)
   member.receive(1, manifest, covered(1))
   member.sent()
@@ -96,7 +96,7 @@ t.test('what a CLOSE covers is told to one node once between two ticks', async (
   t.strictSame(recipientsOf(member.sent(), 'closing'), [3])
 })
 
-t.test('a settled member looks through what a CLOSE covers once', async (t) => {
+t.test('a settled member scans the content of a CLOSE only once', async (t) => {
   const member = startMember(genesis)
   member.receive(1, manifest, covered(1), covered(2))
   t.equal(member.driver.status.settled, true)
@@ -118,7 +118,7 @@ t.test('a settled member looks through what a CLOSE covers once', async (t) => {
 })
 
 t.test(
-  'two CLOSEs of one member are evidence, also when the second comes after settling',
+  'two different CLOSEs of one member are evidence, even if the second arrives after settling',
   async (t) => {
     const member = startMember(genesis)
     member.receive(1, manifest, covered(1), covered(2))
@@ -130,7 +130,7 @@ t.test(
   },
 )
 
-t.test('a CLOSE whose locked claim is not valid as it came does not count', async (t) => {
+t.test('a CLOSE does not count if its own copy of a locked claim is invalid', async (t) => {
   const worked = genesisOf(4, { admissionBits: 4 })
   const one = worthy(worked)
   const spoiltCounter = firstCounter((counter) => workBits(one, counter) < 4)
@@ -169,7 +169,7 @@ function worthy(worked: typeof genesis): Registration {
   return { ...bare, admissionCounter: firstCounter((counter) => workBits(bare, counter) >= 4) }
 }
 
-t.test('a member that asks for its last votes closes once it is sure of them', async (t) => {
+t.test('a restarted member writes its CLOSE only after peers have confirmed its last votes', async (t) => {
   const disk = newDisk(genesis)
   lock(startMember(genesis, { disk }), registration)
   const member = startMember(genesis, { disk, sure: false })
@@ -184,7 +184,7 @@ t.test('a member that asks for its last votes closes once it is sure of them', a
   t.equal(member.disk.closings(0).length, 1)
 })
 
-/** That two others know of no later vote of its own in the epoch that has ended. */
+/** Lets two peers answer that they know of no later vote by this member in the epoch that has ended. */
 function answerAboutVotes(member: RigMember): void {
   for (const from of [1, 2]) {
     member.receive(from, { kind: 'batch-number', epoch: 0, member: 0, vote: undefined })
@@ -192,18 +192,18 @@ function answerAboutVotes(member: RigMember): void {
 }
 
 t.test(
-  'a member that was restored from an old copy never closes, and erases its key',
+  'a member restored from an old copy writes no CLOSE and erases its voting key',
   async (t) => {
     const own = voteFor(genesis, registration)
     const vote = { vote: own, proof: proofOf(own, 0, 7) }
-    await t.test('when it knows before the epoch ends', async (t) => {
+    await t.test('if it detects the restore before the epoch ends', async (t) => {
       const member = startMember(genesis)
       member.receive(1, { kind: 'votes', votes: [vote] }, manifest)
       t.strictSame(ofKind(member.sent(), 'closing'), [])
       t.equal(member.keys.signer(0), undefined)
       t.strictSame(member.disk.closings(0), [])
     })
-    await t.test('when it learns of it later', async (t) => {
+    await t.test('if it detects the restore afterwards', async (t) => {
       const member = startMember(genesis, { sure: false })
       member.receive(1, manifest)
       member.receive(1, { kind: 'batch-number', epoch: 0, member: 0, vote })
@@ -219,7 +219,7 @@ t.test(
   },
 )
 
-t.test('who was exposed in one epoch is exposed in the next, and to who was away', async (t) => {
+t.test('evidence against a member carries over to the next epoch and reaches peers that were offline', async (t) => {
   const rival = registrationOf(genesis, 'alice', 'bob')
   const member = startMember(genesis)
   member.receive(1, claimMessage(registration))
@@ -242,7 +242,7 @@ t.test('who was exposed in one epoch is exposed in the next, and to who was away
 })
 
 t.test(
-  'a RETIRE that was missed counts from when f+1 members had it, whoever told it first',
+  'a missed RETIRE is dated by when f+1 members stored it, not by the first peer to report it',
   async (t) => {
     const retire = registrationOf(genesis, 'alice', 'ann', {
       sequence: 1,
@@ -281,7 +281,7 @@ t.test(
   },
 )
 
-t.test('a manifest must list as many voting keys as decide', async (t) => {
+t.test('a manifest must list at least a quorum of voting keys', async (t) => {
   const { members } = next.manifest
   const without = (count: number) =>
     encodeManifest({
@@ -293,7 +293,7 @@ t.test('a manifest must list as many voting keys as decide', async (t) => {
 })
 
 t.test(
-  'of a higher epoch a node is told once in a turn that it is not known here (3.6)',
+  'answers messages from an unknown later epoch with one epoch status per peer and turn',
   async (t) => {
     const member = startMember(genesis)
     const later = batchOf([voteFor(next, registration)], 1)
@@ -303,7 +303,7 @@ t.test(
   },
 )
 
-t.test('whoever asks in few words again and again is told once until the tick', async (t) => {
+t.test('answers repeated cheap requests from a peer only once per tick', async (t) => {
   const member = startMember(genesis)
   member.receive(1, manifest, covered(1), covered(2), covered(3))
   member.sent()
@@ -324,7 +324,7 @@ t.test('whoever asks in few words again and again is told once until the tick', 
   t.strictSame(tellings(), [50, 32])
 })
 
-t.test('a member closes before it settles, once it is sure of its votes', async (t) => {
+t.test('a member waits for its restart check and writes its CLOSE before it settles', async (t) => {
   const member = startMember(genesis, { sure: false })
   member.receive(1, manifest, covered(1), covered(2), covered(3))
   t.equal(member.driver.status.settled, false)
@@ -338,7 +338,7 @@ t.test('a member closes before it settles, once it is sure of its votes', async 
   t.equal(member.keys.signer(0), undefined)
 })
 
-t.test('what a CLOSE covers is told again in a new epoch', async (t) => {
+t.test('serves CLOSE content to the same peer again in a new epoch', async (t) => {
   const member = startMember(genesis)
   member.receive(1, manifest, covered(1), covered(2))
   member.receive(3, { kind: 'want-cover', epoch: 0, member: 0 })
@@ -349,7 +349,7 @@ t.test('what a CLOSE covers is told again in a new epoch', async (t) => {
 })
 
 t.test(
-  'a member that learns after all CLOSEs that its disk is old settles all the same',
+  'a member still settles if it learns only after all CLOSEs that its disk is an old copy',
   async (t) => {
     const own = voteFor(genesis, registration)
     const vote = { vote: own, proof: proofOf(own, 0, 7) }

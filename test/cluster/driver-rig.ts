@@ -1,6 +1,6 @@
 /**
- * Members for tests at the driver's door: production drivers on the simulator's disk and signatures. What
- * they say is collected until the test hands it on, and turns and timers happen when the test says so.
+ * A test rig that runs production drivers on the simulator's disk and signatures. Outgoing messages are collected until
+ * the test delivers them, and turns and timers run only when the test triggers them.
  */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { createDriver } from '../../cluster/driver.js'
@@ -62,7 +62,7 @@ const settings: DriverSettings = {
   slotsMax: 1_000,
 }
 
-// ---------------------------------------------------------------- what members sign
+// ---------------------------------------------------------------- signed objects
 
 export function nodeKeyOf(member: number): Signer {
   return nodeSigner(`node ${member}`)
@@ -84,7 +84,7 @@ function membersOf(count: number, epoch: number) {
   }))
 }
 
-/** Of so many members, the same in every epoch and in the same order. */
+/** Builds a genesis with `count` members. The members and their order stay the same in every epoch. */
 export function genesisOf(count: number, changes: Partial<Policy> = {}): CertifiedManifest {
   const bytes = encodeManifest({
     epoch: 0,
@@ -99,7 +99,7 @@ export function genesisOf(count: number, changes: Partial<Policy> = {}): Certifi
   return { manifest, approvals, round: 0, precommits: [] }
 }
 
-/** Approved and decided by members of the epoch before. */
+/** Builds the next manifest, approved and decided by the members of the previous epoch. */
 export function manifestAfter({ manifest: before }: CertifiedManifest): CertifiedManifest {
   const { federationId, quorum } = before
   const count = before.members.length
@@ -143,7 +143,7 @@ export function registrationOf(
   return signRegistration(content, signer, counter)
 }
 
-/** A name for whose first claim nobody of `members` proposes in these rounds of a federation of n. */
+/** Finds a name for whose first slot the order of proposers satisfies `fits`. */
 export function nameProposedBy(
   { manifest }: CertifiedManifest,
   fits: (proposer: (round: number) => number) => boolean,
@@ -178,7 +178,7 @@ export function batchOf(votes: readonly Vote[], member: number, number = 1): Vot
   return signBatch(votes, member, number, votingKeyOf(member, votes[0]?.epoch ?? 0)).batch
 }
 
-/** Votes as members say them of each other, each in a batch of its own. */
+/** Builds a `votes` message, as members relay it. Each vote is signed in a batch of its own. */
 export function votesBy(members: readonly number[], votes: readonly Vote[], number = 1) {
   const proven = members.flatMap((member) =>
     votes.map((vote, i): ProvenVote => ({ vote, proof: proofOf(vote, member, number + i) })),
@@ -186,7 +186,7 @@ export function votesBy(members: readonly number[], votes: readonly Vote[], numb
   return { kind: 'votes', votes: proven } as const
 }
 
-/** q prevotes, of these members. */
+/** Builds a polka from the prevotes of these members. */
 export function polkaOf(vote: Vote, members: readonly number[], number = 1): PeerMessage {
   const { slot, value, epoch, round } = vote
   if (value === undefined) throw new RangeError('A polka has a value')
@@ -217,10 +217,10 @@ export function closingOf(
   return signClosing(content, votingKeyOf(member, epoch))
 }
 
-// ---------------------------------------------------------------- a member
+// ---------------------------------------------------------------- a member under test
 
 export interface SentMessage {
-  /** Undefined: to everyone. */
+  /** The recipient, or undefined for a broadcast. */
   readonly to: NodeId | undefined
   readonly message: PeerMessage
 }
@@ -231,18 +231,18 @@ export interface RigMember {
   readonly disk: Disk
   readonly keys: VotingKeyRing
   readonly faults: readonly unknown[]
-  /** In the queue, until `turns`. */
+  /** Queues the messages without processing them. Call `turn` or `turns` for that. */
   queue(from: number | NodeId, ...messages: readonly PeerMessage[]): void
-  /** The next turn, if anything waits. */
+  /** Runs the next turn, if one is pending. */
   turn(): void
-  /** Turns until nothing waits. */
+  /** Runs turns until none is pending. */
   turns(): void
-  /** `tell`, each in a turn of its own. */
+  /** Queues the messages one at a time, and processes each before the next. */
   receive(from: number | NodeId, ...messages: readonly PeerMessage[]): void
-  /** Fires every timer that was set for at most so long. */
+  /** Fires every timer that was set for at most `ms`. */
   fire(ms: number): void
   tick(): void
-  /** What it has said since this was last asked. */
+  /** Returns the messages that the member has sent since the previous call. */
   sent(): SentMessage[]
 }
 
@@ -251,11 +251,14 @@ export interface MemberPlan {
   readonly disk?: Disk
   readonly settings?: Partial<DriverSettings>
   readonly parts?: Partial<DriverParts>
-  /** Whether the others have told it that they know of no later votes of its own; else it asks. */
+  /**
+   * Whether peers have already confirmed that they know of no later votes by this member. If false, the member is still
+   * waiting for their answers.
+   */
   readonly sure?: boolean
-  /** Stands still unless it is said. */
+  /** The clock. By default, time stands still. */
   readonly now?: () => number
-  /** Whom it reaches; nobody unless it is said. */
+  /** The connected peers. By default there are none. */
   readonly reachable?: readonly NodeId[]
 }
 
@@ -269,13 +272,13 @@ export function newDisk(genesis: CertifiedManifest, index = 0): Disk {
   })
 }
 
-/** A disk on which so many names are certified, which nobody verifies. */
+/** Creates a disk with `count` certified names. The certificates are placeholders that would not verify. */
 export function diskWith(genesis: CertifiedManifest, count: number): Disk {
   const names = Array.from({ length: count }, (_, i) => registrationOf(genesis, `name${i}`, 'ann'))
   return diskOf(genesis, names)
 }
 
-/** The same for these registrations. */
+/** Creates a disk with placeholder certificates for these registrations. */
 export function diskOf(
   genesis: CertifiedManifest,
   registrations: readonly Registration[],
@@ -291,7 +294,10 @@ export function diskOf(
   return disk
 }
 
-/** @param genesis of a new disk; of one that is given, as it is there */
+/**
+ * Starts a member.
+ * @param genesis The genesis for a new disk. If `plan` has a disk, this must be the genesis on that disk.
+ */
 export function startMember(genesis: CertifiedManifest, plan: MemberPlan = {}): RigMember {
   const { index = 0, disk = newDisk(genesis, index), sure = true } = plan
   const faults: unknown[] = []
@@ -372,7 +378,7 @@ export function startMember(genesis: CertifiedManifest, plan: MemberPlan = {}): 
   return member
 }
 
-/** The others tell that they know of no vote of this member in the epoch. */
+/** Completes the restart check: the other members answer that they know of no vote by this member in the epoch. */
 export function answerStart(member: RigMember, count: number, epoch = 0): void {
   for (let from = 0; from < count; from++) {
     if (from === member.index) continue
@@ -381,7 +387,7 @@ export function answerStart(member: RigMember, count: number, epoch = 0): void {
   member.sent()
 }
 
-/** Hands on what they say to each other until they are silent; what they say to others is lost. */
+/** Delivers messages among these members until none is left. Messages to other nodes are dropped. */
 export function exchange(members: readonly RigMember[]): void {
   for (let passes = 0; passes < 1_000; passes++) {
     const sent = members.flatMap((from) => from.sent().map((one) => ({ from, ...one })))
@@ -397,7 +403,7 @@ export function exchange(members: readonly RigMember[]): void {
   throw new Error('They talk without end')
 }
 
-// ---------------------------------------------------------------- what was said
+// ---------------------------------------------------------------- inspecting sent messages
 
 export function ofKind<Kind extends PeerMessage['kind']>(
   sent: readonly SentMessage[],
@@ -406,7 +412,7 @@ export function ofKind<Kind extends PeerMessage['kind']>(
   return sent.flatMap(({ message }) => (message.kind === kind ? [message as MessageOf<Kind>] : []))
 }
 
-/** To whom a kind of message was said, by index; everyone is -1. */
+/** Returns the member indexes to which messages of this kind were sent, with -1 for a broadcast. */
 export function recipientsOf(sent: readonly SentMessage[], kind: PeerMessage['kind']): number[] {
   return sent.flatMap(({ to, message }) => {
     if (message.kind !== kind) return []
@@ -414,7 +420,7 @@ export function recipientsOf(sent: readonly SentMessage[], kind: PeerMessage['ki
   })
 }
 
-/** Votes that a member cast, as `epoch/round phase value` with the value's first digits. */
+/** Formats the votes that a member cast as `epoch/round phase value`, with the value in hex or `nil`. */
 export function castIn(sent: readonly SentMessage[]): string[] {
   return ofKind(sent, 'batch').flatMap(({ batch }) =>
     batch.votes.map(

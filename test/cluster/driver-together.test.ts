@@ -1,4 +1,7 @@
-/** Several members at a hand-driven network: what was once stuck for ever. docs/protocol/README.md, "Promises". */
+/**
+ * Tests that several members on a manually driven network terminate in situations that could deadlock. See
+ * docs/protocol/README.md, "Promises".
+ */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
@@ -22,7 +25,10 @@ function startAll(count: number): RigMember[] {
   return Array.from({ length: count }, (_, index) => startMember(genesis, { index, settings }))
 }
 
-/** Timers of rounds, and the slow tick, until it is done. @returns whether it is */
+/**
+ * Fires round timers and ticks until `isDone` holds, at most 40 times.
+ * @returns Whether it holds.
+ */
 function live(members: readonly RigMember[], isDone: () => boolean): boolean {
   for (let i = 0; i < 40 && !isDone(); i++) {
     for (const member of members) member.fire(1_000)
@@ -33,7 +39,7 @@ function live(members: readonly RigMember[], isDone: () => boolean): boolean {
   return isDone()
 }
 
-t.test('members whose tables are full of different names decide them all', async (t) => {
+t.test('members whose slot tables are full of different names decide them all', async (t) => {
   const members = startAll(4)
   const registrations = members.flatMap((member) =>
     ['a', 'b', 'c'].map((letter, i) => {
@@ -49,9 +55,9 @@ t.test('members whose tables are full of different names decide them all', async
   t.ok(members.every(({ driver }) => driver.status.undecided === 0))
 })
 
-t.test('members whose tables are full decide the next manifest', async (t) => {
+t.test('members whose slot tables are full decide the next manifest', async (t) => {
   const members = startAll(4)
-  // A claim to each that only it hears of: what it says of it is lost.
+  // Each member gets claims that no other member learns of, because its outgoing messages are dropped.
   for (const member of members) {
     for (const letter of ['a', 'b']) {
       const one = registrationOf(genesis, `${letter}${member.index}`, 'ann')
@@ -71,8 +77,8 @@ t.test('members whose tables are full decide the next manifest', async (t) => {
   )
 })
 
-t.test('whoever has missed a claim decides it after rounds of nothing but nil (3.7)', async (t) => {
-  // Members 2 and 3 propose in rounds 2 and 3; one is away, the other is silent.
+t.test('a member that missed a claim decides it after rounds with only nil votes', async (t) => {
+  // Members 2 and 3 are the proposers of rounds 2 and 3. One is offline and the other is silent.
   const name = nameProposedBy(genesis, (proposer) => proposer(0) === 0)
   const one = registrationOf(genesis, name, 'ann')
   const [first, second, away] = startAll(3) as [RigMember, RigMember, RigMember]

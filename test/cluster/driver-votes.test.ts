@@ -1,4 +1,4 @@
-/** Votes at the driver's door: what others say again, late or out of order. docs/protocol/deciding.md. */
+/** Tests how the driver handles votes that are resent, late or out of order. See docs/protocol/deciding.md. */
 import t from 'tap'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -37,7 +37,7 @@ const precommit = voteFor(genesis, registration, { phase: 'precommit' })
 const settle = (member: number) =>
   ({ kind: 'closing', closing: closingOf(genesis, member), cover: emptyCover }) as const
 
-t.test('votes of different epochs never add up, nor while they wait for a claim', async (t) => {
+t.test('votes of different epochs never add up, even while they are buffered for a missing claim', async (t) => {
   const member = startMember(genesis)
   member.receive(3, votesBy([1, 2], [prevote, precommit], 5))
   member.receive(1, { kind: 'manifest', manifest: next })
@@ -55,7 +55,7 @@ t.test('votes of different epochs never add up, nor while they wait for a claim'
 })
 
 t.test(
-  'a member that is shown q prevotes of a later round goes on, also as proposer',
+  'a member that receives a polka of a later round keeps working, even as proposer',
   async (t) => {
     const name = nameProposedBy(genesis, (proposer) => proposer(1) === 0)
     const one = registrationOf(genesis, name, 'ann')
@@ -75,7 +75,7 @@ t.test(
 )
 
 t.test(
-  'q prevotes of an epoch in which a slot does not stand yet change nothing (3.6)',
+  'a polka of an epoch that the slot has not entered yet changes nothing',
   async (t) => {
     const name = nameProposedBy(genesis, (proposer) => proposer(1) === 0)
     const one = registrationOf(genesis, name, 'ann')
@@ -95,7 +95,7 @@ t.test(
   },
 )
 
-t.test('a member that hears a later vote of its own votes no more', async (t) => {
+t.test('a member stops voting when it receives a vote of its own that is newer than its disk', async (t) => {
   const own = prevote
   const polka = polkaOf(own, [0, 1, 2], 7)
   const vote = { vote: own, proof: proofOf(own, 0, 7) }
@@ -147,7 +147,7 @@ t.test('a member that hears a later vote of its own votes no more', async (t) =>
   }
 })
 
-t.test('its own later votes, said before it asks, do not pass the start check', async (t) => {
+t.test('a member fails the restart check even if it received its newer votes before asking', async (t) => {
   const member = startMember(genesis, { sure: false })
   const vote = { vote: prevote, proof: proofOf(prevote, 0, 7) }
   member.receive(1, { kind: 'votes', votes: [vote] })
@@ -160,7 +160,7 @@ t.test('its own later votes, said before it asks, do not pass the start check', 
   t.strictSame(castIn(member.sent()), [])
 })
 
-t.test('an own vote that is on disk may be heard again', async (t) => {
+t.test('receiving an own vote that is already on disk is harmless', async (t) => {
   const member = startMember(genesis)
   member.receive(1, claimMessage(registration))
   const [batch] = ofKind(member.sent(), 'batch')
@@ -169,7 +169,7 @@ t.test('an own vote that is on disk may be heard again', async (t) => {
   t.equal(member.driver.status.voting, true)
 })
 
-t.test('whoever hears only nil votes again hears the claim with them (3.7)', async (t) => {
+t.test('resends the claim along with the votes, even if all of them are nil', async (t) => {
   const name = nameProposedBy(genesis, (proposer) => proposer(2) !== 0 && proposer(3) !== 0)
   const one = registrationOf(genesis, name, 'ann')
   const nil = (round: number, phase: 'prevote' | 'precommit') =>
@@ -193,7 +193,7 @@ t.test('whoever hears only nil votes again hears the claim with them (3.7)', asy
   t.equal(laggard.driver.status.undecided, 1)
 })
 
-t.test('what a vote names is asked for again until it is here', async (t) => {
+t.test('keeps requesting the claim that a vote references until it arrives', async (t) => {
   const member = startMember(genesis)
   member.receive(1, claimMessage(registration))
   member.receive(2, { kind: 'batch', batch: batchOf([voteFor(genesis, rival)], 2) })
@@ -205,7 +205,7 @@ t.test('what a vote names is asked for again until it is here', async (t) => {
 })
 
 t.test(
-  'q prevotes for a claim that is not known wait for it, and are asked of their teller',
+  'buffers a polka for an unknown claim, and requests the claim from its sender',
   async (t) => {
     const member = startMember(genesis)
     member.receive(1, claimMessage(rival))
@@ -235,7 +235,7 @@ t.test(
   },
 )
 
-t.test('a member signs no absence while it asks for its last votes', async (t) => {
+t.test('a member signs no absence during its restart check', async (t) => {
   const member = startMember(genesis, { sure: false })
   t.strictSame(member.driver.look('alice'), { kind: 'unsettled' })
   const known = registrationOf(genesis, 'known', 'ann')
@@ -249,7 +249,7 @@ t.test('a member signs no absence while it asks for its last votes', async (t) =
   t.strictSame(member.driver.look('alice'), { kind: 'unsettled' })
 })
 
-t.test('a proposal goes with the q prevotes that it names, whatever its turn brings', async (t) => {
+t.test('a proposal is sent with the polka that it references, even if a newer one arrives in the same turn', async (t) => {
   const name = nameProposedBy(genesis, (proposer) => proposer(2) === 0)
   const one = registrationOf(genesis, name, 'ann')
   const member = startMember(genesis)

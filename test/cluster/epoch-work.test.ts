@@ -1,5 +1,5 @@
 /**
- * The change of an epoch when there are more names than a turn goes through: what happens between its turns.
+ * Tests an epoch change with more names than one turn can process, and what can happen between its turns. See
  * docs/protocol/epochs.md.
  */
 import t from 'tap'
@@ -56,13 +56,13 @@ const start = (disk: Disk) => startMember(genesis, { disk, settings })
 
 const closed = ({ disk }: RigMember) => disk.closings(0).find(({ closing }) => closing.member === 0)
 
-/** As others take it. */
+/** Verifies the content of a CLOSE as a peer would, and returns its certified slots. */
 function expectTaken({ closing, cover }: CoveredClosing): readonly CertifiedSlot[] {
   const whole = { certified: [...cover.certified], locks: cover.locks }
   return verifyCover(closing, whole, [genesis, next], simulatedSignatures).certified
 }
 
-/** Turns until the CLOSE is written; what happens after the nth of them is up to the test. */
+/** Runs turns until the CLOSE is written, and calls `between` after each earlier turn. */
 function close(member: RigMember, between: (turn: number) => void): number {
   member.queue(1, manifest)
   for (let turn = 0; turn < 100; turn++) {
@@ -73,7 +73,7 @@ function close(member: RigMember, between: (turn: number) => void): number {
   throw new Error('It never closes')
 }
 
-t.test('look-ups are answered between the turns, and status tells how far it is', async (t) => {
+t.test('answers lookups between the turns, and reports progress in its status', async (t) => {
   const member = start(diskWith(genesis, count))
   const told: number[] = []
   const turns = close(member, () => {
@@ -96,7 +96,7 @@ t.test('look-ups are answered between the turns, and status tells how far it is'
   t.equal(member.driver.status.epochWork, undefined)
 })
 
-t.test('after a crash between any two turns it closes all the same, once', async (t) => {
+t.test('writes exactly one CLOSE after a crash between any two turns', async (t) => {
   const expected = diskWith(genesis, count).certifiedSlots()
   const turns = close(start(diskWith(genesis, count)), () => undefined)
   for (let crashAfter = 0; crashAfter < turns; crashAfter++) {
@@ -123,7 +123,7 @@ t.test('after a crash between any two turns it closes all the same, once', async
 })
 
 t.test(
-  'what is decided between the turns is in the CLOSE by its lock or its certificate',
+  'a slot decided between the turns appears in the CLOSE as a lock or as a certificate',
   async (t) => {
     const ways = new Set<string>()
     for (let after = 0; after < count / settings.namesOfTurn; after++) {
@@ -148,7 +148,7 @@ t.test(
   },
 )
 
-t.test('whoever stops in the middle of it stops after this turn, and loses nothing', async (t) => {
+t.test('a shutdown during the epoch change completes after the current turn and loses nothing', async (t) => {
   const disk = diskWith(genesis, count)
   const member = start(disk)
   member.queue(1, manifest)
@@ -165,7 +165,7 @@ t.test('whoever stops in the middle of it stops after this turn, and loses nothi
   t.ok(closed(again))
 })
 
-t.test('the CLOSEs of others are checked and compared in turns, and then settled by', async (t) => {
+t.test('verifies and compares the CLOSEs of peers over several turns, and then settles', async (t) => {
   const member = start(diskWith(genesis, count))
   const certified = member.disk.certifiedSlots()
   const cover: ClosingCover = { certified, locks: [] }
@@ -190,7 +190,7 @@ t.test('members that close with the same names need not send them to each other'
     kind: 'closing',
     closing: closingOf(genesis, other, cover),
   })
-  // While its own names are written down it does not ask.
+  // The member requests no content while it is still building its own list of names.
   member.queue(1, manifest, named(1, { certified, locks: [] }))
   member.turns()
   member.receive(3, named(3, { certified: certified.slice(1), locks: [] }))
@@ -203,7 +203,7 @@ t.test('members that close with the same names need not send them to each other'
   t.strictSame(kept, [certified, certified, certified])
 })
 
-t.test('a spoilt copy of a cover keeps out no good one that comes meanwhile', async (t) => {
+t.test('a corrupt copy of CLOSE content does not block a valid copy that arrives during its check', async (t) => {
   const member = start(diskWith(genesis, count))
   const certified = member.disk.certifiedSlots()
   const cover: ClosingCover = { certified, locks: [] }
@@ -216,7 +216,7 @@ t.test('a spoilt copy of a cover keeps out no good one that comes meanwhile', as
   t.equal(member.disk.closings(0).length, 2, 'its own, and the good one')
 })
 
-t.test('of names that are missing some are asked for at a time', async (t) => {
+t.test('requests missing names in limited batches', async (t) => {
   const names = Array.from({ length: 3_000 }, (_, i) => {
     const slot = sha256(uint32Bytes(i))
     return { slot, id: slot }
@@ -247,7 +247,7 @@ t.test('of names that are missing some are asked for at a time', async (t) => {
   t.equal(settling.complete.length, 1)
 })
 
-t.test('a member that has nothing yet fetches what others have closed with', async (t) => {
+t.test('a member with an empty store fetches the names in the CLOSEs of its peers', async (t) => {
   const others = diskWith(genesis, count)
   const cover: ClosingCover = { certified: others.certifiedSlots(), locks: [] }
   const member = startMember(genesis, { settings })
@@ -265,7 +265,7 @@ t.test('a member that has nothing yet fetches what others have closed with', asy
 })
 
 t.test(
-  'names that come while something else is checked are followed by the next ones',
+  'requests the next batch of names even if the last one arrived during another check',
   async (t) => {
     const names = Array.from({ length: 1_100 }, (_, i) =>
       registrationOf(genesis, `name${i}`, 'ann'),
@@ -280,7 +280,10 @@ t.test(
       member.receive(other, { kind: 'closing', closing: closingOf(genesis, other, cover), cover })
     }
 
-    /** Gives what it asks for, a hundred in a turn. @returns how many */
+    /**
+     * Delivers the requested certificates, 100 per turn.
+     * @returns Their number.
+     */
     const answer = (): number => {
       member.tick()
       const asked = new Set(
@@ -303,7 +306,7 @@ t.test(
   },
 )
 
-t.test('a CLOSE that hides much is looked through until the first proof', async (t) => {
+t.test('scans a CLOSE that hides many locks only up to the first piece of evidence', async (t) => {
   const disk = diskWith(genesis, count)
   const pairs = disk.certifiedSlots()
   let looks = 0

@@ -1,4 +1,7 @@
-/** The driver of a federation of one, on the node's store: what its door relies on. */
+/**
+ * Tests the driver of a one-member federation on the node's real store: the guarantees that the request handlers rely
+ * on.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import { createDriver } from '../../cluster/driver.js'
@@ -33,7 +36,7 @@ function claim(name: string, owner: string, changes: Partial<RegistrationContent
   return expectValid(signed, manifest, undefined, portableSignatures)
 }
 
-/** A driver on a real store, whose turns happen when the test says so. */
+/** Starts a driver on a real store. Its turns run only when the test triggers them. */
 function drive(t: CleanUp, changes: Partial<DriverParts> = {}, path = storePath(t)) {
   const store = openStore(path, { nodeKey })
   t.teardown(() => store.close())
@@ -68,7 +71,7 @@ function drive(t: CleanUp, changes: Partial<DriverParts> = {}, path = storePath(
 
 const storePath = (t: CleanUp) => join(temporaryDirectory(t), 'names.sqlite')
 
-/** The one answer of a claim that was decided. */
+/** Returns the answer to a decided claim, and checks that there was exactly one. */
 function decided(answers: readonly Answer[]) {
   const [answer, ...more] = answers
   if (more.length > 0) throw new Error('a claim is answered exactly once')
@@ -76,7 +79,7 @@ function decided(answers: readonly Answer[]) {
   throw new Error(`not decided: ${answer?.outcome}`)
 }
 
-t.test('claims that come together share a turn, each certificate standing alone', async (t) => {
+t.test('claims that arrive together share a turn, and each certificate verifies on its own', async (t) => {
   const { driver, store, turn, submit, deferred } = drive(t)
   const answers = ['ada', 'bob', 'cleo'].map((name) => submit(claim(name, name)))
   t.equal(driver.status.waiting, 3)
@@ -92,7 +95,7 @@ t.test('claims that come together share a turn, each certificate standing alone'
   matches(t, driver.status, { epoch: 0, settled: true, voting: true, undecided: 0, waiting: 0 })
 })
 
-t.test('more than a batch holds goes into the next one, and numbers rise', async (t) => {
+t.test('votes that overflow a batch go into the next one, with a higher batch number', async (t) => {
   const { store, turn, submit } = drive(t)
   const answers = Array.from({ length: 70 }, (_, i) => submit(claim(`name${i}`, `owner${i}`)))
   turn()
@@ -111,7 +114,7 @@ t.test('more than a batch holds goes into the next one, and numbers rise', async
 })
 
 t.test(
-  'rivals in one turn and after it: the first wins, the others get its certificate',
+  'the first of several rival claims wins, and the others get its certificate, in that turn or later',
   async (t) => {
     const { turn, submit } = drive(t)
     const winner = claim('prize', 'ada')
@@ -128,7 +131,7 @@ t.test(
   },
 )
 
-t.test('batch numbers go on where the disk says', async (t) => {
+t.test('batch numbers resume from the stored value after a restart', async (t) => {
   const path = storePath(t)
   const before = drive(t, {}, path)
   const first = before.submit(claim('ada', 'ada'))
@@ -142,7 +145,7 @@ t.test('batch numbers go on where the disk says', async (t) => {
   t.ok(earlier && later && later.batchNumber > earlier.batchNumber)
 })
 
-t.test('a full queue is busy, and changes nothing', async (t) => {
+t.test('refuses a claim as busy when the queue is full, without side effects', async (t) => {
   const settings = { ...defaultSettings.deciding, queueMax: 1 }
   const { driver, turn, submit } = drive(t, { settings })
   const first = submit(claim('ada', 'ada'))
@@ -153,16 +156,16 @@ t.test('a full queue is busy, and changes nothing', async (t) => {
   t.equal(driver.status.waiting, 0)
 })
 
-t.test('a claim of an epoch to come is refused without a vote', async (t) => {
+t.test('refuses a claim for a future epoch without voting', async (t) => {
   const { store, turn, submit } = drive(t)
-  // Valid under its own epoch's manifest, which this driver has not entered.
+  // The claim is valid under the manifest of its own epoch, which this driver has not entered.
   const answers = submit({ ...claim('ada', 'ada'), epoch: 1 })
   turn()
   matches(t, answers, [{ outcome: 'refused', refusal: { code: 'unknown-epoch' } }])
   t.equal(store.batchNumber(0, 0), undefined)
 })
 
-t.test('closing answers what was taken and takes nothing more', async (t) => {
+t.test('on shutdown, answers accepted claims and refuses new ones', async (t) => {
   const { driver, turn, submit } = drive(t)
   const answers = submit(claim('ada', 'ada'))
   let closed = false
@@ -179,7 +182,7 @@ t.test('closing answers what was taken and takes nothing more', async (t) => {
 })
 
 t.test(
-  'a store that fails stops the driver for good, and everyone who waits is told',
+  'a store failure stops the driver permanently and fails every pending claim',
   async (t) => {
     const certified: unknown[] = []
     const settings = { ...defaultSettings.deciding, queueMax: 1_000 }
@@ -187,7 +190,7 @@ t.test(
       settings,
       onCertified: (one) => certified.push(one),
     })
-    // More than one turn takes, and one name twice.
+    // There are more claims than one turn processes, and one name is claimed twice.
     const answers = Array.from({ length: 300 }, (_, i) =>
       submit(claim(`name${i % 299}`, `owner${i}`)),
     )

@@ -1,9 +1,12 @@
-/** Members of which some decide a name among themselves, and what they send to whom. */
+/** Helpers for tests in which a first quorum decides a name. They record which member sends what to whom. */
 import type { Registration } from '../../proto/names/registration.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import { nodeIdOf, type RigMember } from './driver-rig.js'
 
-/** An owner asks this member. @returns what it is answered, as soon as it is */
+/**
+ * Submits a registration to this member, as its owner would.
+ * @returns An array that receives the outcome once there is one.
+ */
 export function submit(member: RigMember | undefined, registration: Registration): string[] {
   const outcomes: string[] = []
   member?.driver.submit(verified({ kind: 'registration', registration }), ({ outcome }) =>
@@ -18,8 +21,8 @@ export function holds({ disk }: RigMember, { slot }: Registration): boolean {
 }
 
 /**
- * Hands on what these members send to each other; what others are sent is lost.
- * @returns each message as kind, sender and receiver, sorted
+ * Delivers messages among these members. Messages to other nodes are dropped.
+ * @returns A sorted log with the kind, sender and recipient of each message.
  */
 export function run(members: readonly RigMember[], passes = 10): string[] {
   const log: string[] = []

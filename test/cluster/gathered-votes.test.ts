@@ -1,6 +1,6 @@
 /**
- * In federations of five members and more the member that an owner asks gathers the votes, as long as all goes well.
- * cluster/slots/vote-recipients.ts.
+ * Tests vote gathering. With five or more members, the member that received the claim from its owner acts as
+ * coordinator and collects the votes, as long as nothing goes wrong. See cluster/slots/vote-recipients.ts.
  */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
@@ -24,13 +24,15 @@ import {
 } from './driver-rig.js'
 import { holds, run, submit } from './first-quorum-rig.js'
 
-/** q is 5. */
+/** Seven members, so the quorum is 5. */
 const genesis = genesisOf(7)
 const intervalMs = 2
 const everyone = [0, 1, 2, 3, 4, 5, 6]
-/** Intervals until a member does not wait for the coordinator any more. */
+/** The number of intervals after which a member stops waiting for the coordinator. */
 const patience = 40
-/** Of their slots the order of members is 0, 1, 2, …: the first q of a claim at 0 are 0 to 4. */
+/**
+ * Names whose slots order the members 0, 1, 2, …, so that the first quorum of a claim at member 0 is members 0 to 4.
+ */
 const names = [...namesInOrder(40)]
 
 function* namesInOrder(count: number): Iterable<string> {
@@ -61,7 +63,7 @@ function wait(members: readonly RigMember[], intervals: number): void {
   for (let i = 0; i < intervals; i++) for (const member of members) member.fire(intervalMs)
 }
 
-/** To whom this was sent; everyone is -1. */
+/** Returns the member indexes to which messages of this kind were sent, with -1 for a broadcast. */
 function sentTo(sent: readonly SentMessage[], kind: PeerMessage['kind']): number[] {
   return sent
     .filter(({ message }) => message.kind === kind)
@@ -72,7 +74,7 @@ function direct(registration: Registration): PeerMessage {
   return { ...claimMessage(registration), isDirect: true } as PeerMessage
 }
 
-t.test('votes go to the member that the owner asked, which hands out the prevotes', async (t) => {
+t.test('votes go to the coordinator, which distributes the polka', async (t) => {
   const members = startAll()
   const one = claimOf(0)
   const outcomes = submit(members[0], one)
@@ -88,7 +90,7 @@ t.test('votes go to the member that the owner asked, which hands out the prevote
   t.ok(members.every(({ driver }) => driver.status.undecided === 0))
 })
 
-t.test('where a member is silent, others are asked, and it is left out of the next', async (t) => {
+t.test('replaces a silent member, and leaves it out of the next first quorum', async (t) => {
   const members = startAll()
   const [first] = members
   const awake = members.filter(({ index }) => index !== 2)
@@ -113,7 +115,7 @@ t.test('where a member is silent, others are asked, and it is left out of the ne
   t.strictSame(sentTo(first?.sent() ?? [], 'claim'), [1, 3, 4, 5])
 })
 
-t.test('a silent member is asked again when it is needed, and after 32 slots', async (t) => {
+t.test('a silent member is asked again when it is needed, or after 32 slots', async (t) => {
   const members = startAll()
   const awake = members.filter(({ index }) => index !== 2)
   submit(members[0], claimOf(0))
@@ -129,7 +131,7 @@ t.test('a silent member is asked again when it is needed, and after 32 slots', a
   t.strictSame(sentTo(members[0]?.sent() ?? [], 'claim'), [1, 2, 3, 4])
 })
 
-t.test('members whose coordinator is gone decide without it', async (t) => {
+t.test('members decide without a coordinator that has disappeared', async (t) => {
   const members = startAll()
   const others = members.slice(1)
   const one = claimOf(0)
@@ -145,7 +147,7 @@ t.test('members whose coordinator is gone decide without it', async (t) => {
   t.ok(others.every((member) => holds(member, one)))
 })
 
-t.test('so they do when its owner asks another member, at once', async (t) => {
+t.test('members stop waiting for the coordinator as soon as the owner asks another member', async (t) => {
   const members = startAll()
   const others = members.slice(1)
   const one = claimOf(0)
@@ -154,7 +156,7 @@ t.test('so they do when its owner asks another member, at once', async (t) => {
     for (const other of others) if (to === nodeIdOf(other.index)) other.receive(0, message)
   }
   run(others)
-  // One that votes for it already, and one that has not heard of it.
+  // Member 3 has already voted for the claim, and member 6 has not received it.
   for (const index of [3, 6]) {
     const outcomes = submit(members[index], one)
     run(others, 20)
@@ -163,7 +165,7 @@ t.test('so they do when its owner asks another member, at once', async (t) => {
   t.ok(others.every((member) => holds(member, one)))
 })
 
-t.test('a rival at the coordinator is sent to everyone by all that know of the slot', async (t) => {
+t.test('a rival claim at the coordinator makes all members that know the slot broadcast', async (t) => {
   const members = startAll()
   const outcomes = submit(members[0], claimOf(0))
   const claims = members[0]?.sent() ?? []
@@ -178,7 +180,7 @@ t.test('a rival at the coordinator is sent to everyone by all that know of the s
   t.ok(members.every((member) => holds(member, claimOf(0))))
 })
 
-t.test('a coordinator of an earlier version is helped as it expects', async (t) => {
+t.test('members adapt to a coordinator of an older version that does not gather votes', async (t) => {
   const members = startAll((index) => ({ gathersNoVotes: index === 0 }))
   const outcomes = submit(members[0], claimOf(0))
   run(members)
@@ -193,7 +195,7 @@ t.test('a coordinator of an earlier version is helped as it expects', async (t) 
   t.notOk(log.some((line) => line.startsWith('votes')))
 })
 
-t.test('members of earlier versions help one that gathers', async (t) => {
+t.test('members of an older version work with a coordinator that gathers votes', async (t) => {
   const members = startAll((index) => ({ gathersNoVotes: index > 0 }))
   const one = claimOf(0)
   const outcomes = submit(members[0], one)
@@ -202,7 +204,7 @@ t.test('members of earlier versions help one that gathers', async (t) => {
   t.ok(members.every((member) => holds(member, one)))
 })
 
-t.test('a coordinator that hands out prevotes again gets votes alone again', async (t) => {
+t.test('votes go only to the coordinator again once it resumes distributing polkas', async (t) => {
   const second = start(1)
   const votesTo = (one: Registration) => {
     second.receive(0, direct(one))
@@ -222,7 +224,7 @@ t.test('a coordinator that hands out prevotes again gets votes alone again', asy
   t.strictSame(votesTo(claimOf(3)), [0])
 })
 
-t.test('a member that does not vote, or is busy, gathers nothing', async (t) => {
+t.test('a member that cannot vote or is busy does not gather votes', async (t) => {
   const asking = startMember(genesis, {
     sure: false,
     settings: { firstQuorumMs: 2 * intervalMs },
@@ -240,7 +242,7 @@ t.test('a member that does not vote, or is busy, gathers nothing', async (t) => 
   t.strictSame(sentTo(busy.sent(), 'batch'), [-1], 'nor does it help another alone')
 })
 
-t.test('votes of one turn go to whoever gathers them, and to nobody else', async (t) => {
+t.test('the votes of one turn are batched per coordinator and sent to no other member', async (t) => {
   const second = start(1)
   second.queue(0, direct(claimOf(0)), direct(claimOf(1)))
   second.queue(2, direct(claimOf(2)))
@@ -253,7 +255,7 @@ t.test('votes of one turn go to whoever gathers them, and to nobody else', async
   )
 })
 
-t.test('a coordinator that is slow is waited for while it is at work', async (t) => {
+t.test('keeps waiting for a slow coordinator while it makes progress', async (t) => {
   const second = start(1)
   second.receive(0, direct(claimOf(0)))
   wait([second], patience - 1)
@@ -266,7 +268,7 @@ t.test('a coordinator that is slow is waited for while it is at work', async (t)
   t.strictSame(sentTo(second.sent(), 'votes'), [-1])
 })
 
-t.test('prevotes that are handed out expose a member that has prevoted twice', async (t) => {
+t.test('a distributed polka exposes a member that has prevoted twice', async (t) => {
   const second = start(1)
   const one = claimOf(0)
   second.receive(0, direct(one))
@@ -278,7 +280,7 @@ t.test('prevotes that are handed out expose a member that has prevoted twice', a
   t.strictSame(second.driver.status.exposed, [3])
 })
 
-t.test('whoever is handed prevotes can tell their voters of them after a restart', async (t) => {
+t.test('a member that received a polka can answer the restart checks of its voters', async (t) => {
   const second = start(1)
   const one = claimOf(0)
   second.receive(0, direct(one))

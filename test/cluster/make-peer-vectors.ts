@@ -1,4 +1,4 @@
-/** Writes test/vectors/peer.json. Run it only when the protocol is meant to change. */
+/** Writes test/vectors/peer.json. Run it only after an intentional change of the protocol. */
 import { writeFileSync } from 'node:fs'
 import { repositoryFile } from '../support/vectors.js'
 import { makePeerVectors } from './peer-vectors.js'

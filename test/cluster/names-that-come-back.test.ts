@@ -1,6 +1,6 @@
 /**
- * A name that was given up, and its former owner: also where some members keep it from everyone.
- * docs/protocol/names.md, "Retired names".
+ * Tests that the former owner can reclaim a retired name, including when older members quarantine it for all owners.
+ * See docs/protocol/names.md, "Retired names".
  */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -21,7 +21,7 @@ import {
 const quarantineMs = 1_000_000
 const genesis = genesisOf(4, { quarantineMs })
 
-/** A name of Ann's that she has given up. */
+/** Returns Ann's registration of a name and her retirement of it. */
 function retired(name: string): readonly [Registration, Registration] {
   const first = registrationOf(genesis, name, 'ann')
   const retirement = { sequence: 1, previous: first.id, action: 'retire' } as const
@@ -33,7 +33,7 @@ function claimAgain(name: string, owner: string): Registration {
   return registrationOf(genesis, name, owner, { sequence: 2, previous, action: 'claim' })
 }
 
-/** Four members that have stored the retirement at one moment, some of an earlier version. */
+/** Starts four members that stored the retirement at the same time. Those in `earlier` behave like an older version. */
 function startAll(earlier: readonly number[], names: readonly string[] = ['zoe']) {
   const clock = { nowMs: rigTimeMs }
   const members = [0, 1, 2, 3].map((index) => {
@@ -44,7 +44,7 @@ function startAll(earlier: readonly number[], names: readonly string[] = ['zoe']
   return { clock, members }
 }
 
-/** Timers of rounds, and the slow tick, a few times. */
+/** Fires round timers and ticks ten times, and delivers the resulting messages. */
 function live(members: readonly RigMember[]): void {
   for (let i = 0; i < 10; i++) {
     for (const member of members) member.fire(1_000)
@@ -60,7 +60,7 @@ const idsAt = (members: readonly RigMember[], { slot }: Registration) =>
     return id && bytesToHex(id)
   })
 
-t.test('the quarantine keeps a name from others, not from whoever has given it up', async (t) => {
+t.test('the quarantine blocks other owners, but not the former owner', async (t) => {
   const { clock, members } = startAll([])
   const [stranger, owner] = [claimAgain('zoe', 'bob'), claimAgain('zoe', 'ann')]
   members[0]?.receive(1, claimMessage(stranger))
@@ -77,7 +77,7 @@ t.test('the quarantine keeps a name from others, not from whoever has given it u
   t.strictSame(new Set(idsAt(later.members, stranger)), new Set([bytesToHex(stranger.id)]))
 })
 
-t.test('members of an earlier version follow as soon as enough others decide', async (t) => {
+t.test('members of an older version accept the decision once enough others have made it', async (t) => {
   const { members } = startAll([3])
   const owner = claimAgain('zoe', 'ann')
   members[0]?.receive(1, claimMessage(owner))
@@ -87,7 +87,7 @@ t.test('members of an earlier version follow as soon as enough others decide', a
 })
 
 t.test(
-  'where they are needed the name waits: nobody is blamed, nothing else is held up',
+  'if older members are needed for a quorum, the claim waits without exposing them or blocking other names',
   async (t) => {
     const { clock, members } = startAll([2, 3])
     const owner = claimAgain('zoe', 'ann')
@@ -100,7 +100,7 @@ t.test(
     t.strictSame(new Set(idsAt(members, other)), new Set([bytesToHex(other.id)]))
     for (const { driver, faults } of members) matches(t, [driver.status.exposed, faults], [[], []])
 
-    await t.test('until the quarantine is over, also against a rival', async (t) => {
+    await t.test('and the slot is decided when the quarantine ends, even with a rival claim', async (t) => {
       clock.nowMs += quarantineMs
       members[2]?.receive(1, claimMessage(claimAgain('zoe', 'bob')))
       live(members)
@@ -112,7 +112,7 @@ t.test(
   },
 )
 
-t.test('names that wait so do not fill the table', async (t) => {
+t.test('reclaims that wait for the quarantine cannot fill the slot table', async (t) => {
   const names = Array.from({ length: 100 }, (_, i) => `n${i}`)
   const { members } = startAll([1, 2, 3], names)
   const [member] = members

@@ -1,4 +1,4 @@
-/** The wire form of what nodes say: one encoding of each message, and nothing but refusals for the rest. */
+/** Tests the wire encoding of peer messages: each message has one valid encoding, and all other input is refused. */
 import fc from 'fast-check'
 import t from 'tap'
 import { coverParts, createCoverJoiner } from '../../cluster/wire/cover-parts.js'
@@ -37,7 +37,7 @@ const seed = 20_261_121
 const frameOf = (...said: readonly WireMessage[]) =>
   encodePeerFrame({ federationId, number: 5, messages: said.map(encodePeerMessage) })
 
-t.test('every kind comes out as it went in', async (t) => {
+t.test('every message kind survives a round trip', async (t) => {
   const kinds = new Set(Object.values(messages).map(({ kind }) => kind))
   t.equal(kinds.size, 24, 'there is a sample of every kind')
   for (const [name, message] of Object.entries(messages)) {
@@ -54,7 +54,7 @@ t.test('every kind comes out as it went in', async (t) => {
   )
 })
 
-t.test('a kind has one place', async (t) => {
+t.test('each message kind maps to at most one topic', async (t) => {
   for (const message of Object.values(messages)) {
     if (message.kind === 'cover-part') continue
     const topic = topicOf(message)
@@ -68,11 +68,11 @@ t.test('a kind has one place', async (t) => {
   t.equal(topicOf(messages.standing as never), undefined, 'unsigned words are not handed on')
 })
 
-t.test('what is made today is byte for byte what was written down', async (t) => {
+t.test('the current encoding matches the test vectors byte for byte', async (t) => {
   t.strictSame(JSON.parse(JSON.stringify(makePeerVectors())), loadVectors('peer'))
 })
 
-t.test('frames that were refused still are', async (t) => {
+t.test('the invalid frames in the test vectors are refused', async (t) => {
   const { refused } = loadVectors('peer') as {
     refused: { why: string; bytes: string; code: string }[]
   }
@@ -81,7 +81,7 @@ t.test('frames that were refused still are', async (t) => {
   for (const [why, frame] of Object.entries(refusedFrames)) t.type(codeOf(frame), 'string', why)
 })
 
-/** Refused, or decoded to something whose one encoding the bytes are. */
+/** Checks that the bytes are either refused or the canonical encoding of the decoded message. */
 function holds(bytes: Uint8Array): boolean {
   try {
     return equalBytes(encodePeerMessage(decodePeerMessage(bytes)), bytes)
@@ -91,7 +91,7 @@ function holds(bytes: Uint8Array): boolean {
   }
 }
 
-t.test('random and damaged bytes are refused, or mean what they say', async (t) => {
+t.test('random and corrupted bytes are refused unless they are a canonical encoding', async (t) => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       codeOf(bytes)
@@ -132,7 +132,7 @@ const many = <Item>(count: number, make: (i: number) => Item) =>
   Array.from({ length: count }, (_, i) => make(i))
 const pair = { slot: labelBytes('slot'), id: labelBytes('id') }
 
-t.test('counts are bounded', async (t) => {
+t.test('enforces the limits on item counts', async (t) => {
   const standing = encodePeerMessage({ kind: 'standing', epoch: 0, settled: true })
   const frame = (count: number) =>
     encodePeerFrame({ federationId, number: 0, messages: many(count, () => standing) })
@@ -162,19 +162,19 @@ t.test('counts are bounded', async (t) => {
   t.throws(() => decodePeerMessage(ranges(full + 1, rangePairsMax)), refusedAs('malformed'))
 })
 
-t.test('a message that is too large is not made', async (t) => {
+t.test('refuses to encode an oversized message', async (t) => {
   const { closing } = messages.closing as Extract<WireMessage, { kind: 'closing' }>
   const cover = { certified: many(20_000, () => pair), locks: [] }
   t.throws(() => encodePeerMessage({ kind: 'closing', closing, cover }), RangeError)
   t.ok(peerMessageBytesMax < streamFrameBytesMax)
 })
 
-// ---------------------------------------------------------------- covers in parts
+// ---------------------------------------------------------------- CLOSE content in parts
 
 const [member] = federation.members
 if (member === undefined) throw new Error('a federation has members')
 
-/** By rising slot. */
+/** Builds CLOSE content with `count` certified slots in ascending order. */
 function largeCover(count: number) {
   const certified = many(count, (i) => {
     const slot = new Uint8Array(32)
@@ -184,7 +184,7 @@ function largeCover(count: number) {
   return { certified, locks: [] }
 }
 
-t.test('a large cover travels in parts and comes out whole', async (t) => {
+t.test('large CLOSE content is split into parts and reassembled', async (t) => {
   const cover = largeCover(2 * partCertifiedMax + 1)
   const closing = signClosing(
     { federationId, epoch: 4, member: 1, ...coverSummary(cover) },
@@ -212,7 +212,7 @@ t.test('a large cover travels in parts and comes out whole', async (t) => {
   t.strictSame(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'once for each question')
 })
 
-t.test('a small cover travels whole, one beyond all bounds not at all', async (t) => {
+t.test('small CLOSE content is sent in one message, and content above the limit is not sent', async (t) => {
   const { closing } = messages.closing as Extract<WireMessage, { kind: 'closing' }>
   t.equal(coverParts(closing, largeCover(partCertifiedMax)).length, 1)
   const { cover } = messages['closing with its cover'] as Extract<WireMessage, { kind: 'closing' }>

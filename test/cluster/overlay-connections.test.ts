@@ -1,4 +1,4 @@
-/** Overlays over real libp2p on loopback: what arrives, who is met again, who is refused. */
+/** Tests the overlay with real libp2p on loopback: delivery, reconnection and refused peers. */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { KnownNode } from '../../cluster/overlay/open-overlay.js'
@@ -14,7 +14,7 @@ import { federation, messages } from './peer-samples.js'
 
 const { federationId } = federation
 
-/** Nodes that know each other, and a way to tell them of more. */
+/** Opens two connected nodes. Also returns their shared list of known nodes, which the test can extend. */
 async function openPair(t: CleanUp, labels: readonly [string, string]) {
   const known: KnownNode[] = []
   const open = (label: string) =>
@@ -30,7 +30,7 @@ function areJoined(a: RigNode, b: RigNode): boolean {
   return a.overlay.peers().includes(b.id) && b.overlay.peers().includes(a.id)
 }
 
-t.test('every kind of message arrives, to one and to everyone', async (t) => {
+t.test('every message kind arrives, sent directly or broadcast', async (t) => {
   const { a, b } = await openPair(t, ['kinds 0', 'kinds 1'])
   t.strictSame(a.connected, [b.id])
   t.strictSame(b.connected, [a.id])
@@ -64,7 +64,7 @@ t.test('every kind of message arrives, to one and to everyone', async (t) => {
   t.equal(a.overlay.stats().gossipMessagesSent, byGossip)
 })
 
-t.test('what is sent again arrives again', async (t) => {
+t.test('an identical message that is broadcast again is delivered again', async (t) => {
   const { a, b } = await openPair(t, ['again 0', 'again 1'])
   const message = messages.votes as PeerMessage
   for (let i = 1; i <= 3; i++) {
@@ -74,7 +74,7 @@ t.test('what is sent again arrives again', async (t) => {
   t.equal(b.received.length, 3)
 })
 
-t.test('a large cover is asked for and arrives whole', async (t) => {
+t.test('large CLOSE content is requested and arrives complete', async (t) => {
   const { a, b } = await openPair(t, ['cover 0', 'cover 1'])
   const certified = Array.from({ length: 50_000 }, (_, i) => {
     const slot = new Uint8Array(32)
@@ -98,7 +98,7 @@ t.test('a large cover is asked for and arrives whole', async (t) => {
 })
 
 t.test(
-  'thousands of messages to one peer and to everyone: none is lost, nobody is blamed',
+  'thousands of direct and broadcast messages arrive without loss or penalties',
   async (t) => {
     const { a, b } = await openPair(t, ['busy 0', 'busy 1'])
     const claim = messages['claim of a name'] as PeerMessage
@@ -107,7 +107,7 @@ t.test(
     for (let i = 0; i < count; i++) {
       a.overlay.broadcast(claim)
       a.overlay.send(b.id, certificate)
-      // A driver's turn now and then.
+      // Yields to the event loop occasionally, as a driver does between turns.
       if (i % 500 === 499) await new Promise((resolve) => setImmediate(resolve))
     }
     await until(() => b.received.length >= 2 * count)
@@ -121,7 +121,7 @@ t.test(
   },
 )
 
-t.test('more votes and certificates than fit a message come in several', async (t) => {
+t.test('votes and certificates that exceed one message are split into several', async (t) => {
   const { a, b } = await openPair(t, ['pages 0', 'pages 1'])
   const { votes } = messages.votes as Extract<PeerMessage, { kind: 'votes' }>
   const [vote] = votes
@@ -138,7 +138,7 @@ t.test('more votes and certificates than fit a message come in several', async (
   t.strictSame(counts(), [10, 10, 10, 10, 10, 10, 4, 256, 128])
 })
 
-t.test('a peer that restarts is met again, at the same place and at another', async (t) => {
+t.test('reconnects to a restarted peer, at the same address or a new one', async (t) => {
   const { a, b, known, open } = await openPair(t, ['restart 0', 'restart 1'])
   const { multiaddrs } = b.overlay
   const [, place] = multiaddrs[0]?.match(/^(.*)\/p2p\//) ?? []
@@ -162,7 +162,7 @@ t.test('a peer that restarts is met again, at the same place and at another', as
   matches(t, elsewhere.received[0]?.message, { kind: 'standing', epoch: 3 })
 })
 
-t.test('a node that nobody knows any more is not dialled again', async (t) => {
+t.test('does not redial a node that was removed from the known nodes', async (t) => {
   const { a, b, known } = await openPair(t, ['gone 0', 'gone 1'])
   known.splice(0)
   a.overlay.knownChanged()
@@ -173,13 +173,13 @@ t.test('a node that nobody knows any more is not dialled again', async (t) => {
   t.strictSame(a.overlay.peers(), [], 'what cannot be sent is lost')
 })
 
-t.test('blocked nodes part, and meet again', async (t) => {
+t.test('blocking a node disconnects it, and unblocking reconnects it', async (t) => {
   const { a, b } = await openPair(t, ['parted 0', 'parted 1'])
   a.overlay.setBlocked([b.id])
   await until(() => a.overlay.peers().length + b.overlay.peers().length === 0)
   b.overlay.knownChanged()
   a.overlay.send(b.id, { kind: 'standing', epoch: 1, settled: true })
-  // Long enough for a connection, were one allowed.
+  // Waits long enough for a connection to form if one were allowed.
   await new Promise((resolve) => setTimeout(resolve, 500))
   t.notOk(areJoined(a, b))
   t.equal(b.received.length, 0)
@@ -192,7 +192,7 @@ t.test('blocked nodes part, and meet again', async (t) => {
   t.throws(() => sane.overlay.setBlocked([b.id]), /not to be injected/)
 })
 
-t.test('somebody else at a known address is noticed', async (t) => {
+t.test('detects a wrong identity at a known address', async (t) => {
   const b = await openNode(t, federationId, 'impostor')
   const nodeKey = testSigner('somebody else node').publicKey
   const addresses = b.overlay.multiaddrs.map((text) => text.replace(/\/p2p\/.*/, ''))
@@ -206,7 +206,7 @@ t.test('somebody else at a known address is noticed', async (t) => {
   t.strictSame(b.overlay.peers(), [])
 })
 
-t.test('a node of another federation is refused', async (t) => {
+t.test('refuses a node of another federation', async (t) => {
   const b = await openNode(t, labelBytes('another federation'), 'foreigner')
   const a = await openNode(t, federationId, 'native', { known: () => [knownAs(b)] })
   await until(() => a.logged.includes('not a node of this federation'))
@@ -216,7 +216,7 @@ t.test('a node of another federation is refused', async (t) => {
   t.strictSame(a.connected, [])
 })
 
-t.test('closing leaves nothing behind', async (t) => {
+t.test('closing leaves no sockets or timers behind', async (t) => {
   const sockets = () =>
     process.getActiveResourcesInfo().filter((name) => /TCP|Timeout/.test(name)).length
   const before = sockets()

@@ -1,4 +1,4 @@
-/** Members over real libp2p on loopback, with the production driver. */
+/** Tests members that run the production driver over real libp2p on loopback. */
 import t from 'tap'
 import type { Answer } from '../../cluster/ports.js'
 import { testMember } from '../support/federation.js'
@@ -17,7 +17,7 @@ function named(prefix: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${prefix}${i}`)
 }
 
-/** Each name at one of the members in turn. */
+/** Registers the names at the members in round-robin order. */
 function registerAll(meeting: Meeting, members: readonly RigMember[], names: readonly string[]) {
   return Promise.all(
     names.map((name, i) => members[i % members.length]?.register(claimOf(meeting, name))),
@@ -44,8 +44,8 @@ t.test('four members register names through libp2p, and all decide', async (t) =
   }
 })
 
-t.test('five members send their votes to the one that the owner asked', async (t) => {
-  // However slow this machine is: nobody gives up.
+t.test('in a federation of five, votes go to the member that received the claim', async (t) => {
+  // The timeouts are so long that no member falls back to broadcasting, even on a slow machine.
   const settings = { ...quick, resendMs: 600_000, firstQuorumMs: 600_000 }
   const { meeting, members } = await openFederation(t, 5, 'five', {}, settings)
   const [first, ...others] = members
@@ -63,7 +63,7 @@ t.test('five members send their votes to the one that the owner asked', async (t
   t.ok(handedOut.every(({ isDirect }) => isDirect === true))
 })
 
-t.test('who is cut off hears everything afterwards', async (t) => {
+t.test('a partitioned member catches up after it reconnects', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'cut', { faultInjection: true })
   const [alone, ...others] = members
   if (alone === undefined) throw new Error('four members')
@@ -79,7 +79,7 @@ t.test('who is cut off hears everything afterwards', async (t) => {
   await until(() => members.every((member) => knowsAll(member, ['lonely'])))
 })
 
-t.test('two members that cannot reach each other hear each other through the rest', async (t) => {
+t.test("two members that cannot connect to each other receive each other's votes through the others", async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'apart', { faultInjection: true })
   const [first, second, third] = members
   if (!first || !second || !third) throw new Error('four members')
@@ -87,7 +87,7 @@ t.test('two members that cannot reach each other hear each other through the res
   await until(() => first.overlay.peers().length === 2 && second.overlay.peers().length === 2)
   const names = named('indirect', 6)
   t.strictSame(outcomes(await registerAll(meeting, [first, second, third], names)), ['certified'])
-  // By the heartbeat's lists: the second asks for what it lacks.
+  // The gossip heartbeat advertises message ids, and the second member requests those that it lacks.
   await until(() =>
     second.received.some(
       ({ from, message }) =>
@@ -96,7 +96,7 @@ t.test('two members that cannot reach each other hear each other through the res
   )
 })
 
-t.test('a member that restarts elsewhere goes on voting', async (t) => {
+t.test('a member that restarts at another address resumes voting', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'moved')
   const [first, second, third, fourth] = members
   if (!first || !second || !third || !fourth) throw new Error('four members')
@@ -105,17 +105,17 @@ t.test('a member that restarts elsewhere goes on voting', async (t) => {
   await second.stop()
   const [member] = meeting.federation.members
   if (member === undefined) throw new Error('four members')
-  // Two of four decide nothing: the one that comes back is needed.
+  // Two of four members are no quorum, so the decision needs the restarted member.
   const waiting = third.register(claimOf(meeting, 'waiting'))
   const again = await openMember(t, meeting, member, { disk: first.disk })
   t.notSame(again.overlay.multiaddrs, meeting.places.get(second.id)?.multiaddrs)
-  // As presence would tell them.
+  // In production, the member's presence would announce the new address.
   for (const { overlay } of [third, fourth]) overlay.knownChanged()
   t.equal((await waiting).outcome, 'certified')
   await until(() => knowsAll(again, ['waiting', ...named('before', 4)]))
 })
 
-t.test('a mirror receives certificates and votes in nothing', async (t) => {
+t.test('a mirror receives certificates and never votes', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'mirrored')
   const early = named('early', 5)
   t.strictSame(outcomes(await registerAll(meeting, members, early)), ['certified'])

@@ -1,4 +1,7 @@
-/** What peers could do to others by way of a node: silence members, have them cut off, keep it dialling. */
+/**
+ * Tests attacks that a peer could mount through a node: silencing members, getting them banned, or keeping the node
+ * dialling.
+ */
 import { mock } from 'node:test'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
@@ -28,7 +31,7 @@ const { federationId } = federation
 const votes = encodePeerMessage(messages.votes as PeerMessage)
 
 t.test(
-  'a stranger that is not heard does not silence a member whose words it brings first',
+  "an ignored stranger cannot suppress a member's frame by delivering it first",
   async (t) => {
     const brought: string[] = []
     const member = await openNode(t, federationId, 'bringer that counts')
@@ -46,7 +49,7 @@ t.test(
     await stranger.dial(member)
     const { gossip } = stranger.libp2p.services
     await until(() => gossip.getSubscribers(topicName(federationId, 'votes')).length === 2)
-    // The very frame: the stranger has it from the member, which does not reach the victim with it.
+    // The stranger publishes the identical frame, as if it had received it from the member before the victim did.
     const frame = encodePeerFrame({ federationId, number: 1, messages: [votes] })
     await stranger.publish('votes', frame)
     await until(() => brought.includes(stranger.id))
@@ -59,7 +62,7 @@ t.test(
 
 type Judgement = undefined | 'ignore' | 'reject'
 
-/** A node that judges as it is told, and a peer of it that has said nothing yet. */
+/** Creates an inbound frame handler whose verdicts come from `judge`, and a peer that has sent nothing yet. */
 function earOf(isExpected: boolean, judge: () => Judgement) {
   const conduct = createPeerScores(
     () => 0,
@@ -88,7 +91,7 @@ function earOf(isExpected: boolean, judge: () => Judgement) {
   return { ear, peer }
 }
 
-t.test('what was not looked at is not handed on beside what was', async (t) => {
+t.test('does not forward a frame if any of its messages was ignored', async (t) => {
   const verdicts: Judgement[] = []
   const { ear, peer } = earOf(true, () => verdicts.shift())
   const frame = encodePeerFrame({ federationId, number: 1, messages: [votes, votes] })
@@ -106,7 +109,7 @@ t.test('what was not looked at is not handed on beside what was', async (t) => {
 })
 
 t.test(
-  'small questions of a stranger count more than their bytes, those of a member nothing',
+  'small requests cost a stranger more than their size, and cost a member nothing',
   async (t) => {
     const question = encodePeerMessage({ kind: 'want-certificate', slot: new Uint8Array(32) })
     const frame = encodePeerFrame({ federationId, number: 0, messages: [question, question] })
@@ -127,7 +130,7 @@ t.test(
   },
 )
 
-t.test('a node that takes every connection and closes it is dialled ever less often', async (t) => {
+t.test('backs off from dialling a node that accepts every connection and closes it', async (t) => {
   mock.timers.enable({ apis: ['setTimeout'] })
   t.teardown(() => mock.timers.reset())
   const node = idOf('closes the door')
@@ -157,7 +160,7 @@ t.test('a node that takes every connection and closes it is dialled ever less of
   }
 })
 
-t.test('bytes that come one by one are held as bytes', async (t) => {
+t.test('a frame that arrives byte by byte is buffered without overhead per chunk', async (t) => {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
   const memory = () => {

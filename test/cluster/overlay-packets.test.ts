@@ -1,4 +1,4 @@
-/** How many packets the overlay makes of what is said, and how soon it dials. */
+/** Tests how many packets the overlay sends per message, and how soon it dials. */
 import { Socket } from 'node:net'
 import { mock } from 'node:test'
 import t from 'tap'
@@ -11,7 +11,7 @@ import { federation } from './peer-samples.js'
 
 const { federationId } = federation
 
-/** Two nodes that reach each other, each a member to the other. */
+/** Opens two connected nodes that treat each other as members. */
 async function openPair(t: CleanUp, label: string) {
   const isMember = () => true
   const receiver = await openNode(t, federationId, `${label} hears`, { isMember })
@@ -26,7 +26,7 @@ const question = (byte: number): PeerMessage => ({
   slot: new Uint8Array(32).fill(byte),
 })
 
-t.test('a message is one packet, nothing comes back for it, and no error is made', async (t) => {
+t.test('a message takes one packet, triggers no reply and allocates no error object', async (t) => {
   const { receiver, sender } = await openPair(t, 'packets')
   sender.overlay.send(receiver.id, question(0))
   await until(() => receiver.received.length === 1)
@@ -39,23 +39,23 @@ t.test('a message is one packet, nothing comes back for it, and no error is made
     await until(() => receiver.received.length === 1 + i)
   }
   const packets = write.mock.callCount()
-  // libp2p asks now and then whether the other is alive.
+  // Allows for the occasional liveness ping of libp2p.
   t.ok(packets >= count && packets < 1.5 * count, `${packets} for ${count} messages`)
   t.equal(made.mock.callCount(), 0)
 })
 
-t.test('windows are opened again for as much as there is to say', async (t) => {
+t.test('flow-control windows are replenished during a large transfer', async (t) => {
   const { receiver, sender } = await openPair(t, 'windows')
   const certificate = { bytes: new Uint8Array(10_000), storedAtMs: 1 }
   const page: PeerMessage = { kind: 'certificates', certificates: Array(20).fill(certificate) }
-  // Many windows, the largest of which is 4 MiB, and less than what may wait.
+  // The total spans many windows (at most 4 MiB each) but stays below the limit of the send queue.
   const count = 75
   for (let i = 0; i < count; i++) sender.overlay.send(receiver.id, page)
   await until(() => receiver.received.length === count)
   t.equal(sender.overlay.stats().peers[0]?.messagesDropped, 0)
 })
 
-t.test('a node waits to be dialled only where others can dial it', async (t) => {
+t.test('a node waits to be dialled only if other nodes can dial it', async (t) => {
   mock.timers.enable({ apis: ['setTimeout'] })
   t.teardown(() => mock.timers.reset())
   const keys = [idOf('one'), idOf('other')].sort()

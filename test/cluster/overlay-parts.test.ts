@@ -1,4 +1,4 @@
-/** The parts of the overlay that need no network: framing, conduct, allowance, batching, keeping connections. */
+/** Tests the overlay components that need no network: framing, peer scores, rate limits, batching and identities. */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { framed, frameReader } from '../../cluster/overlay/framing.js'
@@ -25,7 +25,7 @@ const frames = [0, 1, 127, 128, 300, 16_383, 16_384, 70_000].map((length) =>
   new Uint8Array(length).fill(length % 251),
 )
 
-t.test('frames come out of a stream, however it is cut', async (t) => {
+t.test('reassembles frames from a stream, however it is chunked', async (t) => {
   const stream = concatBytes(...frames.map(framed))
   for (const size of [1, 2, 3, 1_000, 65_536, stream.length]) {
     const cut = frameReader(70_000)
@@ -35,7 +35,7 @@ t.test('frames come out of a stream, however it is cut', async (t) => {
   }
 })
 
-t.test('a frame that is too long is refused at its prefix', async (t) => {
+t.test('refuses an oversized frame as soon as its length prefix arrives', async (t) => {
   const long = framed(new Uint8Array(200)).slice(0, 2)
   t.throws(() => frameReader(199)(long), { code: 'oversized' })
   t.strictSame(frameReader(200)(long), [], 'as long as it may be: the rest is awaited')
@@ -44,9 +44,9 @@ t.test('a frame that is too long is refused at its prefix', async (t) => {
   t.strictSame(frameReader(100)(new Uint8Array()), [])
 })
 
-// ---------------------------------------------------------------- conduct
+// ---------------------------------------------------------------- peer scores and rate limits
 
-t.test('a peer is cut off for what nobody honest sends, by counts', async (t) => {
+t.test('bans a peer after a number of faults that no honest peer commits', async (t) => {
   let now = 0
   const conduct = createPeerScores(
     () => now,
@@ -66,7 +66,7 @@ t.test('a peer is cut off for what nobody honest sends, by counts', async (t) =>
   t.notOk(conduct.isCutOff('another'))
 })
 
-t.test('an honest busy peer is never cut off', async (t) => {
+t.test('never bans an honest busy peer', async (t) => {
   const conduct = createPeerScores(
     () => 0,
     () => 1_000,
@@ -78,7 +78,7 @@ t.test('an honest busy peer is never cut off', async (t) => {
   }
 })
 
-t.test('identities cost nothing, and little is kept of them', async (t) => {
+t.test('tracks only a bounded number of peers, because identities are free', async (t) => {
   const conduct = createPeerScores(
     () => 0,
     () => 1_000,
@@ -89,7 +89,7 @@ t.test('identities cost nothing, and little is kept of them', async (t) => {
   t.equal(conduct.faults('stranger 4095'), 1)
 })
 
-t.test('a stranger may send so much at once, and so much in a while', async (t) => {
+t.test('limits a stranger to a burst size and a sustained rate', async (t) => {
   let now = 0
   const allowance = createStrangerLimits(() => now, { bytesPerSecond: 1_000, bytesAtOnce: 5_000 })
   t.ok(allowance.take(5_000))
@@ -107,7 +107,9 @@ t.test('a stranger may send so much at once, and so much in a while', async (t) 
   t.equal(allowance.waitMs, 5_000, 'no more than one bucket is owed')
 })
 
-/** What is said about a node that sends frames of gossip in no time at all. */
+/**
+ * Feeds in `count` gossip frames from one peer while the clock stands still, and returns the verdicts and side effects.
+ */
 function gossipOf(isExpected: boolean, count: number) {
   const sent: string[] = []
   const conduct = createPeerScores(
@@ -140,7 +142,7 @@ function gossipOf(isExpected: boolean, count: number) {
   return { sent, verdicts, frame, received: peer.received.frames }
 }
 
-t.test('a member may send as much as it likes, a stranger what is allowed', async (t) => {
+t.test('rate-limits gossip from a stranger, but not from a member', async (t) => {
   const busy = gossipOf(true, 20_000)
   t.strictSame(new Set(busy.verdicts), new Set(['accept']))
   t.strictSame(busy.sent, [])
@@ -164,7 +166,7 @@ function recordingPublisher() {
   return { publisher, sent, read }
 }
 
-t.test('what is said in one turn travels in one frame for each topic', async (t) => {
+t.test('batches the messages of one turn into one frame per topic', async (t) => {
   const { publisher, sent, read } = recordingPublisher()
   const message = encodePeerMessage({ kind: 'standing', epoch: 1, settled: true })
   for (let i = 0; i < 5; i++) {
@@ -187,7 +189,7 @@ t.test('what is said in one turn travels in one frame for each topic', async (t)
   t.strictSame(publisher.counts.messagesSent, 12)
 })
 
-t.test('a frame is closed when it is full', async (t) => {
+t.test('sends a frame as soon as it is full', async (t) => {
   const { publisher, sent, read } = recordingPublisher()
   const small = encodePeerMessage({ kind: 'standing', epoch: 1, settled: true })
   for (let i = 0; i <= frameMessagesMax; i++) publisher.publish('votes', small)

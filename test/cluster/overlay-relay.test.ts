@@ -1,4 +1,7 @@
-/** Messages of clients between overlays, over real libp2p on loopback: what arrives, what waits, who is blamed. */
+/**
+ * Tests the relaying of client messages between overlays, with real libp2p on loopback: delivery, backpressure and
+ * penalties.
+ */
 import t, { type Test } from 'tap'
 import { framed, frameReader } from '../../cluster/overlay/framing.js'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
@@ -42,7 +45,7 @@ const frameOf = (message: RelayedMessage) =>
 const outcomeFrameOf = (outcome: RelayOutcome) =>
   framed(encodeRelayFrame(federationId, { kind: 'outcome', outcome }))
 
-/** Takes what it is brought; nothing is answered while it is shut. */
+/** Creates a fake mailbox that records incoming messages. It holds back its answers while `isShut` is set. */
 function mailbox(answer: (message: RelayedMessage) => RelayOutcome = storedOf) {
   const taken: RelayedMessage[] = []
   const waiting: (() => void)[] = []
@@ -88,7 +91,7 @@ function areJoined(a: RigNode, b: RigNode): boolean {
 const faultsOf = ({ overlay }: RigNode, id: string) =>
   overlay.stats().peers.find(({ nodeKey }) => nodeKey === id)?.faults
 
-t.test('messages go both ways, each with its outcome', async (t) => {
+t.test('relays messages in both directions and returns an outcome for each', async (t) => {
   const boxes = [mailbox(), mailbox()] as const
   const { a, b } = await openPair(
     t,
@@ -112,7 +115,7 @@ t.test('messages go both ways, each with its outcome', async (t) => {
   t.equal(faultsOf(b, a.id), 0)
 })
 
-t.test('a refusal comes back as it was said', async (t) => {
+t.test('returns a refusal to the sender unchanged', async (t) => {
   const refusal = {
     ...({ code: 'mailbox-full', sentence: 'The mailbox is full.', retry: true } as const),
     retryAfterMs: 60_000,
@@ -122,7 +125,7 @@ t.test('a refusal comes back as it was said', async (t) => {
   t.strictSame((await a.overlay.relay(b.id, messageOf('unwelcome'))).refusal, refusal)
 })
 
-t.test('a connection that is cut: whoever waits is told, and a repeat is harmless', async (t) => {
+t.test('a dropped connection fails pending relays, and retrying them is harmless', async (t) => {
   const box = mailbox()
   box.isShut = true
   const { a, b } = await openPair(t, ['cut off', 'cuts off'], { relay: box })
@@ -142,7 +145,7 @@ t.test('a connection that is cut: whoever waits is told, and a repeat is harmles
   t.strictSame(ids(box.taken), ids([message, message]), 'the same on the way was brought once')
 })
 
-t.test('a node that fails to take ends the stream and is asked again', async (t) => {
+t.test('a node that fails to store a message closes the stream, and a retry succeeds', async (t) => {
   let isBroken = true
   const box = mailbox((message) => {
     if (isBroken) throw new Error('The disk is full.')
@@ -156,7 +159,7 @@ t.test('a node that fails to take ends the stream and is asked again', async (t)
   t.equal(faultsOf(b, a.id), 0)
 })
 
-t.test('a node that does not relay says so', async (t) => {
+t.test('relaying to a node without relay support fails with not-supported', async (t) => {
   const { a, b } = await openPair(t, ['speaks', 'does not speak'], {})
   await t.rejects(a.overlay.relay(b.id, messageOf('unspoken')), {
     name: 'RelayError',
@@ -165,7 +168,7 @@ t.test('a node that does not relay says so', async (t) => {
   t.ok(areJoined(a, b), 'and stays a peer')
 })
 
-t.test('a peer that never answers is not waited for without end', async (t) => {
+t.test('relaying to a peer that never answers times out', async (t) => {
   const box = mailbox()
   box.isShut = true
   const { a, b } = await openPair(
@@ -180,7 +183,7 @@ t.test('a peer that never answers is not waited for without end', async (t) => {
   })
 })
 
-t.test('a slow mailbox is not read: what it cannot take waits, and nothing is lost', async (t) => {
+t.test('a slow mailbox applies backpressure and loses no message', async (t) => {
   const box = mailbox()
   box.isShut = true
   const victim = await openNode(t, federationId, 'slow', { relay: box })
@@ -191,7 +194,7 @@ t.test('a slow mailbox is not read: what it cannot take waits, and nothing is lo
   const many = Array.from({ length: 3 * takingMax }, (_, i) => messageOf(`hasty ${i}`))
   for (const one of many) stream.send(frameOf(one))
   await until(() => box.taken.length >= takingMax)
-  // Were it read on, more would have come by then.
+  // If the node kept reading, more messages would have arrived by the end of this wait.
   await new Promise((resolve) => setTimeout(resolve, 100))
   t.equal(box.taken.length, takingMax)
   t.equal(outcomes.length, 0)
@@ -203,7 +206,7 @@ t.test('a slow mailbox is not read: what it cannot take waits, and nothing is lo
   t.strictSame(new Set(outcomes), new Set(ids(many)))
 })
 
-t.test('too much on the way to one peer is refused here', async (t) => {
+t.test('refuses locally as busy when too much is in flight to one peer', async (t) => {
   const box = mailbox()
   box.isShut = true
   const { a, b } = await openPair(t, ['eager', 'takes its time'], { relay: box })
@@ -226,7 +229,7 @@ t.test('too much on the way to one peer is refused here', async (t) => {
   t.strictSame(await a.overlay.relay(b.id, oneMore), storedOf(oneMore), 'and there is room again')
 })
 
-/** Ids of the messages that were answered. */
+/** Collects the ids of the messages whose outcomes arrive on the stream. */
 function outcomesOf(stream: Awaited<ReturnType<Stranger['stream']>>): string[] {
   const heard: string[] = []
   const cut = frameReader(relayFrameBytesMax)
@@ -239,7 +242,7 @@ function outcomesOf(stream: Awaited<ReturnType<Stranger['stream']>>): string[] {
   return heard
 }
 
-/** Sends a tenth more than a stranger's allowance in one burst, and checks that all of it arrives. */
+/** Sends 10% more than a stranger's burst limit at once, and checks that all of it arrives. */
 async function sendBurst(t: Test, from: 'a member' | 'a stranger'): Promise<{ tookMs: number }> {
   const count = Math.ceil((1.1 * strangerRate.bytesAtOnce) / envelopeBytesMax)
   const many = Array.from({ length: count }, (_, i) => messageOf(`much ${i}`, envelopeBytesMax))
@@ -260,21 +263,21 @@ async function sendBurst(t: Test, from: 'a member' | 'a stranger'): Promise<{ to
   return { tookMs: performance.now() - startedMs }
 }
 
-t.test('a stranger waits until its allowance has refilled', async (t) => {
+t.test('a stranger has to wait until its rate limit has refilled', async (t) => {
   const { tookMs } = await sendBurst(t, 'a stranger')
   const leastMs = ((0.05 * strangerRate.bytesAtOnce) / strangerRate.bytesPerSecond) * 1_000
   t.ok(tookMs > leastMs, `${tookMs} ms, at least ${leastMs}`)
 })
 
-t.test('a member needs no allowance', async (t) => {
-  // An allowance refills by this clock. While it stands still, a limited sender can never finish the burst.
+t.test('a member is not rate-limited', async (t) => {
+  // The token bucket refills by this clock. While it is frozen, a rate-limited sender can never finish the burst.
   const frozenMs = performance.now()
   performance.now = () => frozenMs
   t.teardown(() => Reflect.deleteProperty(performance, 'now'))
   await sendBurst(t, 'a member')
 })
 
-t.test('nonsense is a fault: after so much of it the peer is cut off', async (t) => {
+t.test('malformed frames count as faults, and enough of them get the peer banned', async (t) => {
   const box = mailbox()
   const victim = await openNode(t, federationId, 'victim of nonsense', { relay: box })
   const liar = await openStranger(t, federationId, 'talks nonsense')
@@ -299,7 +302,7 @@ t.test('nonsense is a fault: after so much of it the peer is cut off', async (t)
   t.equal(box.taken.length, 1, 'and nothing after it')
 })
 
-t.test('a frame that is too large ends its stream, and is a fault', async (t) => {
+t.test('an oversized frame closes its stream and counts as a fault', async (t) => {
   const victim = await openNode(t, federationId, 'victim of large ones', { relay: mailbox() })
   const liar = await openStranger(t, federationId, 'too large')
   await liar.meet(victim)
@@ -310,7 +313,7 @@ t.test('a frame that is too large ends its stream, and is a fault', async (t) =>
   t.equal(faultsOf(victim, liar.id), 1)
 })
 
-t.test('outcomes that nobody waits for are a fault, and settle nothing', async (t) => {
+t.test('unsolicited outcomes count as faults and resolve no pending relay', async (t) => {
   const asker = await openNode(t, federationId, 'asks', {})
   const liar = await openStranger(t, federationId, 'answers wrongly')
   await liar.libp2p.handle(protocol, (stream) => {
@@ -336,7 +339,7 @@ t.test('outcomes that nobody waits for are a fault, and settle nothing', async (
   )
 })
 
-t.test('a peer that reads no outcomes is not read either', async (t) => {
+t.test('stops reading from a peer that does not read its outcomes', async (t) => {
   const box = mailbox()
   const victim = await openNode(t, federationId, 'writes', { relay: box, isMember: () => true })
   const deaf = await openStranger(t, federationId, 'reads nothing')
@@ -345,7 +348,7 @@ t.test('a peer that reads no outcomes is not read either', async (t) => {
   stream.pause()
   let sent = 0
   let taken = 0
-  // Its window for outcomes is full at last; until then each round is taken.
+  // The node accepts each batch until the peer's receive window for outcomes is full.
   for (let isTaken = true; isTaken && sent < 100_000; ) {
     for (let i = 0; i < 1_000; i++) stream.send(frameOf(messageOf(`unread ${sent++}`, 1)))
     isTaken = false

@@ -1,4 +1,4 @@
-/** Overlays over real libp2p on loopback, and drivers that talk through them. */
+/** A test rig with overlays on real libp2p over loopback, and drivers that communicate through them. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { PeerMessage } from '../../cluster/messages.js'
@@ -56,7 +56,7 @@ export interface RigNode {
   readonly logged: readonly string[]
 }
 
-/** A seed as `testMember` has it. */
+/** Derives the seed of a node key in the same way as `testMember`. */
 export function seedOf(label: string): Uint8Array {
   return sha256(asciiBytes(`${label} node`))
 }
@@ -69,7 +69,7 @@ export function knownAs(node: Pick<RigNode, 'nodeKey' | 'overlay'>): KnownNode {
   return { nodeKey: node.nodeKey, multiaddrs: node.overlay.multiaddrs }
 }
 
-/** One overlay on loopback that keeps what it hears. */
+/** Opens an overlay on loopback that records the messages it receives. */
 export async function openNode(
   t: CleanUp,
   federationId: Uint8Array,
@@ -119,7 +119,7 @@ export const quick: DriverSettings = {
 
 export interface Meeting {
   readonly federation: TestFederation
-  /** Where each can be found now; members and others look here. */
+  /** The current address of each node. Members and mirrors use this map as their known nodes. */
   readonly places: Map<string, KnownNode>
 }
 
@@ -137,7 +137,7 @@ function newDisk({ federation }: Meeting, nodeKey: Uint8Array): Disk {
   })
 }
 
-/** The keys of `testMember`, by the quick implementation. */
+/** Returns the voting keys of a `testMember`, backed by the faster native signer. */
 function votingKeysOf({ label }: TestMember): VotingKeys {
   const signers = new Map<number, Signer>()
   return {
@@ -157,7 +157,7 @@ export interface MemberChanges {
   readonly settings?: DriverSettings
 }
 
-/** A member that talks through libp2p, or a mirror when it is none. */
+/** Starts a driver on a libp2p overlay. It acts as a mirror if the manifest does not list it. */
 export async function openMember(
   t: CleanUp,
   meeting: Meeting,
@@ -169,7 +169,7 @@ export async function openMember(
   const memberIds = new Set(members.map(({ nodeKey }) => bytesToHex(nodeKey)))
   const nodeKey = member.node.publicKey
   const disk = changes.disk ?? newDisk(meeting, nodeKey)
-  // The overlay hears before there is a driver to tell; nobody is connected then.
+  // The overlay is created before the driver that it delivers to. No peer is connected until then.
   const late: { driver?: Driver } = {}
   const received: Received[] = []
   const connected: NodeId[] = []
@@ -218,7 +218,7 @@ export async function openMember(
   return { ...node, received, connected, driver, disk, register, stop }
 }
 
-/** All members of a new federation, each told of all others. */
+/** Starts all members of a new federation, each knowing the addresses of the others. */
 export async function openFederation(
   t: CleanUp,
   count: number,

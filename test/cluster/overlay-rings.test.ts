@@ -1,4 +1,4 @@
-/** Rings between overlays, over real libp2p on loopback. */
+/** Tests push requests between overlays, with real libp2p on loopback. */
 import t from 'tap'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -20,7 +20,7 @@ async function openPair(t: CleanUp, label: string, ofSecond: Partial<OverlayOpti
   return { a, b }
 }
 
-t.test('numbers come to the node that rings, from whom they are', async (t) => {
+t.test('push tokens reach the push relay together with the id of their sender', async (t) => {
   const rung: string[] = []
   const ring = (from: string, number: Uint8Array) => void rung.push(`${from} ${bytesToHex(number)}`)
   const { a, b } = await openPair(t, 'rings', { ring })
@@ -38,7 +38,7 @@ t.test('numbers come to the node that rings, from whom they are', async (t) => {
   t.equal(await a.overlay.ring(b.id, labelBytes('late')), false, 'it is away')
 })
 
-t.test('a node of an earlier version is asked in vain, and not blamed', async (t) => {
+t.test('a push request to a node without push support fails without a penalty', async (t) => {
   const { a, b } = await openPair(t, 'rings in vain', {})
   t.equal(await a.overlay.ring(b.id, labelBytes('number')), false)
   t.equal(b.overlay.stats().peers[0]?.faults, 0)

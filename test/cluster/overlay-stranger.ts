@@ -1,4 +1,4 @@
-/** Somebody on the network with a libp2p of his own, who does as he likes. */
+/** A non-member peer with its own libp2p node, through which a test can send anything. */
 import '../../cluster/overlay/promise-with-resolvers.js'
 import { type GossipSub, gossipsub, StrictNoSign } from '@chainsafe/libp2p-gossipsub'
 import { identify } from '@libp2p/identify'
@@ -26,13 +26,16 @@ export interface Stranger {
   meet(node: RigNode): Promise<void>
   isConnected(): boolean
   publish(topic: Topic, frame: Uint8Array): Promise<void>
-  /** @param protocol of sync, unless it is told */
+  /**
+   * Opens a stream to the node.
+   * @param protocol Defaults to the sync protocol.
+   */
   stream(protocol?: string): Promise<Stream>
 }
 
 const meshProtocol = '/meshsub/1.2.0'
 
-/** Subscribes to everything by hand, and never reads what comes of it. */
+/** Opens a peer that subscribes to all topics with hand-built frames, and never reads the gossip that follows. */
 export async function openDeaf(t: CleanUp, node: RigNode, federationId: Uint8Array, label: string) {
   const libp2p = await createLibp2p({
     privateKey: await privateKeyOf(seedOf(label)),
@@ -55,7 +58,7 @@ export async function openDeaf(t: CleanUp, node: RigNode, federationId: Uint8Arr
   return libp2p
 }
 
-/** Speaks the protocols of a federation, so that it is taken for a mirror. */
+/** Opens a peer that supports the protocols of a federation, so that nodes treat it as a mirror. */
 export async function openStranger(
   t: CleanUp,
   federationId: Uint8Array,
@@ -83,7 +86,7 @@ export async function openStranger(
   t.teardown(() => libp2p.stop())
   const { gossip } = libp2p.services
   const protocol = syncProtocol(federationId)
-  // What he is sent, he does not read.
+  // The stranger never reads incoming streams.
   await libp2p.handle(protocol, (stream) => stream.pause())
   for (const name of names) gossip.subscribe(name)
   const [votes = ''] = names.filter((name) => name.includes('votes'))

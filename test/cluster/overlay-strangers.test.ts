@@ -1,4 +1,6 @@
-/** What strangers cannot do: hurt votes, grow a node's memory, keep members out. Over real libp2p on loopback. */
+/**
+ * Tests that strangers cannot disrupt voting, grow a node's memory or lock members out. Uses real libp2p on loopback.
+ */
 import { connect, type Socket } from 'node:net'
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
@@ -18,7 +20,7 @@ const standing = encodePeerMessage({ kind: 'standing', epoch: 0, settled: true }
 const frameOf = (number: number, ...encoded: readonly Uint8Array[]) =>
   encodePeerFrame({ federationId, number, messages: encoded })
 
-t.test('garbage on the votes topic: cut off, and votes go on', async (t) => {
+t.test('a stranger that floods the votes topic with garbage is banned, and voting continues', async (t) => {
   const { meeting, members } = await openFederation(t, 4, 'flooded')
   const [first] = members
   if (first === undefined) throw new Error('four members')
@@ -52,7 +54,7 @@ t.test('garbage on the votes topic: cut off, and votes go on', async (t) => {
   for (const { overlay } of members) t.equal(overlay.peers().length, 3)
 })
 
-t.test('what a stranger may not say on gossip is held against him, the rest is not', async (t) => {
+t.test('penalises a stranger only for gossip that is not allowed', async (t) => {
   const victim = await openNode(t, federationId, 'victim of words')
   const stranger = await openStranger(t, federationId, 'wordy')
   await stranger.meet(victim)
@@ -80,7 +82,7 @@ t.test('what a stranger may not say on gossip is held against him, the rest is n
   t.equal(victim.received.length, 2, 'of the refused ones nothing was heard')
 })
 
-t.test('garbage on a stream: cut off after so many frames', async (t) => {
+t.test('bans a peer after repeated garbage frames on a stream', async (t) => {
   const victim = await openNode(t, federationId, 'victim of streams')
   const liar = await openStranger(t, federationId, 'stream liar')
   await liar.meet(victim)
@@ -98,7 +100,7 @@ t.test('garbage on a stream: cut off after so many frames', async (t) => {
   t.equal(victim.received.length, 2, 'and nothing after it')
 })
 
-t.test('frames that are too large end their stream, and at last the connection', async (t) => {
+t.test('oversized frames close their stream, and eventually the connection', async (t) => {
   const victim = await openNode(t, federationId, 'victim of size')
   const liar = await openStranger(t, federationId, 'large liar')
   await liar.meet(victim)
@@ -112,7 +114,7 @@ t.test('frames that are too large end their stream, and at last the connection',
     try {
       stream.send(prefix)
     } catch {
-      // Closed meanwhile.
+      // The stream was closed in the meantime.
     }
     await closed
   }
@@ -151,7 +153,7 @@ t.test('a peer that does not read gossip is dropped', async (t) => {
   t.ok(victim.logged.includes('dropped'))
 })
 
-t.test('hundreds of strangers leave room for those who are expected', async (t) => {
+t.test('hundreds of strangers cannot crowd out known peers', async (t) => {
   const expected = await openNode(t, federationId, 'expected')
   const victim = await openNode(t, federationId, 'crowded', {
     known: () => [knownAs(expected)],

@@ -1,4 +1,4 @@
-/** One of every message between nodes, deterministic: what vectors and property tests start from. */
+/** Deterministic samples of every peer message. The test vectors and property tests are built from them. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
 import type { WireMessage } from '../../cluster/wire/peer-message.js'

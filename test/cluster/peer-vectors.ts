@@ -1,6 +1,6 @@
 /**
- * What test/vectors/peer.json holds: names, frames and messages that every other implementation must make and
- * read, and bytes that it must refuse. docs/protocol/peer-wire.md.
+ * Builds the content of test/vectors/peer.json: names, frames and messages that every other implementation must produce
+ * and parse, and bytes that it must refuse. See docs/protocol/peer-wire.md.
  */
 import { createHash } from 'node:crypto'
 import { framed } from '../../cluster/overlay/framing.js'
@@ -25,7 +25,7 @@ const standing = encodePeerMessage({ kind: 'standing', epoch: 1, settled: true }
 const message = (properties: wire.PeerMessage.$Properties) =>
   frameOf(encode(wire.PeerMessage, properties))
 
-/** Frames that must be refused, and why. */
+/** Frames that must be refused, keyed by the reason. */
 export const refusedFrames: Record<string, Uint8Array> = {
   'no messages': frameOf(),
   'of another federation': encodePeerFrame({

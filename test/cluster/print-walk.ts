@@ -1,4 +1,4 @@
-/** Prints the example of docs/protocol/deciding.md as the rules play it now. */
+/** Runs the example of docs/protocol/deciding.md through the rules and prints the result. */
 import process from 'node:process'
 import { walk } from './walk.js'
 

@@ -1,4 +1,4 @@
-/** Digests over ranges of the certified set. docs/protocol/peer-wire.md, "Digest of a range". */
+/** Tests digests over ranges of the certified set. See docs/protocol/peer-wire.md, "Digest of a range". */
 import { sha256 } from '@noble/hashes/sha2.js'
 import t from 'tap'
 import { rangeSetOf } from '../../cluster/rules/range-set.js'
@@ -6,7 +6,10 @@ import { asciiBytes, bytesToHex, compareBytes, concatBytes } from '../../proto/b
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
 import { pair, somePairs } from './certified-pairs.js'
 
-/** The definition again, without trees: leaf hashes joined where the bits of slots fork. */
+/**
+ * A reference implementation of the digest without stored trees: leaf hashes are combined where the bits of their slots
+ * diverge.
+ */
 function plainDigest(sorted: readonly CertifiedSlot[], bit = 0): Uint8Array {
   const [only] = sorted
   if (only === undefined) return sha256(new Uint8Array())
@@ -23,7 +26,7 @@ function plainDigest(sorted: readonly CertifiedSlot[], bit = 0): Uint8Array {
   return sha256(concatBytes(Uint8Array.of(1), ...sides))
 }
 
-t.test('a digest is that of the sorted pairs, in whatever order they came', async (t) => {
+t.test('a digest matches the reference implementation, regardless of insertion order', async (t) => {
   const sorted = [...somePairs].sort((a, b) => compareBytes(a.slot, b.slot))
   const set = rangeSetOf(somePairs)
   for (const prefix of ['', '0', '7f', 'a', 'ab', 'abcdef0123', 'abcdef01234', 'a'.repeat(63)]) {
@@ -35,7 +38,7 @@ t.test('a digest is that of the sorted pairs, in whatever order they came', asyn
   t.strictSame(rangeSetOf([...sorted].reverse()).summary(''), set.summary(''))
 })
 
-t.test('a slot is there once, and a grown set leaves the old one as it was', async (t) => {
+t.test('rejects a duplicate slot, and adding a pair leaves the original set unchanged', async (t) => {
   const set = rangeSetOf([pair('a'), pair('b')])
   const before = set.summary('')
   t.throws(() => set.with(pair('a')), RangeError)

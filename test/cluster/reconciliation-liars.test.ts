@@ -1,4 +1,7 @@
-/** What a peer may say to reconcile, and how little a liar costs. docs/protocol/peer-wire.md, "Compare". */
+/**
+ * Tests which reconciliation messages are valid, and that a lying peer causes only bounded work. See
+ * docs/protocol/peer-wire.md, "Compare".
+ */
 import fc from 'fast-check'
 import t from 'tap'
 import { emptySummary, type RangeSummary, rangeSetOf } from '../../cluster/rules/range-set.js'
@@ -117,7 +120,7 @@ const messages: readonly { what: string; ranges: readonly SlotRange[]; refused?:
   { what: 'too many pairs', ranges: sixteenEach(messagePairsMax / 16 + 1), refused: true },
 ]
 
-t.test('what a peer may say', async (t) => {
+t.test('accepts valid range messages and refuses malformed ones', async (t) => {
   for (const { what, ranges, refused } of messages) {
     if (refused) {
       t.throws(
@@ -166,7 +169,7 @@ const anyList = fc
     return { ...one, pairs: moved }
   })
 const anyRange: fc.Arbitrary<SlotRange> = fc.oneof(anySummary, anyList)
-/** Half of them sorted, so that more than the first check is reached. */
+/** Arbitrary range messages. Half of them are sorted, so that they get past the first check. */
 const anyMessage = fc
   .tuple(fc.array(anyRange, { maxLength: 30 }), fc.boolean())
   .map(([ranges, sorted]): RangeMessage => {
@@ -179,7 +182,7 @@ const anyMessage = fc
     return { ranges: tidy.sort((a, b) => (a.prefix < b.prefix ? -1 : 1)) }
   })
 
-t.test('a liar is refused, or answered in bounds; nothing else is ever thrown', async (t) => {
+t.test('an arbitrary request is either refused or gets a bounded response, and causes no other error', async (t) => {
   const set = rangeSetOf([...somePairs, ...pairs(400, 'more')])
   let answered = 0
   fc.assert(
@@ -199,7 +202,7 @@ t.test('a liar is refused, or answered in bounds; nothing else is ever thrown', 
   t.ok(answered > 100, `${answered} messages were answered`)
 })
 
-t.test('a question has few ranges, and no lists', async (t) => {
+t.test('a request has a limited number of ranges and no lists of pairs', async (t) => {
   const many = Array.from({ length: askedRangesMax + 1 }, (_, i) =>
     short(i.toString(16).padStart(4, '0')),
   )
@@ -208,7 +211,7 @@ t.test('a question has few ranges, and no lists', async (t) => {
   t.throws(() => readAskedRanges({ ranges: [list('a', 'a0')] }), { code: 'malformed' })
 })
 
-t.test('only an answer to what was asked is one', async (t) => {
+t.test('accepts only a response that matches the request', async (t) => {
   const set = rangeSetOf(pairs(500, 'honest'))
   const question = askAbout(set, ['0', '1', '3'])
   const told = (...ranges: readonly SlotRange[]) =>
@@ -234,7 +237,7 @@ t.test('only an answer to what was asked is one', async (t) => {
   }
 })
 
-t.test('whatever a liar answers, a walk gets no deeper than 64 digits', async (t) => {
+t.test('a lying peer cannot drive a comparison deeper than 64 digits', async (t) => {
   const set = rangeSetOf(pairs(2_000, 'honest'))
   let prefixes = ['']
   let questions = 0

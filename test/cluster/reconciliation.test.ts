@@ -1,6 +1,6 @@
 /**
- * Reconciliation: whoever asks ends with all that the other has, at a cost of their difference.
- * docs/protocol/peer-wire.md, "Compare".
+ * Tests reconciliation: the requester ends up with everything that its peer has, at a cost proportional to their
+ * difference. See docs/protocol/peer-wire.md, "Compare".
  */
 import fc from 'fast-check'
 import t from 'tap'
@@ -39,14 +39,14 @@ function all(set: RangeSet): readonly CertifiedSlot[] {
 interface Walked {
   readonly set: GrowingRangeSet
   readonly questions: number
-  /** Said by either side. */
+  /** The number of ranges sent by both sides together. */
   readonly ranges: number
   readonly pairs: number
   readonly missingThere: number
   readonly contradictions: number
 }
 
-/** Asks an honest node until nothing differs, and takes what was missing at the end. */
+/** Queries an honest peer until no range differs, and then adds the missing pairs. */
 function walk(asker: GrowingRangeSet, asked: RangeSet): Walked {
   const missing: CertifiedSlot[] = []
   const cost = { questions: 0, ranges: 0, pairs: 0, missingThere: 0, contradictions: 0 }
@@ -91,7 +91,7 @@ function setFrom(parts: readonly { prefix: string; count: number }[], label: str
   return bySlot
 }
 
-t.test('two sets that ask each other end equal, whatever they share', async (t) => {
+t.test('two sets that reconcile with each other converge, whatever their overlap', async (t) => {
   t.doesNotThrow(() =>
     fc.assert(
       fc.property(
@@ -111,7 +111,7 @@ t.test('two sets that ask each other end equal, whatever they share', async (t) 
           const first = walk(rangeSetOf(one.values()), before)
           const a = first.set
           const b = walk(before, a).set
-          // Where 63 of 64 digits are given, both sides may hold another id for one slot.
+          // If a prefix fixes 63 of the 64 digits, the two sides may hold different ids for the same slot.
           const slots = (set: RangeSet) => all(set).map(({ slot }) => bytesToHex(slot))
           const there = keysOf(all(b))
           const missed = [...keysOf(all(a))].filter((key) => !there.has(key))
@@ -128,7 +128,7 @@ t.test('two sets that ask each other end equal, whatever they share', async (t) 
   )
 })
 
-t.test('equal sets cost one question about one range', async (t) => {
+t.test('equal sets cost one request for one range', async (t) => {
   for (const count of [0, 1, 500]) {
     const same = () => rangeSetOf(pairs(count, 'same'))
     const { questions, ranges, pairs: listed } = walk(same(), same())
@@ -136,7 +136,7 @@ t.test('equal sets cost one question about one range', async (t) => {
   }
 })
 
-t.test('the cost is the difference times the logarithm of the size', async (t) => {
+t.test('the cost grows with the difference times the logarithm of the set size', async (t) => {
   const size = 20_000
   const base = rangeSetOf(pairs(size, 'big'))
   const levels = Math.ceil(Math.log2(size) / 4)
@@ -161,12 +161,12 @@ t.test('the cost is the difference times the logarithm of the size', async (t) =
   }
 })
 
-t.test('bytes stay below three times what is missing: 1,000 of 100,000', async (t) => {
+t.test('fetching 1,000 of 100,000 names transfers less than three times the missing bytes', async (t) => {
   const base = rangeSetOf(pairs(99_000, 'base'))
   const full = grown(base, pairs(1_000, 'missed'))
   const { ranges, pairs: listed, questions, set } = walk(base, full)
   t.equal(set.count, 100_000)
-  // Protobuf: a range is its digits, a count and a digest; a pair two hashes; all with their tags.
+  // Estimated protobuf sizes, including tags: a range has its prefix, a count and a digest, and a pair has two hashes.
   const bytes = 48 * ranges + 70 * listed
   const certificateBytes = 1_056
   const wanted = 34 * 1_000 + certificateBytes * 1_000
@@ -174,7 +174,7 @@ t.test('bytes stay below three times what is missing: 1,000 of 100,000', async (
   t.ok(share < 3, `${share.toFixed(2)} times, in ${questions} questions`)
 })
 
-t.test('a node with nothing is told all slots, so many at a time', async (t) => {
+t.test('an empty node receives all slots in bounded pages', async (t) => {
   const full = rangeSetOf(pairs(12_000, 'everything'))
   const { set, pairs: listed, ranges, questions } = walk(rangeSetOf([]), full)
   t.strictSame(set.summary(''), full.summary(''))
@@ -184,7 +184,7 @@ t.test('a node with nothing is told all slots, so many at a time', async (t) => 
   t.equal(walk(full, rangeSetOf([])).questions, 1, 'and is asked once')
 })
 
-t.test('an answer fits one message, however much there is', async (t) => {
+t.test('a response fits into one message, however large the set is', async (t) => {
   const prefixes = Array.from({ length: askedRangesMax }, (_, i) => i.toString(16).padStart(2, '0'))
   const crowd = (count: number) =>
     rangeSetOf(
@@ -202,7 +202,7 @@ t.test('an answer fits one message, however much there is', async (t) => {
   t.equal(pairsIn(answer(crowd(listedPairsMax + 1), something)), 0)
 })
 
-t.test('what the peer lacks is named while it is little', async (t) => {
+t.test('lists the slots that the peer lacks only while they are few', async (t) => {
   const question = (set: RangeSet) => askAbout(set, [''])
   const said = (set: RangeSet, ranges: RangeMessage) =>
     readRangeMessage(answer(set, readAskedRanges(ranges)))
@@ -217,7 +217,7 @@ t.test('what the peer lacks is named while it is little', async (t) => {
   t.ok(much.muchMissingThere)
 })
 
-t.test('two certificates for one slot are a contradiction, and are looked at once', async (t) => {
+t.test('two certificates for one slot are reported as a contradiction, once', async (t) => {
   const here = rangeSetOf([...pairs(40, 'shared'), pair('slot', 'one')])
   const there = rangeSetOf([...pairs(40, 'shared'), pair('slot', 'two')])
   const { contradictions, set } = walk(here, there)

@@ -1,4 +1,4 @@
-/** docs/protocol/deciding.md, "The rules", 1 to 4, row by row; how to read a row is told in slot-rows.ts. */
+/** Table tests for rules 1 to 4 of docs/protocol/deciding.md, "The rules". slot-rows.ts explains the notation. */
 import t from 'tap'
 import { checkRows, type Row } from './slot-rows.js'
 
@@ -95,7 +95,7 @@ const ruleOne: readonly Row[] = [
   },
 ]
 
-t.test('1: what a member prevotes in round 0', async (t) => checkRows(t, ruleOne))
+t.test('rule 1: chooses the prevote of round 0', async (t) => checkRows(t, ruleOne))
 
 const prevoted = { step: 'prevote', votes: ['0 prevotes 0 a'] } as const
 const inRoundTwo = { round: 2, knows: 'a b', votes: ['0 prevotes 2 b'] } as const
@@ -249,7 +249,7 @@ const ruleTwo: readonly Row[] = [
   },
 ]
 
-t.test('2: what q prevotes do', async (t) => checkRows(t, ruleTwo))
+t.test('rule 2: a quorum of prevotes sets the valid value and the lock', async (t) => checkRows(t, ruleTwo))
 
 const ruleThree: readonly Row[] = [
   {
@@ -314,7 +314,7 @@ const ruleThree: readonly Row[] = [
   },
 ]
 
-t.test('3: nil, and how long a member waits for prevotes', async (t) => checkRows(t, ruleThree))
+t.test('rule 3: precommits nil if no value gets a quorum of prevotes in time', async (t) => checkRows(t, ruleThree))
 
 const ruleFour: readonly Row[] = [
   {
@@ -418,4 +418,4 @@ const ruleFour: readonly Row[] = [
   },
 ]
 
-t.test('4: what q precommits do', async (t) => checkRows(t, ruleFour))
+t.test('rule 4: a quorum of precommits decides the slot or ends the round', async (t) => checkRows(t, ruleFour))

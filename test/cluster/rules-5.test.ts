@@ -1,4 +1,4 @@
-/** docs/protocol/deciding.md, "5. Propose and answer", row by row; how to read a row is told in slot-rows.ts. */
+/** Table tests for docs/protocol/deciding.md, "5. Propose and answer". slot-rows.ts explains the notation. */
 import t from 'tap'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import { step } from '../../cluster/rules/step.js'
@@ -12,8 +12,8 @@ import {
   slotOf,
 } from './slot-rows.js'
 
-t.test('5: the proposer of round r is members[(slot hash + r) mod n]', async (t) => {
-  const slot = Uint8Array.of(...new Array(30).fill(0), 1, 2) // 258
+t.test('rule 5: the proposer of round r is members[(slot hash + r) mod n]', async (t) => {
+  const slot = Uint8Array.of(...new Array(30).fill(0), 1, 2) // 258 as a big-endian number.
   for (const [members, round, proposer] of [
     [4, 0, 2],
     [4, 1, 3],
@@ -30,7 +30,7 @@ t.test('5: the proposer of round r is members[(slot hash + r) mod n]', async (t)
   t.equal(proposerOf(largest, 4, 64), Number((2n ** 256n + 3n) % 64n))
 })
 
-/** At the end of round 0, about to enter round 1, in which member 1 proposes. */
+/** The state at the end of round 0, just before round 1, in which member 1 proposes. */
 const endOfRoundZero = {
   step: 'precommit',
   votes: ['1 precommits 0 nil', '2 precommits 0 nil', '0 precommits 0 nil'],
@@ -208,7 +208,7 @@ const proposals: readonly Row[] = [
   },
 ]
 
-t.test('5: what is proposed', async (t) => checkRows(t, proposals))
+t.test('rule 5: the proposer proposes its valid value, or else the leading claim', async (t) => checkRows(t, proposals))
 
 const inRoundTwo: Given = { round: 2, knows: 'a b' }
 
@@ -364,9 +364,9 @@ const answers: readonly Row[] = [
   },
 ]
 
-t.test('5: how a proposal is answered', async (t) => checkRows(t, answers))
+t.test('rule 5: a member answers a proposal according to its lock', async (t) => checkRows(t, answers))
 
-t.test('a proposal that we made before a crash is not made again', async (t) => {
+t.test('does not repeat a proposal that it made before a crash', async (t) => {
   const slot = slotOf({ round: 4, knows: 'a b', proposals: ['0 proposes 4 b'] })
   const { proposes, casts } = step(slot, { kind: 'wake' }, contextOf({}))
   t.strictSame(proposes, [])

@@ -1,4 +1,4 @@
-/** docs/protocol/deciding.md, "The rules", 6 to 8, row by row; how to read a row is told in slot-rows.ts. */
+/** Table tests for rules 6 to 8 of docs/protocol/deciding.md, "The rules". slot-rows.ts explains the notation. */
 import t from 'tap'
 import { repeatedMessages } from '../../cluster/rules/repeated-messages.js'
 import { step } from '../../cluster/rules/step.js'
@@ -73,7 +73,7 @@ const skips: readonly Row[] = [
   },
 ]
 
-t.test('6: who moves to a later round', async (t) => checkRows(t, skips))
+t.test('rule 6: skips to a later round once f+1 members have reached it', async (t) => checkRows(t, skips))
 
 function again(given: Given) {
   const { votes, claims, polka, proposal } = repeatedMessages(slotOf(given), contextOf({}))
@@ -85,7 +85,7 @@ function again(given: Given) {
   }
 }
 
-t.test("7: what is sent again: anyone's votes of the current and previous round", async (t) => {
+t.test('rule 7: resends the votes of all members from the current and previous round', async (t) => {
   t.strictSame(again({ knows: 'b a' }), {
     votes: [],
     claims: ['b'],
@@ -154,9 +154,9 @@ const equivocation: readonly Row[] = [
   },
 ]
 
-t.test('8: equivocators', async (t) => checkRows(t, equivocation))
+t.test('rule 8: counts both votes of an equivocating member', async (t) => checkRows(t, equivocation))
 
-t.test('8: timeouts grow with the round', async (t) => {
+t.test('rule 8: timeouts grow with the round', async (t) => {
   const waits = [0, 1, 7].map((round) => {
     const timer = { epoch: tableEpoch, round, step: 'precommit', afterMs: 0 } as const
     const { timers } = step(

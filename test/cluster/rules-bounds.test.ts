@@ -1,4 +1,7 @@
-/** docs/protocol/deciding.md, "Bounds": what a member keeps of a slot, whatever others send it. */
+/**
+ * Tests the limits on the state that a member keeps per slot, whatever its peers send. See docs/protocol/deciding.md,
+ * "Bounds".
+ */
 import t from 'tap'
 import { takesClaim } from '../../cluster/rules/opening.js'
 import { type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
@@ -21,7 +24,7 @@ function after(given: Given, ...when: (string | string[])[]): Slot {
   return play({ says: '', given, when, follows: {} }).slot
 }
 
-t.test('of each member: the current and the previous round, and its newest above', async (t) => {
+t.test("keeps each member's votes of the current round, the previous round and its newest future round", async (t) => {
   const slot = after(
     { round: 5, knows: 'a', step: 'prevote' },
     ...[0, 1, 2, 3, 4, 5, 6, 7, 8].flatMap((round) => [
@@ -30,18 +33,18 @@ t.test('of each member: the current and the previous round, and its newest above
     ]),
   )
   t.strictSame(votesOf(slot, 1), [
-    'prevote 0 a', // By which proposers choose (5).
+    'prevote 0 a', // Prevotes of round 0 are kept because proposers choose by them (rule 5).
     ...['prevote 4 a', 'precommit 4 nil', 'prevote 5 a', 'precommit 5 nil'],
     ...['prevote 8 a', 'precommit 8 nil'],
   ])
 })
 
-t.test('a vote below the newest above is not kept, in whatever order they come', async (t) => {
+t.test("keeps only a member's newest future round, regardless of arrival order", async (t) => {
   const slot = after({ round: 0 }, '1 prevotes 8 a', '1 prevotes 6 a', '1 precommits 8 a')
   t.strictSame(votesOf(slot, 1), ['prevote 8 a', 'precommit 8 a'])
 })
 
-t.test('a new round forgets the votes of the one before last', async (t) => {
+t.test('entering a round drops the votes from two rounds earlier', async (t) => {
   const given = {
     round: 1,
     step: 'precommit',
@@ -52,7 +55,7 @@ t.test('a new round forgets the votes of the one before last', async (t) => {
   ])
 })
 
-t.test('a flood of far rounds leaves one round of each sender', async (t) => {
+t.test('a flood of votes for distant rounds leaves one round per voter', async (t) => {
   const flood = Array.from({ length: 300 }, (_, i) => `3 prevotes ${7 + ((i * 37) % 997)} nil`)
   const slot = after({ round: 0 }, ...flood)
   t.equal(votesOf(slot, 3).length, 1)
@@ -61,7 +64,7 @@ t.test('a flood of far rounds leaves one round of each sender', async (t) => {
 })
 
 t.test(
-  'two votes of a member for one round and phase are kept, a third says nothing new',
+  'keeps two votes of a member for one round and phase, and ignores a third',
   async (t) => {
     const { outcome, slot } = play({
       says: '',
@@ -80,7 +83,7 @@ t.test(
   },
 )
 
-t.test('a flooding equivocator is kept in fourteen votes', async (t) => {
+t.test('keeps at most fourteen votes of a flooding equivocator', async (t) => {
   const slot = after(
     { round: 5, knows: 'a b c' },
     ...[0, 1, 2, 3, 4, 5, 6, 7, 1_000].flatMap((round) =>
@@ -90,11 +93,11 @@ t.test('a flooding equivocator is kept in fourteen votes', async (t) => {
       ]),
     ),
   )
-  // Two values of two phases of three rounds, and of round 0's prevotes.
+  // Two values in two phases of three rounds, plus two prevotes of round 0.
   t.equal(slot.votes.length, 14)
 })
 
-t.test('beside the votes, the q prevotes behind lock and valid value are kept', async (t) => {
+t.test('keeps the polkas of the lock and the valid value in addition to the votes', async (t) => {
   const slot = after(
     { round: 7, knows: 'a b', locked: 'a@2.1', valid: 'b@2.3' },
     '1 prevotes 7 nil',
@@ -107,7 +110,7 @@ function takes(slot: Slot): string {
   return letters.filter((letter) => takesClaim(slot, valueOfClaim(claimOf(letter)))).join(' ')
 }
 
-t.test('which claims are worth verifying', async (t) => {
+t.test('accepts only a few rival claims, and after voting only referenced ones', async (t) => {
   t.equal(takes(slotOf({ knows: 'a' })), 'b c d e f g h', 'nothing voted yet: rivals')
   t.equal(takes(slotOf({ knows: 'a b c d' })), '', 'but not endlessly many')
   t.equal(takes(slotOf({ knows: 'a', step: 'prevote' })), '', 'voted: no further rivals')
@@ -127,13 +130,13 @@ t.test('which claims are worth verifying', async (t) => {
   )
 })
 
-t.test('once voted, a rival that nothing names does not enter', async (t) => {
+t.test('after voting, ignores a rival claim that no vote references', async (t) => {
   const given = { knows: 'a', step: 'prevote', votes: ['0 prevotes 0 a'] } as const
   t.equal(claimsOf(after(given, 'claim b')), 'a')
   t.equal(claimsOf(after(given, '1 prevotes 0 b', 'claim b')), 'a b')
 })
 
-t.test('in a new round, claims are kept that something names, and the first', async (t) => {
+t.test('a new round keeps only the first claim and those that are referenced', async (t) => {
   const given: Given = {
     round: 3,
     knows: 'a b c d e f g',
@@ -146,7 +149,7 @@ t.test('in a new round, claims are kept that something names, and the first', as
   t.equal(claimsOf(after(given, 'timeout precommit 3')), 'a b c d e g')
 })
 
-t.test('a liar cannot make a slot keep more claims than its votes name', async (t) => {
+t.test('a liar cannot make a slot keep more claims than its votes reference', async (t) => {
   const given = { knows: 'a', step: 'prevote', votes: ['0 prevotes 0 a'] } as const
   const churn = ['b', 'c', 'd', 'e', 'f', 'g'].flatMap((letter, i) => [
     `3 prevotes ${5 + i} ${letter}`,
@@ -157,7 +160,7 @@ t.test('a liar cannot make a slot keep more claims than its votes name', async (
   t.equal(claimsOf(slot), 'a g')
 })
 
-t.test('a liar cannot make us forget the proposal of the next round', async (t) => {
+t.test('a liar cannot evict the proposal of the next round', async (t) => {
   const given: Given = {
     knows: 'a b',
     step: 'precommit',
@@ -177,14 +180,14 @@ t.test('a liar cannot make us forget the proposal of the next round', async (t) 
   }
 })
 
-t.test('of each proposer one proposal above the current round is kept', async (t) => {
+t.test('keeps one future proposal per proposer', async (t) => {
   const rounds = Array.from({ length: 40 }, (_, i) => 3 + 4 * i)
   const slot = after({ knows: 'a b' }, ...rounds.map((round) => `3 proposes ${round} a`))
   t.ok(slot.proposals.length <= 4, `${slot.proposals.length} proposals`)
   t.ok(slot.proposals.some(({ round }) => round === 159))
 })
 
-t.test('a step leaves the slot that it was given as it was', async (t) => {
+t.test('a step does not mutate its input slot', async (t) => {
   const given = { knows: 'a b', votes: ['1 prevotes 0 a', '2 prevotes 0 b'] } as const
   const slot = slotOf(given)
   const before = JSON.stringify([slot, [...slot.claims.keys()]])

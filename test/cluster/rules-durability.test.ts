@@ -1,6 +1,6 @@
 /**
- * docs/protocol/deciding.md, "Rounds and steps": vote, lock and valid value are on disk before anything
- * is sent. Which steps of a slot must be on disk first; how a slot is told is in slot-rows.ts.
+ * Tests which steps of a slot must be written to disk first. Votes, the lock and the valid value are on disk before
+ * anything is sent (docs/protocol/deciding.md, "Rounds and steps"). slot-rows.ts explains the notation.
  */
 import t from 'tap'
 import { step } from '../../cluster/rules/step.js'
@@ -102,7 +102,7 @@ const rows: readonly Row[] = [
   },
 ]
 
-t.test('what must be on disk before anything is said', async (t) => {
+t.test('marks exactly those steps as durable that must reach the disk before anything is sent', async (t) => {
   for (const { says, self = 0, given, when, isDurable } of rows) {
     const { durable } = step(slotOf(given), parseInput(when, 4), contextOf({ self }))
     t.equal(durable, isDurable, says)

@@ -1,4 +1,7 @@
-/** What the rules assert of a slot, and that a failing assertion stops the member: nothing takes it for a refusal. */
+/**
+ * Tests the invariants that the rules assert for a slot, and that a failed assertion stops the member instead of being
+ * handled as a refusal.
+ */
 import t from 'tap'
 import { Draft } from '../../cluster/rules/draft.js'
 import { assertCast } from '../../cluster/rules/invariants.js'
@@ -21,7 +24,7 @@ import {
 } from './driver-rig.js'
 import { contextOf, type Given, polkaOf, slotOf, valueNamed } from './slot-rows.js'
 
-t.test('an assertion that fails is no refusal', async (t) => {
+t.test('a failed assertion is not treated as a refusal', async (t) => {
   assert(true, 'this holds')
   t.throws(
     () => refusedBy(() => assert(false, 'one is two')),
@@ -64,7 +67,7 @@ interface Vote {
   readonly given: Given
   readonly phase: 'prevote' | 'precommit'
   readonly value: string
-  /** Undefined: it may be cast. */
+  /** The expected assertion message. Undefined if the vote may be cast. */
   readonly broken?: RegExp
 }
 
@@ -116,12 +119,12 @@ for (const { says, given, phase, value, broken } of votes) {
 }
 
 t.test(
-  'a member whose slot is unsound stops at the next vote for it, and sends nothing',
+  'a member with an inconsistent slot stops at the next vote for it, and sends nothing',
   async (t) => {
     const genesis = genesisOf(4)
     const registration = registrationOf(genesis, 'alice', 'ann')
     const claim = verified({ kind: 'registration', registration } as const)
-    // Locked on a claim that is not there.
+    // The slot is locked on a claim that it does not hold.
     const slot: Slot = {
       ...openSlot(claim, 0),
       step: 'precommit',
@@ -130,7 +133,7 @@ t.test(
     const disk = newDisk(genesis)
     const nothing = { batchNumbers: [], dropped: [], manifests: [], closings: [], evidence: [] }
     disk.commit({ ...nothing, slots: [slot], certificates: [] }, () => undefined)
-    // It does not vote yet, so it has not looked at its slots.
+    // The member has not finished its restart check, so it has not evaluated its slots yet.
     const member = startMember(genesis, { disk, sure: false })
     t.strictSame(member.faults, [])
     member.sent()

@@ -1,4 +1,4 @@
-/** docs/protocol/epochs.md, closing and settling, row by row; how slots are told is in slot-rows.ts. */
+/** Table tests for closing and settling an epoch (docs/protocol/epochs.md). slot-rows.ts explains the notation. */
 import t from 'tap'
 import {
   closingCover,
@@ -48,7 +48,7 @@ const { federationId, chain, members } = federation
 
 // ---------------------------------------------------------------- closing
 
-/** A slot of epoch 0 with real votes, locked when asked for. */
+/** Builds a slot of epoch 0. If `lockedIn` is given, it is locked in that round with real signed votes. */
 function realSlot(name: string, lockedIn: number | undefined): Slot {
   const registration = claimName(federation, name)
   const claim: ValidClaim = verified({ kind: 'registration', registration } as const)
@@ -67,7 +67,7 @@ function realSlot(name: string, lockedIn: number | undefined): Slot {
   return { ...slot, locked, valid: locked }
 }
 
-t.test('a CLOSE covers the certified set, and each lock of an undecided slot', async (t) => {
+t.test('a CLOSE contains the certified set and the lock of each undecided slot', async (t) => {
   const certified = ['ann', 'bob', 'eve']
     .map((name) => certify(federation, claimName(federation, name)).registration)
     .map(({ slot, id }) => ({ slot, id }))
@@ -101,7 +101,7 @@ t.test('a CLOSE covers the certified set, and each lock of an undecided slot', a
   )
 })
 
-t.test('no lock on the next manifest is left: it is decided when anyone closes', async (t) => {
+t.test('a CLOSE omits the lock on the next manifest, which is already decided', async (t) => {
   const next = nextManifest(federation, members)
   const claim: ValidClaim = verified({ kind: 'manifest', ...next } as const)
   const polka = { value: valueOfClaim(claim), epoch: 0, round: 1, prevotes: [] }
@@ -113,9 +113,9 @@ t.test('no lock on the next manifest is left: it is decided when anyone closes',
 
 interface Row {
   readonly says: string
-  /** The slot as it is here when the old epoch ends; undefined: not open. */
+  /** The local state of the slot when the old epoch ends. Undefined if the slot is not open. */
   readonly given?: Given
-  /** What each CLOSE shows: 'a@2.1' is a lock on a in epoch 2, round 1; '' is none. */
+  /** The lock in each CLOSE: 'a@2.1' is a lock on a in epoch 2, round 1, and '' is no lock. */
   readonly shown: readonly string[]
   readonly untimely?: string
   readonly isDecided?: boolean
@@ -239,7 +239,7 @@ function settle({ given, shown, untimely, isDecided = false }: Row) {
   return settledSlots(slots, locks, tableEpoch + 1, () => isDecided, isTimely)
 }
 
-/** Where a slot is when nothing has been said of it in an epoch. */
+/** The initial state of a slot in a new epoch, before any vote or proposal. */
 const beginning = {
   epoch: tableEpoch + 1,
   round: 0,
@@ -255,7 +255,7 @@ function beginningOf(slot: Slot | undefined) {
   return { epoch, round, step: its, votes, proposals, timers }
 }
 
-t.test('each undecided slot takes the lock of the highest round', async (t) => {
+t.test('each undecided slot adopts the lock of the highest round', async (t) => {
   for (const row of rows) {
     const { restarted, dropped } = settle(row)
     t.equal(dropped.length, row.follows === 'dropped' ? 1 : 0, row.says)
@@ -276,14 +276,14 @@ t.test('each undecided slot takes the lock of the highest round', async (t) => {
   }
 })
 
-t.test('a lock brings the q prevotes that prove it', async (t) => {
+t.test('an adopted lock carries the polka that proves it', async (t) => {
   const locks = highestLocks([{ locks: [lockOf('b@2.1')] }, { locks: [lockOf('b@2.1')] }])
   const [held] = [...locks.values()] as [HeldLock]
   t.equal(held.polka.prevotes.length, 3)
   t.equal(valueOfClaim(held.claim), held.polka.value)
 })
 
-t.test('undecided slots restart at (e+1, 0): old votes and waits are over', async (t) => {
+t.test('undecided slots restart at round 0 of the next epoch, without their old votes and timers', async (t) => {
   const given: Given = {
     round: 4,
     step: 'precommit',
@@ -304,8 +304,8 @@ t.test('undecided slots restart at (e+1, 0): old votes and waits are over', asyn
   )
 })
 
-t.test('what others that settled earlier have voted in the new epoch counts', async (t) => {
-  // Opened in the new epoch by somebody's claim, before this member has settled.
+t.test("keeps the new epoch's votes from members that settled earlier", async (t) => {
+  // A peer's claim opened this slot in the new epoch, before this member had settled.
   const early = slotOf({
     epoch: 3,
     knows: 'a',
@@ -335,7 +335,7 @@ t.test('votes of different epochs never add up', async (t) => {
   t.equal(after.valid, undefined)
 })
 
-t.test('an epoch as the rules see it', async (t) => {
+t.test("derives the rules' view of an epoch from its manifest", async (t) => {
   const { manifest } = newestOf(extendFederation(federation).chain)
   t.strictSame(epochOf(manifest, 2, true), {
     number: 1,

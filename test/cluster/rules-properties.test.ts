@@ -1,4 +1,7 @@
-/** What holds of a slot whatever it is told: docs/protocol/deciding.md. A failure prints its counterexample. */
+/**
+ * Property tests for the invariants of a slot under arbitrary input (docs/protocol/deciding.md). A failure prints its
+ * counterexample.
+ */
 import fc from 'fast-check'
 import t from 'tap'
 import type { StepOutput } from '../../cluster/rules/draft.js'
@@ -39,7 +42,7 @@ const round = fc.oneof(
 const other = fc.integer({ min: 1, max: 9 })
 const phase = fc.constantFrom('prevote' as const, 'precommit' as const)
 
-/** Something that happens to a member. Rounds and epochs are taken relative to where it stands. */
+/** An event that reaches a member. Its round and epoch are relative to the member's current ones. */
 const event = fc.oneof(
   {
     weight: 8,
@@ -51,7 +54,7 @@ const event = fc.oneof(
       ),
     }),
   },
-  // Many members with one mind, or nothing would ever come to a quorum.
+  // Many members cast the same vote at once. Otherwise random votes would never reach a quorum.
   {
     weight: 6,
     arbitrary: fc.record({
@@ -110,14 +113,14 @@ const world = fc.record({
   events: fc.array(event, { maxLength: 60, size: 'max' }),
 })
 
-/** One member, and the statements of its own that it has not signed yet. */
+/** The member under test, with its own votes and proposals that are not signed yet. */
 class Subject {
   slot: Slot = openSlot(claimOf('a'), 2)
   decided = false
   readonly #unsigned: SlotInput[] = []
   readonly #cast = new Set<string>()
   readonly #proposed = new Set<string>()
-  /** What it prevoted last in this epoch, nil apart. */
+  /** The last non-nil value that this member prevoted in this epoch. */
   #prevoted: Hex | undefined
 
   constructor(
@@ -186,7 +189,7 @@ class Subject {
     return Array.from({ length: this.members - 1 }, (_, i) => i + 1)
   }
 
-  /** By others: nobody forges our vote. */
+  /** Builds a polka from the votes of other members only, because this member's vote cannot be forged. */
   #polka(letter: string, id: { epoch: number; round: number }): Polka | undefined {
     const quorum = quorumOf(this.members)
     const voters = this.#others.slice(-quorum)
@@ -206,7 +209,7 @@ class Subject {
       shown === null ? undefined : this.#polka(shown.letter, { epoch, round: shown.round })
     const isHigher = polka && (locked === undefined || compareRounds(polka, locked) > 0)
     const lock = isHigher ? { polka, claim: claimOf(shown?.letter ?? '') } : undefined
-    // What is unsigned when an epoch is closed stays so.
+    // Votes that are unsigned when the epoch closes are never signed.
     this.#unsigned.length = 0
     const next = restartSlot(this.slot, lock, epoch + 1, this.context.isTimely)
     if (next === undefined) return
@@ -268,7 +271,7 @@ class Subject {
     this.#unsigned.push({ kind: 'votes', votes: [vote] })
   }
 
-  /** What safety rests on: precommits lock, and a lock gives way only to a proof of a later round. */
+  /** Checks the safety rules: a precommit sets the lock, and a lock yields only to a polka of a later round. */
   #expectAllowed({ phase, round, value }: Cast, before: Slot, { slot }: StepOutput): void {
     if (phase === 'precommit') {
       expect(slot.locked?.value === value && slot.locked?.round === round, 'a precommit locks')
@@ -327,12 +330,12 @@ function anyLife(planted?: PlantedFault) {
   })
 }
 
-t.test('whatever happens, in whatever order', async (t) => {
+t.test('the invariants hold for any events in any order', async (t) => {
   fc.assert(anyLife(), { seed, numRuns: 3_000 })
   for (const [end, count] of Object.entries(ends)) t.ok(count > 100, `${end}: ${count} worlds`)
 })
 
-t.test('a fault that is planted in the rules is found', async (t) => {
+t.test('the properties detect each fault planted in the rules', async (t) => {
   for (const planted of [
     'no-lock-rule',
     'round-zero-ignores-lock',
@@ -343,7 +346,7 @@ t.test('a fault that is planted in the rules is found', async (t) => {
   }
 })
 
-t.test('a step is a function of its arguments', async (t) => {
+t.test('a step is a pure function of its arguments', async (t) => {
   t.doesNotThrow(() =>
     fc.assert(
       fc.property(world, ({ members, events, ...settings }) => {

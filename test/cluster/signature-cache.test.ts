@@ -1,4 +1,4 @@
-/** What was found good, or signed here, is not verified twice; nothing else is taken. */
+/** Tests that the cache skips verification for signatures that were verified or created locally, and for no others. */
 import t from 'tap'
 import { cachedSignatures } from '../../cluster/signature-cache.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
@@ -30,7 +30,7 @@ function changed(bytes: Uint8Array, at: number): Uint8Array {
   return copy
 }
 
-/** Everything that differs from a good signature in one place is looked at, and refused. */
+/** Checks that changing the key, the message or the signature misses the cache and fails verification. */
 function refusesOthers(t: Tap, signatures: Signatures, signature: Uint8Array): void {
   t.notOk(signatures.verifyEd25519(other.publicKey, message, signature), 'another key')
   t.notOk(signatures.verifyEd25519(signer.publicKey, changed(message, 0), signature), 'a message')
@@ -44,7 +44,7 @@ function refusesOthers(t: Tap, signatures: Signatures, signature: Uint8Array): v
 
 type Tap = { notOk(value: unknown, text: string): unknown }
 
-t.test('a good signature is verified once', async (t) => {
+t.test('verifies a valid signature only once', async (t) => {
   const { counts, remembering } = counting()
   const signature = signer.sign(message)
   for (let i = 0; i < 3; i++) {
@@ -57,7 +57,7 @@ t.test('a good signature is verified once', async (t) => {
   t.equal(counts.ed25519, 7)
 })
 
-t.test('a bad one is verified each time', async (t) => {
+t.test('verifies an invalid signature every time', async (t) => {
   const { counts, remembering } = counting()
   const bad = changed(signer.sign(message), 40)
   t.notOk(remembering.verifyEd25519(signer.publicKey, message, bad))
@@ -65,7 +65,7 @@ t.test('a bad one is verified each time', async (t) => {
   t.equal(counts.ed25519, 2)
 })
 
-t.test('what is signed here is not verified', async (t) => {
+t.test('does not verify a signature that it created itself', async (t) => {
   const { counts, remembering } = counting()
   const own = remembering.signing(signer)
   t.strictSame(own.publicKey, signer.publicKey)
@@ -76,7 +76,7 @@ t.test('what is signed here is not verified', async (t) => {
   refusesOthers(t, remembering, signature)
 })
 
-t.test('memory that a message came in may be used again', async (t) => {
+t.test('is not fooled when the buffer of a message is reused', async (t) => {
   const { remembering } = counting()
   const received = message.slice()
   const signature = signer.sign(message)

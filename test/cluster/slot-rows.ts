@@ -1,7 +1,7 @@
 /**
- * Rows of tables about one slot, in words that can be held against docs/protocol/deciding.md. Members are
- * numbers, values are letters ('a' has the lowest id) or 'nil', and a round of an epoch is 'epoch.round'.
- * Proofs and signatures are empty: the rules see what was verified before.
+ * A notation for table tests of one slot, which can be compared directly with docs/protocol/deciding.md. Members are
+ * numbers, values are letters ('a' has the lowest id) or 'nil', and a round of an epoch is written 'epoch.round'.
+ * Proofs and signatures are empty, because the rules only see input that was already verified.
  */
 import type { Test } from 'tap'
 import type { Conflict } from '../../cluster/rules/draft.js'
@@ -31,7 +31,7 @@ import { nameSlot } from '../../proto/names/registration.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import { claimName, labelBytes, testFederation } from '../support/federation.js'
 
-/** The epoch of slots in tables, unless told otherwise: there are earlier ones. */
+/** The default epoch of slots in tables. It is above 0 so that rows can refer to earlier epochs. */
 export const tableEpoch = 2
 
 const federation = testFederation(4)
@@ -47,7 +47,7 @@ const contestedName = (() => {
 
 const letters = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'] as const
 
-/** Rival claims of one name, 'a' with the lowest id. */
+/** Rival claims for one name, by letter. 'a' has the lowest id. */
 const claims = new Map<string, ValidClaim>(
   letters
     .map((letter): ValidClaim => {
@@ -86,7 +86,7 @@ export function emptyProof(member: number): VoteProof {
   }
 }
 
-/** By the last q members. */
+/** Builds a polka from the prevotes of the last q members. */
 export function polkaOf(letter: string, { epoch, round }: RoundId, members = 4): Polka {
   const quorum = quorumOf(members)
   const prevotes = Array.from({ length: quorum }, (_, i) => emptyProof(members - quorum + i))
@@ -131,11 +131,11 @@ export interface Given {
   readonly epoch?: number
   readonly round?: number
   readonly step?: Step
-  /** 'a@2.0': locked on a in epoch 2, round 0. */
+  /** The lock. For example, 'a@2.0' means locked on a in epoch 2, round 0. */
   readonly locked?: string
-  /** The lock, unless told otherwise. */
+  /** The valid value. Defaults to the lock. */
   readonly valid?: string
-  /** Claims in the order in which they came: 'a b'. */
+  /** The known claims in order of arrival, such as 'a b'. */
   readonly knows?: string
   readonly votes?: readonly string[]
   readonly proposals?: readonly string[]
@@ -144,21 +144,21 @@ export interface Given {
 
 export interface Row {
   readonly says: string
-  /** 4 members and we are 0, unless told otherwise. Member r mod n proposes in round r. */
+  /** The number of members. By default there are 4 and this member is number 0. Member r mod n proposes in round r. */
   readonly members?: number
   readonly self?: number
-  /** Whether we vote at all; true unless told otherwise. */
+  /** Whether this member votes. Defaults to true. */
   readonly votes?: boolean
-  /** Claims against which time or policy is: 'b c'. */
+  /** The claims that fail the time or policy checks, such as 'b c'. */
   readonly untimely?: string
-  /** Undefined: the slot is not open, and the first input is its claim. */
+  /** The initial state. If undefined, the slot is not open yet and the first input is its claim. */
   readonly given?: Given
-  /** One input after another; votes in one list are one input. */
+  /** The inputs, in order. Votes in a nested list form a single input. */
   readonly when: readonly (string | readonly string[])[]
   readonly follows: Follows
 }
 
-/** What is not told: nothing is said, and the state is as given. */
+/** The expected result. An omitted field means that there is no such output, or that this state is unchanged. */
 export interface Follows {
   readonly casts?: readonly string[]
   readonly proposes?: readonly string[]
@@ -172,7 +172,7 @@ export interface Follows {
   readonly valid?: string
 }
 
-/** Everything that a row can tell, as it came out. */
+/** The actual result of a row, with every field of `Follows` present. */
 export interface Outcome extends Required<Omit<Follows, 'decided' | 'locked' | 'valid'>> {
   readonly decided: string | undefined
   readonly locked: string | undefined
@@ -223,7 +223,7 @@ export function slotOf(given: Given, members = 4): Slot {
   }
 }
 
-/** Runs a row as the driver does: what we cast and propose comes back as votes and proposals. */
+/** Runs a row as the driver would: this member's own votes and proposals are fed back as inputs. */
 export function play(row: Row): { readonly outcome: Outcome; readonly slot: Slot } {
   const { members = 4, self = 0, given } = row
   const context = contextOf({ ...row, ...(given?.epoch && { epoch: given.epoch }) })
@@ -298,7 +298,7 @@ export function checkRows(t: Test, rows: readonly Row[]): void {
   for (const row of rows) t.strictSame(play(row).outcome, expectedOf(row), row.says)
 }
 
-// ---------------------------------------------------------------- words
+// ---------------------------------------------------------------- parsing the notation
 
 function match(text: string, pattern: RegExp): readonly string[] {
   const found = pattern.exec(text)

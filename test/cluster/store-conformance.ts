@@ -1,4 +1,4 @@
-/** What every MemberStore must do: one suite, which each implementation runs. */
+/** The conformance suite that every implementation of `MemberStore` must pass. */
 import type { Test } from 'tap'
 import type { CoveredClosing, MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
 import { emptySummary, rangeSetOf } from '../../cluster/rules/range-set.js'
@@ -28,14 +28,17 @@ import {
 
 export interface OpenedStore {
   readonly store: MemberStore
-  /** The process has ended and begun again: what was durable is there, and nothing else. */
+  /** Simulates a process restart. Only durable writes survive. */
   reopen(): MemberStore
   close(): void
-  /** Makes durable what was committed, where that takes its time. */
+  /** Makes committed writes durable, for stores that do so asynchronously. */
   readonly flush?: () => void
 }
 
-/** @param nodeKey whose votes in the slots are our own, 32 bytes */
+/**
+ * Opens a new store.
+ * @param nodeKey The 32-byte node key that identifies this member's own votes in the slots.
+ */
 export type OpenStore = (nodeKey: Uint8Array) => OpenedStore
 
 export const noWrites: Writes = {
@@ -64,7 +67,7 @@ function coveredClosing(member: number, cover: ClosingCover): CoveredClosing {
 }
 
 export function storeConformance(t: Test, name: string, open: OpenStore): void {
-  /** A store that holds the genesis, and how to write to it. */
+  /** Opens a store that holds the genesis, and returns helpers that write to it. */
   function begin(t: Test) {
     const opened = open(ownNodeKey)
     t.teardown(() => opened.close())
@@ -90,7 +93,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
         return durable
       },
       reopen,
-      /** The store as it is, and after a restart. */
+      /** Yields the current store, and then the store after a restart. */
       *lives() {
         yield store
         yield reopen()
@@ -98,7 +101,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   }
 
-  t.test(`${name}: a new store knows nothing but its genesis`, async (t) => {
+  t.test(`${name}: a new store contains only its genesis`, async (t) => {
     const { store } = begin(t)
     t.strictSame(store.manifests(), [genesis])
     t.strictSame(store.slots(), [])
@@ -112,7 +115,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.equal(store.certificateOf(richSlot.slot), undefined)
   })
 
-  t.test(`${name}: undecided slots come back with our own votes, without timers`, async (t) => {
+  t.test(`${name}: undecided slots are restored with this member's own votes and without timers`, async (t) => {
     const one = begin(t)
     const bare = slotOf(claimName(federation, 'bare').slot)
     one.commit({ slots: [richSlot, bare, manifestSlotSample] })
@@ -127,7 +130,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
       t.strictSame([...slot.claims.keys()], keysOfClaims(expected, slot.key))
   })
 
-  t.test(`${name}: a slot replaces what was stored of it, and is dropped whole`, async (t) => {
+  t.test(`${name}: writing a slot replaces its stored state, and dropping it removes all of it`, async (t) => {
     const one = begin(t)
     one.commit({ slots: [richSlot] })
     const later = { ...slotOf(richSlot.slot), round: 4, claims: richSlot.claims }
@@ -149,7 +152,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     ]
     const [first, second] = ada.map((certificate, i) => stored(certificate, 1_000 + i))
     if (first === undefined || second === undefined) throw new Error('two certificates')
-    // What is fetched may come before what it supersedes.
+    // Fetched certificates may arrive before those that they supersede.
     one.commit({ certificates: [second] })
     one.commit({ certificates: [first, stored(certificateFor('bob'))] })
     for (const store of one.lives()) {
@@ -165,7 +168,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
   })
 
   t.test(
-    `${name}: what may be lost is there at once, and durable with what is written next`,
+    `${name}: a non-durable write is readable at once, and becomes durable with the next commit`,
     async (t) => {
       const one = begin(t)
       const before = one.durable
@@ -181,7 +184,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     },
   )
 
-  t.test(`${name}: certified slots are listed by rising slot`, async (t) => {
+  t.test(`${name}: certified slots are listed in ascending order`, async (t) => {
     const one = begin(t)
     const certificates = ['ada', 'bob', 'cleo', 'dan', 'eve'].map(certificateFor)
     for (const certificate of certificates) one.commit({ certificates: [stored(certificate)] })
@@ -198,7 +201,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: certified slots are a set of ranges, at once and after a restart`, async (t) => {
+  t.test(`${name}: the range set reflects certified slots immediately and after a restart`, async (t) => {
     const one = begin(t)
     const set = one.store.rangeSet()
     t.strictSame(set.summary(''), emptySummary)
@@ -224,7 +227,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: what is told to others is the exact encoding`, async (t) => {
+  t.test(`${name}: certificates are served in their exact original encoding`, async (t) => {
     const one = begin(t)
     const certificate = certificateFor('ada')
     const encoded = encodeCertificate(certificate)
@@ -238,7 +241,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: a certificate ends what was undecided, and the first one stays`, async (t) => {
+  t.test(`${name}: a certificate removes the undecided slot, and a duplicate does not replace it`, async (t) => {
     const one = begin(t)
     const certificate = certificateFor('contested')
     one.commit({ slots: [richSlot, manifestSlotSample] })
@@ -253,7 +256,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.equal(one.reopen().certificateOf(richSlot.slot)?.storedAtMs, 3)
   })
 
-  t.test(`${name}: manifests are the chain, in order`, async (t) => {
+  t.test(`${name}: manifests are returned in chain order`, async (t) => {
     const one = begin(t)
     one.commit({ manifests: next.chain.slice(1) })
     const chain: readonly CertifiedManifest[] = next.chain
@@ -261,7 +264,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     t.strictSame(one.reopen().manifests(), chain)
   })
 
-  t.test(`${name}: closings come back with all that they cover`, async (t) => {
+  t.test(`${name}: CLOSEs are restored with their full content`, async (t) => {
     const one = begin(t)
     const names = Array.from({ length: 60 }, (_, i) => claimName(federation, `name${i}`)).sort(
       (a, b) => compareBytes(a.slot, b.slot),
@@ -284,7 +287,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: many names that a CLOSE covers are written before it, in pages`, async (t) => {
+  t.test(`${name}: large CLOSE content is written in pages before the CLOSE itself`, async (t) => {
     const one = begin(t)
     const names = Array.from({ length: 2 * partCertifiedMax + 5 }, (_, i) => {
       const slot = new Uint8Array(32)
@@ -296,7 +299,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     const page = (from: number, certified = names.slice(from, from + partCertifiedMax)) => {
       return { epoch: 0, member: 2, from, certified }
     }
-    // What a crash has left of another attempt.
+    // Leftovers of an earlier attempt that crashed.
     for (const from of [0, 1, 2, 3].map((i) => i * partCertifiedMax)) {
       one.commit({ coverPages: [page(from, names.slice(0, partCertifiedMax))], mayBeLost: true })
     }
@@ -321,7 +324,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: settled and batch numbers stay, and numbers are never lowered`, async (t) => {
+  t.test(`${name}: the settled epoch and batch numbers persist, and batch numbers never decrease`, async (t) => {
     const one = begin(t)
     one.commit({ manifests: next.chain.slice(1) })
     one.commit({ settled: 1 })
@@ -340,7 +343,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     }
   })
 
-  t.test(`${name}: vouchers are kept, and forgotten by their day`, async (t) => {
+  t.test(`${name}: vouchers persist, and expire by their day`, async (t) => {
     const one = begin(t)
     t.strictSame(one.store.vouchers(), [])
     const later = signVoucher({ ...voucher, day: voucher.day + 1 }, testOwner('any'))
@@ -357,14 +360,14 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     )
   })
 
-  t.test(`${name}: evidence is kept`, async (t) => {
+  t.test(`${name}: evidence persists`, async (t) => {
     const one = begin(t)
     one.commit({ evidence: [proofOfTwoVotes] })
     t.strictSame(one.store.evidence(), [proofOfTwoVotes])
     t.strictSame(one.reopen().evidence(), [proofOfTwoVotes])
   })
 
-  t.test(`${name}: all of a turn is there, or nothing of it`, async (t) => {
+  t.test(`${name}: the writes of a turn are atomic`, async (t) => {
     const one = begin(t)
     const certificate = certificateFor('ada')
     one.commit({ certificates: [stored(certificate)], slots: [manifestSlotSample] })
@@ -397,7 +400,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
   })
 }
 
-/** A bit of everything. */
+/** Returns the writes of a turn that touches many kinds of data. */
 function turn() {
   return {
     batchNumbers: [{ epoch: 0, member: 1, number: 4, vote: undefined }],
@@ -411,14 +414,14 @@ function turn() {
   }
 }
 
-/** Another owner's certificate for a name that is certified: what no store may take. */
+/** Returns another owner's certificate for an already certified name, which every store must reject. */
 function rival(): StoredCertificate {
   const owner = testOwner('rival')
   const content = claimContent(federation, 'ada', { ownerKey: owner.publicKey })
   return stored(certify(federation, signRegistration(content, owner, 0)))
 }
 
-/** To compare thousands of pairs one by one takes tap half a minute. */
+/** Compares the lists directly, because tap takes half a minute to compare thousands of pairs. */
 function areSame(list: CertifiedList | undefined, names: readonly CertifiedSlot[]): boolean {
   const all = [...(list ?? [])]
   const isAt = ({ slot, id }: CertifiedSlot, i: number) => {

@@ -1,4 +1,4 @@
-/** Undecided slots with everything in them, for whatever keeps slots. */
+/** Fully populated undecided slots and other samples, for testing stores. */
 import {
   type KnownProposal,
   type KnownVote,
@@ -36,7 +36,7 @@ export const federation = testFederation(4, undefined, 'stored')
 export const next = extendFederation(federation)
 const { federationId, members } = federation
 
-/** Whose store it is. */
+/** The index of the member that owns the store. */
 export const ownMember = 1
 const own = members[ownMember] as TestMember
 export const ownNodeKey = own.node.publicKey
@@ -82,7 +82,7 @@ function propose(member: number, round: number, validRound?: Polka): KnownPropos
   return { round, value, validRound: valid, proposal: verified(proposal) }
 }
 
-/** In its first round, with nothing known. */
+/** Builds an empty slot in its first round. */
 export function slotOf(slot: Uint8Array): Slot {
   return {
     slot,
@@ -101,7 +101,7 @@ export function slotOf(slot: Uint8Array): Slot {
 
 const validPolka = polka(contested.slot, 2, value)
 
-/** Two rivals, a lock and a later valid value, votes and proposals of several members, timers. */
+/** A slot with two rival claims, a lock, a later valid value, timers, and votes and proposals of several members. */
 export const richSlot: Slot = {
   ...slotOf(contested.slot),
   round: 3,
@@ -128,7 +128,7 @@ const nextClaim: Claim = {
 }
 const manifestPolka = polka(claimSlot(nextClaim), 0, valueOfClaim(nextClaim))
 
-/** The next manifest, locked in round 0. */
+/** The slot of the next manifest, locked in round 0. */
 export const manifestSlotSample: Slot = {
   ...slotOf(claimSlot(nextClaim)),
   step: 'precommit',
@@ -137,7 +137,7 @@ export const manifestSlotSample: Slot = {
   claims: new Map([[valueOfClaim(nextClaim), verified(nextClaim)]]),
 }
 
-/** What a store gives back of a slot. */
+/** Returns the part of a slot that a store persists: only this member's own votes and proposals, and no timers. */
 export function keptOf(slot: Slot): Slot {
   return {
     ...slot,
@@ -152,7 +152,7 @@ export function lockOf(registration: Registration): Lock {
   return { registration, epoch: 0, round: 1, prevotes: testProofs(vote, members, quorum) }
 }
 
-/** A vote of a member's batch with this number. */
+/** Returns a vote with its proof, signed by `member` in the batch with this number. */
 export function provenBatch(member: number, number: number): ProvenVote {
   const vote = voteOf(contested.slot, 0, 'prevote', value)
   const [proof] = signBatch(
@@ -164,7 +164,7 @@ export function provenBatch(member: number, number: number): ProvenVote {
   return { vote, proof: proof as VoteProof }
 }
 
-/** Member 0 votes for both. */
+/** Evidence that member 0 prevoted both rival claims. */
 export const proofOfTwoVotes: Evidence = (() => {
   const [first, second] = [value, rivalValue].map((voted) => {
     const vote = voteOf(contested.slot, 0, 'prevote', voted)

@@ -11,7 +11,7 @@ function reportsTo(times: StoredTimes, faults: number) {
   }
 }
 
-t.test('the (f+1)-th earliest time that members serve counts', async (t) => {
+t.test('uses the (f+1)-th earliest time that members report', async (t) => {
   const times = new StoredTimes()
   const report = reportsTo(times, 1)
   t.equal(report('ab', 'a', 100), unknown, 'nobody has asked')
@@ -25,7 +25,7 @@ t.test('the (f+1)-th earliest time that members serve counts', async (t) => {
   t.equal(report('cd', 'c', 900), unknown, 'each slot has its own')
 })
 
-t.test('without faults the earliest counts', async (t) => {
+t.test('uses the earliest time if no faults are tolerated', async (t) => {
   const times = new StoredTimes()
   const report = reportsTo(times, 0)
   times.ask('ab')
@@ -33,7 +33,7 @@ t.test('without faults the earliest counts', async (t) => {
   t.equal(report('ab', 'c', 400), 400)
 })
 
-t.test('the table is bounded', async (t) => {
+t.test('tracks a bounded number of slots', async (t) => {
   const times = new StoredTimes()
   const report = reportsTo(times, 0)
   for (let i = 0; i <= 1_024; i++) times.ask(`slot ${i}`)

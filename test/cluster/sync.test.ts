@@ -1,4 +1,4 @@
-/** Catching up with one peer after another, and what is known of it. docs/protocol/peer-wire.md, "Catching up". */
+/** Tests catching up with one peer at a time, and the sync status. See docs/protocol/peer-wire.md, "Catching up". */
 import t from 'tap'
 import type { EncodedCertificate, PeerMessage } from '../../cluster/messages.js'
 import type { DriverParts, Verification, Writes } from '../../cluster/ports.js'
@@ -49,7 +49,7 @@ function store(disk: Disk, held: readonly string[], storedAtMs = nowMs - 2 * rec
   disk.commit(writes, () => undefined)
 }
 
-/** A member that holds these names, and can reach all others. */
+/** Starts a member that holds these names and is connected to all others. */
 function memberWith(
   index: number,
   held: readonly string[],
@@ -61,7 +61,7 @@ function memberWith(
 }
 
 let nowMs = rigTimeMs
-/** Time goes on for everyone, and this member's timers fire. */
+/** Advances the shared clock and fires this member's timers. */
 function wait(member: RigMember, ms: number): void {
   nowMs += ms
   member.fire(ms)
@@ -77,7 +77,7 @@ function meet(one: RigMember, other: RigMember): void {
   one.turns()
 }
 
-t.test('a member that missed much has it all after one exchange, and asks in pages', async (t) => {
+t.test('a member that is far behind catches up in one exchange, requesting pages', async (t) => {
   const missed = names(1_500)
   const full = memberWith(0, missed)
   const late = memberWith(1, missed.slice(0, 20))
@@ -98,7 +98,7 @@ t.test('a member that missed much has it all after one exchange, and asks in pag
   t.equal(late.driver.status.lag, 0)
 })
 
-t.test('what is lost on the way is asked for again soon, a few times', async (t) => {
+t.test('retries lost requests promptly, a limited number of times', async (t) => {
   const full = memberWith(0, names(300))
   const late = memberWith(1, [])
   meet(late, full)
@@ -121,7 +121,7 @@ t.test('what is lost on the way is asked for again soon, a few times', async (t)
   t.equal(late.disk.rangeSet().count, 300, 'and at the interval it begins anew')
 })
 
-t.test('a clock that is set back stops nobody from catching up', async (t) => {
+t.test('catches up even after the clock is set back', async (t) => {
   const full = memberWith(0, names(30))
   for (const lost of ['the question', 'the certificates']) {
     const late = memberWith(1, [])
@@ -138,7 +138,7 @@ t.test('a clock that is set back stops nobody from catching up', async (t) => {
   }
 })
 
-t.test('an answer that comes twice, because it came late, harms nothing', async (t) => {
+t.test('a duplicate response caused by a retry is harmless', async (t) => {
   const full = memberWith(0, names(3_000))
   const late = memberWith(1, names(2_900))
   meet(late, full)
@@ -148,7 +148,7 @@ t.test('an answer that comes twice, because it came late, harms nothing', async 
     const questions = ofKind(sent, 'want-ranges')
     for (const { message } of sent) full.queue(1, message)
     if (questions.length > 0) {
-      // It is asked again before the answer has come.
+      // The request is retried before its response arrives.
       for (let i = 0; i < 8; i++) wait(late, answerMs / 2)
       for (const again of ofKind(late.sent(), 'want-ranges')) full.queue(1, again)
     }
@@ -160,7 +160,10 @@ t.test('an answer that comes twice, because it came late, harms nothing', async 
   t.ok(pages < 12, `${pages} pages`)
 })
 
-/** Answers questions about ranges, and keeps the last thing said for the caller. */
+/**
+ * Exchanges range requests and responses until a response lists pairs. The messages that `late` sends next remain for
+ * the caller to read.
+ */
 function exchangeRanges(late: RigMember, full: RigMember): void {
   for (;;) {
     const asked = ofKind(late.sent(), 'want-ranges')
@@ -174,7 +177,7 @@ function exchangeRanges(late: RigMember, full: RigMember): void {
   }
 }
 
-t.test('synced is whoever was found to hold the same as q members', async (t) => {
+t.test('a member is synced once a quorum is known to hold the same names', async (t) => {
   const all = [0, 1, 2, 3].map((index) => memberWith(index, names(40)))
   const [one, second, third] = all as [RigMember, RigMember, RigMember]
   t.notOk(one.driver.status.synced, 'not before it has compared')
@@ -193,12 +196,12 @@ t.test('synced is whoever was found to hold the same as q members', async (t) =>
   t.ok(startMember(genesisOf(1)).driver.status.synced, 'alone: it is all there is')
 })
 
-t.test('names of the last moments may differ, older ones may not', async (t) => {
+t.test('differences in recent names do not affect the synced status, but older ones do', async (t) => {
   for (const [ageMs, synced] of [
     [0, true],
     [reconcileMs - 1, true],
     [reconcileMs, false],
-    // Stored before the clock was set back: nobody knows how old it is.
+    // The name was stored before the clock was set back, so its age is unknown.
     [-1, false],
   ] as const) {
     const all = [0, 1, 2].map((index) => memberWith(index, names(40)))
@@ -213,7 +216,7 @@ t.test('names of the last moments may differ, older ones may not', async (t) => 
   }
 })
 
-t.test('a member that lacks something says how much, and where', async (t) => {
+t.test('a member that lacks names reports how many, and in which range', async (t) => {
   const full = [0, 1].map((index) => memberWith(index, names(400)))
   const late = memberWith(2, names(100))
   for (const one of full) {
@@ -233,7 +236,7 @@ t.test('a member that lacks something says how much, and where', async (t) => {
 
 // ---------------------------------------------------------------- liars
 
-/** What is asked about is answered with lies, until nothing more is asked. */
+/** Answers the member's requests with `lie` until it sends no more. Returns the number of requests. */
 function listenTo(late: RigMember, lie: (sent: PeerMessage) => readonly PeerMessage[]): number {
   let questions = 0
   meet(late, { index: 3 } as RigMember)
@@ -247,7 +250,7 @@ function listenTo(late: RigMember, lie: (sent: PeerMessage) => readonly PeerMess
   return questions
 }
 
-t.test('a peer whose ranges differ without end is left after so many questions', async (t) => {
+t.test('gives up on a peer whose ranges never stop differing', async (t) => {
   const late = memberWith(0, names(200))
   const questions = listenTo(late, (message) => {
     if (message.kind !== 'want-ranges') return []
@@ -268,7 +271,7 @@ t.test('a peer whose ranges differ without end is left after so many questions',
   t.strictSame(ofKind(late.sent(), 'want-ranges'), [])
 })
 
-t.test('a peer that lists what it does not have is asked a few times', async (t) => {
+t.test('stops asking a peer that lists certificates but does not deliver them', async (t) => {
   const late = memberWith(0, [])
   let pages = 0
   listenTo(late, (message) => {
@@ -284,7 +287,7 @@ t.test('a peer that lists what it does not have is asked a few times', async (t)
   t.equal(late.driver.status.lag, 0, 'what one alone claims is no lag')
 })
 
-t.test('whoever sends what does not hold is asked for nothing more', async (t) => {
+t.test('requests nothing more from a peer that sends an invalid certificate', async (t) => {
   const broken = encoded('name1').bytes.slice()
   broken.fill(7, broken.length - 20)
   const wrong: Record<string, readonly EncodedCertificate[]> = {
@@ -319,7 +322,7 @@ function unsigned(name: string): Uint8Array {
   return encodeCertificate({ ...certificate, precommits })
 }
 
-t.test('certificates that nobody asked for are not looked at', async (t) => {
+t.test('ignores unsolicited certificates without verifying them', async (t) => {
   let opened = 0
   const verification: Verification = {
     open(_, __, done) {
@@ -333,7 +336,7 @@ t.test('certificates that nobody asked for are not looked at', async (t) => {
   t.equal(late.disk.rangeSet().count, 0)
 })
 
-t.test('a peer that is asked sends no more than fits, however much it sends', async (t) => {
+t.test('verifies a bounded number of certificates, however many the peer sends', async (t) => {
   let waiting = 0
   const verification: Verification = {
     open(certificates) {
@@ -350,7 +353,7 @@ t.test('a peer that is asked sends no more than fits, however much it sends', as
   t.equal(waiting, 4 * wantedSlotsMax)
 })
 
-t.test('while one peer dribbles, the next has its turn at the interval', async (t) => {
+t.test('moves on to the next peer at the regular interval while a slow one stalls', async (t) => {
   const late = memberWith(2, [])
   const full = memberWith(0, names(30))
   listenTo(late, (message) => {
@@ -365,9 +368,9 @@ t.test('while one peer dribbles, the next has its turn at the interval', async (
   t.equal(late.disk.rangeSet().count, 30)
 })
 
-// ---------------------------------------------------------------- verified on the way
+// ---------------------------------------------------------------- background verification
 
-t.test('what was verified on the way is taken, and the rest verified in its turn', async (t) => {
+t.test('accepts certificates verified in the background, and verifies the rest during its turn', async (t) => {
   for (const [holds, what] of [
     [undefined, 'nothing was looked at'],
     [[true, true], 'both hold'],
@@ -390,7 +393,7 @@ t.test('what was verified on the way is taken, and the rest verified in its turn
   }
 })
 
-t.test('nothing is verified for a member that closes', async (t) => {
+t.test('a member that is shutting down discards background verification results', async (t) => {
   const waiting: (() => void)[] = []
   const late = memberWith(1, [], {
     verification: { open: (_, __, done) => waiting.push(() => done([true])) },
@@ -404,7 +407,7 @@ t.test('nothing is verified for a member that closes', async (t) => {
   t.equal(late.disk.rangeSet().count, 0)
 })
 
-t.test('an empty set is a set like another', async (t) => {
+t.test('two empty sets reconcile as equal', async (t) => {
   const [one, other] = [memberWith(0, []), memberWith(1, [])]
   t.strictSame(one.disk.rangeSet().summary(''), emptySummary)
   meet(one, other)

@@ -24,7 +24,7 @@ const alice = testOwner('owner of alice')
 const mallory = testOwner('mallory')
 const first = claimName(federation, 'alice')
 
-/** What follows `superseded`, signed by alice unless told otherwise. */
+/** Builds the registration that follows `superseded`, signed by Alice by default. */
 function next(
   superseded: Registration,
   changes: Partial<RegistrationContent>,
@@ -178,7 +178,7 @@ const rules: readonly Rule[] = [
   },
 ]
 
-t.test('valid(v), rule by rule', async (t) => {
+t.test('enforces each validity rule for registrations', async (t) => {
   for (const { rule, claim, superseded, refused, ...one } of rules) {
     const check = () => expectValid(claim, one.manifest ?? manifest, superseded, portableSignatures)
     if (refused === undefined) t.equal(check(), claim, rule)
@@ -191,8 +191,8 @@ t.test('scheme nymchat is refused for anything but a first claim', async (t) => 
   t.throws(() => next(first, changes), { code: 'invalid-registration' })
 })
 
-t.test('the grammar is asked of a first claim only', async (t) => {
-  // Nobody can get such a name; but whoever has one from an epoch with another grammar keeps it.
+t.test('the name grammar applies only to a first claim', async (t) => {
+  // Such a name cannot be claimed, but an owner who registered it under the grammar of an earlier epoch keeps it.
   const odd = claimName(federation, 'a--b')
   const content = claimContent(federation, 'a--b', {
     sequence: 1,
@@ -203,7 +203,7 @@ t.test('the grammar is asked of a first claim only', async (t) => {
   t.equal(expectValid(update, manifest, odd, portableSignatures), update)
 })
 
-t.test('work is that of the epoch which the claim names', async (t) => {
+t.test('the required proof of work is that of the epoch which the claim names', async (t) => {
   const demanding = testFederation(1, { ...testPolicy, admissionBits: 6 })
   const genesis = newestOf(demanding.chain).manifest
   const owner = testOwner('owner of alice')
@@ -225,7 +225,7 @@ t.test('work is that of the epoch which the claim names', async (t) => {
   )
 })
 
-t.test('each registration of a name costs its own work, and a new epoch costs none', async (t) => {
+t.test('each registration of a name needs its own proof of work, which stays valid in a new epoch', async (t) => {
   const demanding = testFederation(1, { ...testPolicy, admissionBits: 12 })
   const genesis = newestOf(demanding.chain).manifest
   const valid = (claim: Registration, superseded?: Registration) =>
@@ -251,13 +251,13 @@ t.test('each registration of a name costs its own work, and a new epoch costs no
   t.equal(valid(paid, claim), paid)
 })
 
-t.test('it is the caller who finds the manifest of the named epoch', async (t) => {
+t.test('throws a RangeError if the caller passes the wrong manifest or predecessor', async (t) => {
   const later = newestOf(extendFederation(federation).chain).manifest
   t.throws(() => expectValid(first, later, undefined, portableSignatures), RangeError)
   t.throws(() => expectValid(first, manifest, otherName, portableSignatures), RangeError)
 })
 
-t.test('a claim names the current epoch or the one before', async (t) => {
+t.test('a claim must name the current or the previous epoch', async (t) => {
   t.doesNotThrow(() => expectLiveEpoch({ epoch: 5 }, 5))
   t.doesNotThrow(() => expectLiveEpoch({ epoch: 4 }, 5))
   t.throws(() => expectLiveEpoch({ epoch: 3 }, 5), { code: 'old-epoch', retry: false })

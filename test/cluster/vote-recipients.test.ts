@@ -1,6 +1,6 @@
 /**
- * Whom claims and votes are told: the first q members of a slot while little is going on, and everyone as soon
- * as these do not decide it. cluster/slots/vote-recipients.ts.
+ * Tests the recipients of claims and votes: the first q members of a slot under low load, and all members as soon as
+ * those fail to decide it. See cluster/slots/vote-recipients.ts.
  */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -28,7 +28,7 @@ import { holds, run, submit } from './first-quorum-rig.js'
 const genesis = genesisOf(4)
 const firstQuorumMs = 4
 const intervalMs = firstQuorumMs / 2
-/** Of its slot the order of members is 0, 1, 2, 3: the first q of a claim at 0 are 0, 1 and 2. */
+/** A name whose slot orders the members 0, 1, 2, 3, so that the first quorum of a claim at member 0 is 0, 1 and 2. */
 const name = nameProposedBy(genesis, (proposer) => proposer(0) === 0)
 
 function startFour(count = 4): RigMember[] {
@@ -41,7 +41,7 @@ function startFour(count = 4): RigMember[] {
   )
 }
 
-t.test('the first q decide a slot; the last member hears of it by its certificate', async (t) => {
+t.test('the first quorum decides a slot, and the remaining member receives only the certificate', async (t) => {
   const members = startFour()
   const one = registrationOf(genesis, name, 'ann')
   const outcomes = submit(members[0], one)
@@ -57,7 +57,7 @@ t.test('the first q decide a slot; the last member hears of it by its certificat
 })
 
 t.test(
-  'a claim leaves while the vote for it is being written, a certificate after the answer',
+  'sends a claim while its vote is being written, and the certificate after answering the owner',
   async (t) => {
     const [first] = startFour(1)
     const order: string[] = []
@@ -73,7 +73,7 @@ t.test(
   },
 )
 
-t.test('a store that fails while the claim is on its way stops the driver', async (t) => {
+t.test('a store failure while the claim is in flight stops the driver', async (t) => {
   const disk = newDisk(genesis)
   const fault = new Error('No space left')
   const failing = (): never => {
@@ -92,7 +92,7 @@ t.test('a store that fails while the claim is on its way stops the driver', asyn
 })
 
 t.test(
-  'what the first q do not decide in time is sent again to everyone, and decided',
+  'a slot that the first quorum does not decide in time is broadcast and decided',
   async (t) => {
     const members = startFour()
     const one = registrationOf(genesis, name, 'ann')
@@ -113,7 +113,7 @@ t.test(
   },
 )
 
-t.test('a member of the first q whose speaker is gone says it again, too', async (t) => {
+t.test('members of the first quorum fall back to broadcasting when the coordinator is gone', async (t) => {
   const [, second, third, fourth] = startFour() as [RigMember, RigMember, RigMember, RigMember]
   const one = registrationOf(genesis, name, 'ann')
   second.receive(0, { ...claimMessage(one), isDirect: true } as ReturnType<typeof claimMessage>)
@@ -127,7 +127,7 @@ t.test('a member of the first q whose speaker is gone says it again, too', async
 })
 
 t.test(
-  'a claim that everyone was told, or that votes had named, is answered to everyone',
+  'broadcasts its vote for a claim that was broadcast or already referenced by votes',
   async (t) => {
     const members = startFour(2)
     const one = registrationOf(genesis, name, 'ann')
@@ -143,7 +143,7 @@ t.test(
   },
 )
 
-t.test('a rival claim tells everyone at once', async (t) => {
+t.test('a rival claim triggers a broadcast at once', async (t) => {
   const members = startFour()
   const one = registrationOf(genesis, name, 'ann')
   const rival = registrationOf(genesis, name, 'bob')
@@ -171,7 +171,7 @@ t.test('rivals at two members are decided without waiting for the slow tick', as
   t.ok(members.every((member) => holds(member, ann)))
 })
 
-t.test('after three late slots in a row the next ones are told to everyone', async (t) => {
+t.test('after three late slots in a row, the following ones are broadcast', async (t) => {
   const [first] = startFour(1)
   const names = Array.from({ length: 40 }, (_, i) => registrationOf(genesis, `late${i}`, 'ann'))
   const slot = (one: Registration) => {
@@ -195,7 +195,7 @@ t.test('after three late slots in a row the next ones are told to everyone', asy
   t.equal(slot(names[35] as Registration).length, 2, 'then it tries again')
 })
 
-t.test('with many slots open everyone is told', async (t) => {
+t.test('broadcasts when many slots are open', async (t) => {
   const [first] = startFour(1)
   for (let i = 0; i < 9; i++) {
     submit(first, registrationOf(genesis, `many${i}`, 'ann'))
@@ -205,7 +205,7 @@ t.test('with many slots open everyone is told', async (t) => {
   t.strictSame(recipientsOf(first?.sent() ?? [], 'claim'), [-1])
 })
 
-t.test('who cannot be reached is not among the first: then everyone is told', async (t) => {
+t.test('broadcasts when a member of the first quorum is unreachable', async (t) => {
   const reachable = [1, 3].map(nodeIdOf)
   const first = startMember(genesis, { settings: { firstQuorumMs }, reachable })
   submit(first, registrationOf(genesis, name, 'ann'))
@@ -213,7 +213,7 @@ t.test('who cannot be reached is not among the first: then everyone is told', as
 })
 
 t.test(
-  'a certificate for a known claim keeps the signatures of its owner that were verified',
+  'keeps the verified owner signatures of a known claim when its certificate arrives',
   async (t) => {
     const [first] = startFour(1)
     const one = registrationOf(genesis, name, 'ann')
@@ -233,7 +233,7 @@ t.test(
   },
 )
 
-t.test('the votes of a certificate tell a member that is restored from an old copy', async (t) => {
+t.test('the votes in a certificate can reveal to a member that it was restored from an old copy', async (t) => {
   const members = startFour()
   const one = registrationOf(genesis, name, 'ann')
   submit(members[0], one)

@@ -1,4 +1,6 @@
-/** Names by invitation: which first claims members vote for. docs/protocol/names.md, "Vouchers". */
+/**
+ * Tests which first claims members vote for when names require an invitation. See docs/protocol/names.md, "Vouchers".
+ */
 
 import t from 'tap'
 import type { Answer } from '../../cluster/ports.js'
@@ -54,7 +56,7 @@ const idsAt = (members: readonly RigMember[], { slot }: Registration) =>
 const everywhere = ({ id }: Registration) => new Set([bytesToHex(id)])
 const nowhere = new Set([undefined])
 
-t.test('a first claim waits for its voucher, whichever comes first', async (t) => {
+t.test('a first claim is decided once its voucher is present, in either order of arrival', async (t) => {
   const members = startAll()
   const [ann, bob] = [registrationOf(genesis, 'ann', 'ann'), registrationOf(genesis, 'bob', 'bob')]
   members[0]?.receive(1, claimMessage(ann))
@@ -68,7 +70,7 @@ t.test('a first claim waits for its voucher, whichever comes first', async (t) =
   t.strictSame(idsAt(members, bob), everywhere(bob))
 })
 
-t.test('the owner hears at once that there is none', async (t) => {
+t.test("refuses an owner's claim without a voucher at once", async (t) => {
   const [member] = startAll()
   const answers: Answer[] = []
   const claim = {
@@ -81,7 +83,7 @@ t.test('the owner hears at once that there is none', async (t) => {
   t.equal(member?.driver.status.undecided, 0)
 })
 
-t.test('whoever had a name needs none, and whoever follows does', async (t) => {
+t.test('the former owner of a name needs no voucher, but a new owner does', async (t) => {
   const first = registrationOf(genesis, 'zoe', 'ann')
   const given = { sequence: 1, previous: first.id, action: 'retire' } as const
   const retirement = registrationOf(genesis, 'zoe', 'ann', given)
@@ -103,10 +105,10 @@ t.test('whoever had a name needs none, and whoever follows does', async (t) => {
   t.strictSame(idsAt(others, stranger), everywhere(stranger))
 })
 
-t.test('a number that a member uses twice gives no name, and keeps nobody from one', async (t) => {
+t.test('a voucher number that a member uses twice registers no name and blocks no valid claim', async (t) => {
   const members = startAll()
   const rivals = ['ann', 'bob', 'cay'].map((owner) => registrationOf(genesis, 'zoe', owner))
-  // The member that lies is silent; each of the others has taken another one.
+  // The lying member stays silent, and each of the others has received a different rival claim.
   for (const [i, rival] of rivals.entries()) {
     members[i]?.receive(3, vouched(rival, 7, 3), claimMessage(rival))
   }
@@ -122,7 +124,7 @@ t.test('a number that a member uses twice gives no name, and keeps nobody from o
   t.strictSame(idsAt(members.slice(0, 3), friend), everywhere(friend))
 })
 
-t.test('whoever gets a claim hears that its number was used twice', async (t) => {
+t.test('a member that requests a claim also learns that its voucher number was used twice', async (t) => {
   const [first, second] = startAll()
   if (first === undefined || second === undefined) throw new Error('two members')
   const [ann, bob] = [registrationOf(genesis, 'zoe', 'ann'), registrationOf(genesis, 'zoe', 'bob')]
@@ -145,7 +147,7 @@ t.test('whoever gets a claim hears that its number was used twice', async (t) =>
   t.strictSame(usedTwice(), [1])
 })
 
-t.test('what a member has taken it knows after a restart', async (t) => {
+t.test('accepted vouchers survive a restart', async (t) => {
   const before = startMember(genesis)
   const [ann, bob] = [registrationOf(genesis, 'ann', 'ann'), registrationOf(genesis, 'bob', 'bob')]
   before.receive(1, vouched(ann, 5, 1))
@@ -157,7 +159,7 @@ t.test('what a member has taken it knows after a restart', async (t) => {
   t.equal(after.driver.status.undecided, 0, 'the number is not good for another')
 })
 
-t.test('that also holds after its clock was ahead for a while', async (t) => {
+t.test('accepted vouchers survive a restart after the clock was temporarily ahead', async (t) => {
   let nowMs = rigTimeMs + 30 * 86_400_000
   const disk = newDisk(genesis)
   const firstDays: (number | undefined)[] = []
@@ -175,7 +177,7 @@ t.test('that also holds after its clock was ahead for a while', async (t) => {
   t.strictSame(firstDays, [today + 22, today - 8], 'the disk forgets what is older')
 })
 
-t.test('a voucher passes for a week, and only by a member of its epoch', async (t) => {
+t.test('a voucher is valid for a week, and only if a member of its epoch signed it', async (t) => {
   const { manifest } = genesis
   const ann = registrationOf(genesis, 'ann', 'ann')
   const codeAt = (day: number, member = 0) => {
@@ -193,7 +195,7 @@ t.test('a voucher passes for a week, and only by a member of its epoch', async (
   t.throws(() => expectVoucherDay({ day: today - 7 }, rigTimeMs, 6), { code: 'not-invited' })
 })
 
-t.test('names that are open ask for nothing, and no voucher is sent for them', async (t) => {
+t.test('with open registration, no voucher is required or sent', async (t) => {
   const open = genesisOf(4)
   const members = [0, 1, 2, 3].map((index) => startMember(open, { index }))
   const ann = registrationOf(open, 'ann', 'ann')

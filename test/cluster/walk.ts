@@ -1,6 +1,6 @@
 /**
- * One contested name, from three rival claims to one owner, by the rules themselves: the example in
- * docs/protocol/deciding.md, "A contested name". `node dist/test/cluster/print-walk.js` prints it.
+ * Runs the example in docs/protocol/deciding.md, "A contested name", through the real rules, from three rival claims to
+ * one owner. `node dist/test/cluster/print-walk.js` prints it.
  */
 
 import type { SlotInput } from '../../cluster/rules/inputs.js'
@@ -14,9 +14,9 @@ const honest = [0, 2, 3] as const
 type Member = (typeof honest)[number]
 const epoch = 0
 
-/** What happens in each step, beside what the members do by the rules. */
+/** The external events of each stage. The members react to them according to the rules. */
 const stages: readonly ((world: World) => void)[] = [
-  // Three claims, and a liar that prevotes something else to each.
+  // There are three claims, and the liar sends a different prevote to each member.
   (world) => {
     world.claim(0, 'a')
     world.claim(2, 'a')
@@ -33,7 +33,7 @@ const stages: readonly ((world: World) => void)[] = [
     world.timeOut('precommit')
     for (const member of honest) world.hears(member, '1 proposes 1 b')
   },
-  // Only one member hears its prevote: a second lock.
+  // Only one member receives the liar's prevote, and locks a second value.
   (world) => {
     world.hears(3, '1 prevotes 1 b')
     world.deliver()
@@ -48,11 +48,11 @@ const stages: readonly ((world: World) => void)[] = [
   },
 ]
 
-/** Three honest members, and what is on its way between them. The liar's words come from the stages. */
+/** Three honest members and the messages in flight between them. The liar's messages come from `stages`. */
 class World {
   readonly slots = new Map<Member, Slot>()
   readonly decided = new Map<Member, string>()
-  /** What each member has done since the stage began. */
+  /** The actions of each member since the stage began. */
   readonly did = new Map<Member, string[]>()
   #underWay: { readonly from: Member; readonly input: SlotInput }[] = []
   #wanted: { readonly by: Member; readonly letter: string }[] = []
@@ -70,7 +70,7 @@ class World {
     this.#feed(member, parseInput(text, 4))
   }
 
-  /** What was under way when this began reaches everyone else. */
+  /** Delivers the messages that are currently in flight to all other members. */
   deliver(): void {
     for (const { from, input } of this.#underWay.splice(0)) {
       for (const to of honest) if (to !== from) this.#feed(to, input)
@@ -89,7 +89,7 @@ class World {
     }
   }
 
-  /** At the same moment: what is said is what was known before. */
+  /** Lets all members resend simultaneously, so each sends only what it knew before this call. */
   sendAgain(): void {
     const again = honest.map((from) => {
       return { from, ...repeatedMessages(this.#slot(from), contextOf({ self: from, epoch })) }
@@ -154,7 +154,7 @@ class World {
     }
   }
 
-  /** To itself at once, to the others when it is delivered. */
+  /** Delivers a member's message to the member itself at once, and queues it for the others. */
   #deliver(from: Member, input: SlotInput): void {
     this.#underWay.push({ from, input })
     this.#feed(from, input)
@@ -165,7 +165,7 @@ function line(cells: readonly string[]): string {
   return `| ${cells.join(' | ')} |`
 }
 
-/** What each honest member does in each stage, as a table in Markdown, and what they have decided. */
+/** Returns a Markdown table of each honest member's actions per stage, and the values that they decided. */
 export function walk(): { readonly text: string; readonly decided: readonly string[] } {
   const world = new World()
   const rows = stages.map((happens, i) => {

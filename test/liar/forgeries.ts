@@ -1,4 +1,4 @@
-/** Messages that hold nothing: wrong signatures, wrong roots, proofs of something else. */
+/** Builds forged messages with wrong signatures, wrong roots, or proofs of something else. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
@@ -20,15 +20,15 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 
 export interface Forger {
   readonly manifest: Manifest
-  /** The forger's own place, and the keys that it holds. */
+  /** The forger's own member index. The keys that it holds follow. */
   readonly member: number
   readonly nodeKey: Signer
   readonly votingKey: Signer
-  /** A P-256 key of its own, which owns nothing. */
+  /** The forger's own P-256 key, which owns no name. */
   readonly thief: Signer
 }
 
-/** Every forgery that a registration seen on its way gives occasion to, by what it pretends. */
+/** Returns all forgeries that can be built from an observed registration, keyed by what they pretend to be. */
 export function forgeriesOf(forger: Forger, seen: Registration): Record<string, PeerMessage> {
   const stolen = stolenName(forger, seen)
   const vote = voteFor(forger, stolen)
@@ -61,7 +61,7 @@ export function forgeriesOf(forger: Forger, seen: Registration): Record<string, 
   }
 }
 
-/** The name for the thief: signed by the thief alone, as if it superseded the owner's. */
+/** Builds an update that transfers the name to the thief, signed only by the thief. */
 function stolenName({ manifest, thief }: Forger, seen: Registration): Registration {
   const content = {
     ...seen,
@@ -74,7 +74,7 @@ function stolenName({ manifest, thief }: Forger, seen: Registration): Registrati
   return signRegistration(content, thief, 0)
 }
 
-/** The owner's own claim, with a signature that does not hold. */
+/** Returns the owner's claim with a corrupted signature. */
 function spoilt(seen: Registration): Registration {
   const signature = Uint8Array.from(seen.signature)
   signature[7] = (signature[7] ?? 0) ^ 1
@@ -90,7 +90,7 @@ function own({ member, votingKey }: Forger, vote: Vote): VoteBatch {
   return signBatch([vote], member, 1, votingKey).batch
 }
 
-/** One signature of the forger's own in everybody's name. */
+/** Fakes a quorum by attributing the forger's one signature to q members. */
 function quorumOfOne(forger: Forger, vote: Vote): VoteProof[] {
   const { signature } = own(forger, vote)
   return Array.from({ length: forger.manifest.quorum }, (_, member) => ({
@@ -107,7 +107,7 @@ function another({ manifest, member }: Forger): number {
   return (member + 1) % manifest.members.length
 }
 
-/** With q prevotes behind it that are one, and mostly out of turn. */
+/** Builds a proposal backed by a fake polka. Usually the forger is not the proposer of that round either. */
 function proposal(forger: Forger, registration: Registration, vote: Vote): PeerMessage {
   const { federationId, epoch, slot } = vote
   const content = { federationId, epoch, slot, round: 1, value: registration.id }
@@ -118,14 +118,17 @@ function proposal(forger: Forger, registration: Registration, vote: Vote): PeerM
   return { kind: 'proposal', offer: { proposal: signed, prevotes, claim } }
 }
 
-/** The next epoch belongs to the forger alone: approved and certified by it alone, in everybody's name. */
+/**
+ * Builds a next manifest that gives the forger all voting keys. The forger signs the approvals and precommits in the
+ * name of the other members.
+ */
 function coup(forger: Forger): PeerMessage {
   const { manifest, member, nodeKey, thief } = forger
   const bytes = encodeManifest({
     federationId: manifest.federationId,
     epoch: manifest.epoch + 1,
     previous: manifest.id,
-    // Keys that the forger could hold, one for each member.
+    // Stand-ins for keys that the forger controls, one for each member.
     members: manifest.members.map((one, i) => ({
       ...one,
       votingKey: Uint8Array.from([...thief.publicKey.slice(2), i]),
@@ -148,7 +151,7 @@ function coup(forger: Forger): PeerMessage {
   return { kind: 'manifest', manifest: { manifest: next, approvals, round: 0, precommits } }
 }
 
-/** Against another member: two votes of which it signed none. */
+/** Builds false evidence against another member, from two votes that this member never signed. */
 function accusation(forger: Forger, vote: Vote): PeerMessage {
   const { signature } = own(forger, vote)
   const place = { batchNumber: 1, leafCount: 1, leafIndex: 0, path: [] }
@@ -158,7 +161,7 @@ function accusation(forger: Forger, vote: Vote): PeerMessage {
   return { kind: 'evidence', evidence: { kind: 'votes', first, second } }
 }
 
-/** A CLOSE in another member's name, which would forget all that it has decided. */
+/** Builds an empty CLOSE in another member's name, which omits everything that this member has decided. */
 function foreignClosing(forger: Forger): PeerMessage {
   const { federationId, epoch } = forger.manifest
   const cover = { certified: [], locks: [] }
@@ -166,7 +169,7 @@ function foreignClosing(forger: Forger): PeerMessage {
   return { kind: 'closing', closing: signClosing(content, forger.votingKey), cover }
 }
 
-/** "The other node is to be found at my address." */
+/** Builds a presence that points another node's key to the forger's address. */
 function foreignPresence(forger: Forger): PeerMessage {
   const { manifest, nodeKey } = forger
   const presence = signPresence(

@@ -1,6 +1,6 @@
 /**
- * Three honest members and one that lies, which is a program of its own, over real connections: it
- * equivocates, forges and withholds; the others expose it, and it achieves nothing.
+ * Runs three honest members and a lying one in a separate process, over real connections. The liar equivocates, forges
+ * and withholds messages. The others must expose it and stay unaffected.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -27,7 +27,7 @@ const liarProgram = fileURLToPath(new URL('main.js', import.meta.url))
 const names = Array.from({ length: 12 }, (_, i) => `name-${i}`)
 const contested = Array.from({ length: 6 }, (_, i) => `contested-${i}`)
 
-t.test('a lying member is exposed, and achieves nothing', async (t) => {
+t.test('a lying member is exposed, and its lies have no effect', async (t) => {
   const root = temporaryDirectory(t)
   const directories = [0, 1, 2, 3].map((i) => join(root, `n${i}`))
   const addresses = (await freePorts(4)).map((port) => `/ip4/127.0.0.1/tcp/${port}`)
@@ -122,7 +122,10 @@ async function claim(node: RunningNode | undefined, name: string, owner: Signer)
 }
 
 interface Liar {
-  /** @returns how often it told each kind of lie */
+  /**
+   * Stops the liar.
+   * @returns How many lies of each kind it told.
+   */
   stop(): Promise<Readonly<Record<string, number>>>
 }
 

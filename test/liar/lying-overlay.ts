@@ -1,6 +1,6 @@
 /**
- * What a lying member does between its driver, which is the production one, and the others: it votes twice,
- * keeps to itself what they need, answers no questions, and forges.
+ * An overlay wrapper that turns the production driver into a lying member. It votes twice, withholds messages, ignores
+ * requests and sends forgeries.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
@@ -8,7 +8,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { signBatch, type Vote, type VoteBatch } from '../../proto/decisions/votes.js'
 import { type Forger, forgeriesOf } from './forgeries.js'
 
-/** Rivals that are remembered, to vote for both. */
+/** The maximum number of slots whose rival claims are remembered for double voting. */
 const rivalsMax = 1_000
 
 export interface LyingParts {
@@ -18,9 +18,12 @@ export interface LyingParts {
 
 export interface LyingOverlay {
   readonly overlay: Overlay
-  /** @returns whether the driver behind hears it too */
+  /**
+   * Inspects an incoming message.
+   * @returns Whether to pass it on to the driver.
+   */
   hear(from: NodeId, message: PeerMessage): boolean
-  /** How often each kind of lie was told. */
+  /** The number of lies told so far, by kind. */
   readonly told: Readonly<Record<string, number>>
 }
 
@@ -29,7 +32,7 @@ export function createLyingOverlay({ honest, forger }: LyingParts): LyingOverlay
   const lied = (kind: string) => {
     told[kind] = (told[kind] ?? 0) + 1
   }
-  /** By slot: the ids of claims that were seen. */
+  /** The ids of the observed claims, by slot. */
   const rivals = new Map<string, Uint8Array[]>()
   let turn = 0
 
@@ -38,7 +41,7 @@ export function createLyingOverlay({ honest, forger }: LyingParts): LyingOverlay
     return rivals.get(bytesToHex(slot))?.find((id) => bytesToHex(id) !== key)
   }
 
-  /** The same turns, under the same batch number, with other values. */
+  /** Signs a batch with the same number, slots, rounds and phases, but with different values. */
   function otherwise({ votes, number, member }: VoteBatch): PeerMessage | undefined {
     const signer = forger()?.votingKey
     if (signer === undefined) return undefined

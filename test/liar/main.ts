@@ -1,9 +1,8 @@
 /**
- * A lying member of a federation, as a program of its own: the production driver on the member's own data
- * directory, behind an overlay that lies. On stdout: one JSON line when it can be reached, and at the end
- * how often it told each kind of lie.
+ * Runs a lying member as a separate process: the production driver on the member's own data directory, behind a lying
+ * overlay. It prints one JSON line to stdout when it is reachable, and on exit the number of lies of each kind.
  *
- *   node dist/test/liar/main.js DATA-DIRECTORY LISTEN-MULTIADDR
+ * Usage: `node dist/test/liar/main.js DATA-DIRECTORY LISTEN-MULTIADDR`
  */
 import process from 'node:process'
 import { createDriver } from '../../cluster/driver.js'

@@ -1,4 +1,4 @@
-/** Backups of nodes that work meanwhile, and what comes of them. */
+/** Tests backups of running nodes, and restoring from them. */
 import { spawn, spawnSync } from 'node:child_process'
 import { createHash, randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -62,7 +62,7 @@ async function claim(node: RunningNode, name: string): Promise<void> {
 }
 
 t.test(
-  'a member is backed up at work; restored it catches up, and votes by a new key only',
+  'a member restored from a live backup catches up, and votes only under a new key',
   async (t) => {
     const several = foundSeveral(t, 4)
     const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
@@ -115,7 +115,7 @@ t.test(
 )
 
 t.test(
-  'who is alone goes on with names, messages and addresses, if its operator says so',
+  'a restored sole member resumes with its names, messages and addresses if the operator confirms',
   async (t) => {
     const directory = temporaryDirectory(t)
     const clock = testClock()
@@ -172,7 +172,7 @@ t.test(
 )
 
 t.test(
-  'what is no backup, or not of this passphrase, is refused and changes nothing',
+  'refuses an invalid backup or a wrong passphrase without changing anything',
   async (t) => {
     const directory = temporaryDirectory(t)
     const passphrase = Buffer.from('correct')
@@ -241,7 +241,7 @@ t.test(
   },
 )
 
-t.test('by the command line, and on a full disk', async (t) => {
+t.test('backs up and restores from the command line, and handles a full disk', async (t) => {
   const directory = temporaryDirectory(t)
   const [data, other, file, passphrase] = ['data', 'other', 'file', 'passphrase'].map((name) =>
     join(directory, name),
@@ -303,7 +303,7 @@ t.test('by the command line, and on a full disk', async (t) => {
   matches(t, await runHere(['verify', '--data', piped]), { code: 0 })
 })
 
-t.test('also with a passphrase that an earlier version read otherwise', async (t) => {
+t.test('works with a passphrase file that an older version decoded differently', async (t) => {
   const directory = temporaryDirectory(t)
   const contents = ['\ufeffhorse\r\n', Buffer.from('schl\u00fcssel\n', 'latin1')]
   for (const [i, content] of contents.entries()) {

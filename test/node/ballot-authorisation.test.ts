@@ -1,10 +1,10 @@
-/** Only the device of a name can draw its ballot. The public key of that device is no secret. */
+/** Tests that only a device of a name can obtain its ballot ticket. Knowing the device's public key is not enough. */
 import t from 'tap'
 import { matches } from '../support/matches.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
 
-t.test('a request that another key has signed does not use up the ballot of a name', async (t) => {
+t.test('a request signed by another key does not use up the ballot of a name', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)

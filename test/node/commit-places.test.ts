@@ -1,4 +1,7 @@
-/** Places in the order of a group's changes: known for longer than anybody is away, and no burden to others. */
+/**
+ * Tests commit slots, which order the commits of a group. They must outlast a member's time offline without taking
+ * space from other users.
+ */
 import t from 'tap'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { rowBytes } from '../../node/mailboxes/totals.js'
@@ -17,7 +20,7 @@ const dayMs = 86_400_000
 
 const orderOf = (epoch: number) => ({ group: new Uint8Array(32).fill(7), epoch })
 
-/** A commit that its creator's devices have fetched. */
+/** Stores a commit in its slot, and acknowledges it as the devices of the group's creator would. */
 async function place(
   box: TestMailboxes,
   epoch: number,
@@ -30,7 +33,7 @@ async function place(
   return commit
 }
 
-/** What somebody learns who comes for a place. */
+/** Sends a rival commit for a slot. Returns the id of the winning commit, or else the outcome or error code. */
 async function rival(box: TestMailboxes, epoch: number, nowMs = startMs, recipient = 'ada') {
   const message = messageTo(recipient, { sentAtMs: nowMs })
   return box.store(message, { order: orderOf(epoch), nowMs }).then(
@@ -39,7 +42,7 @@ async function rival(box: TestMailboxes, epoch: number, nowMs = startMs, recipie
   )
 }
 
-t.test('whoever comes back after a year finds the commit that has the place', async (t) => {
+t.test('a client that returns after a year still finds the commit that won a slot', async (t) => {
   const box = openTestMailboxes(t)
   const fetched = await place(box, 1)
   const unfetched = messageTo('ada')
@@ -59,7 +62,7 @@ t.test('whoever comes back after a year finds the commit that has the place', as
   )
 })
 
-t.test('of the commits of one name the oldest go, and their places stay taken', async (t) => {
+t.test('evicts the oldest commits of a name first, and keeps their slots taken', async (t) => {
   const box = openTestMailboxes(t, { settings: { commitBytesPerName: 1_400 } })
   await place(box, 0)
   const second = await place(box, 1)
@@ -70,7 +73,7 @@ t.test('of the commits of one name the oldest go, and their places stay taken', 
   t.strictSame(await rival(box, 0, startMs, 'bob'), others.messageId, "not another name's")
 })
 
-t.test('whoever takes ever more places is the first to lose them', async (t) => {
+t.test('a name that takes too many slots is the first to lose them', async (t) => {
   const box = openTestMailboxes(t, { settings: { placesPerName: 2, placesMax: 5 } })
   const kept = await place(box, 0, { recipient: 'bob' })
   for (let epoch = 0; epoch < 10; epoch++) await place(box, epoch)
@@ -84,7 +87,7 @@ t.test('whoever takes ever more places is the first to lose them', async (t) => 
   t.strictSame(await rival(box, 0, nowMs, 'bob'), kept.messageId)
 })
 
-t.test('commits that are kept make room for messages and key packages', async (t) => {
+t.test('evicts retained commits to make space for messages and key packages', async (t) => {
   const large = 60_000
   const bytesMax = 8 * (large + 100 + rowBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax, bytesPerName: bytesMax } })
@@ -94,7 +97,7 @@ t.test('commits that are kept make room for messages and key packages', async (t
   for (const epoch of [0, 1, 2]) commits.push(await place(box, epoch, { envelope: envelope() }))
   t.equal(box.count('kept_commits'), 2, 'they have a quarter of the room')
   t.equal(box.mailboxes.counts().percentFull, 0, 'which is as good as free')
-  // After a restart nobody knows any more whose they are.
+  // After a restart, the node no longer knows which name each commit belongs to.
   box.reopen()
   for (let i = 0; i < 6; i++) await box.store(messageTo('bob', { envelope: envelope() }))
   t.equal(box.count('kept_commits'), 2)

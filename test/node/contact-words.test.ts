@@ -1,4 +1,7 @@
-/** Room for contacts: what strangers share, and what is left for letters that fit a name's word. */
+/**
+ * Tests the mailbox space reserved for contacts: the share that strangers may use, and the rest, which requires the
+ * recipient's contact token.
+ */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { rowBytes } from '../../node/mailboxes/totals.js'
@@ -26,12 +29,12 @@ function fitting({ word }: ContactWord, recipient = 'ada', changes = {}) {
   return { ...message, messageId: contactMessageId(word, recipient, message.receiptHash) }
 }
 
-/** As a home node does. */
+/** Stores a message as a home node does, after checking whether it comes from a stranger. */
 function store(box: TestMailboxes, message: ReturnType<typeof messageTo>, more = {}) {
   return box.store(message, { isByStranger: box.mailboxes.isByStranger(message), ...more })
 }
 
-t.test('strangers share half of the room, and contacts have all of it', async (t) => {
+t.test('strangers share half of the message quota, and contacts can use all of it', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 6 } })
   const word = wordOf(1)
   await box.mailboxes.leaveWords('ada', phone, [word])
@@ -56,7 +59,7 @@ t.test('strangers share half of the room, and contacts have all of it', async (t
   t.equal(box.count('mailboxes'), 0, 'counted to the end')
 })
 
-t.test('by bytes, too', async (t) => {
+t.test('the same split applies to the byte quota', async (t) => {
   const box = openTestMailboxes(t, { settings: { bytesPerName: 400 } })
   const word = wordOf(1)
   await box.mailboxes.leaveWords('ada', phone, [word])
@@ -65,7 +68,7 @@ t.test('by bytes, too', async (t) => {
   for (let i = 0; i < 2; i++) await store(box, fitting(word))
 })
 
-t.test('a name that has left no word has all of its room for everybody', async (t) => {
+t.test('a name without a contact token offers its whole quota to all senders', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 4 } })
   for (let i = 0; i < 4; i++) await store(box, messageTo('ada'))
   await box.mailboxes.leaveWords('ada', phone, [wordOf(1)])
@@ -81,7 +84,7 @@ t.test('a name that has left no word has all of its room for everybody', async (
   )
 })
 
-t.test('the last two words count, in whichever order they come', async (t) => {
+t.test('keeps the two newest contact tokens, regardless of arrival order', async (t) => {
   const box = openTestMailboxes(t)
   const [one, two, three] = [wordOf(1), wordOf(2), wordOf(3)]
   const leave = (...words: ContactWord[]) => box.mailboxes.leaveWords('ada', phone, words)
@@ -110,7 +113,7 @@ t.test('the last two words count, in whichever order they come', async (t) => {
   t.ok(box.mailboxes.isByStranger(copied), 'an id is of no use to whoever sees it')
 })
 
-t.test('words go with the devices that left them', async (t) => {
+t.test('removes contact tokens together with the devices that published them', async (t) => {
   const box = openTestMailboxes(t)
   const word = wordOf(1)
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
@@ -126,7 +129,7 @@ t.test('words go with the devices that left them', async (t) => {
   t.strictSame(await box.mailboxes.leaveWords('ada', tablet, []), [], 'it may be somebody else')
 })
 
-t.test('strangers do not push out what contacts wrote to a device that is away', async (t) => {
+t.test('strangers cannot evict messages from contacts that wait for an offline device', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 4, awayMs: 1_000 } })
   const word = wordOf(1)
   await box.mailboxes.leaveWords('ada', phone, [word])
@@ -145,7 +148,7 @@ t.test('strangers do not push out what contacts wrote to a device that is away',
   t.strictSame(idsOf(box.fetch('ada', laptop)), ids(ofFriend, second, next))
 })
 
-t.test('a device in a drawer shuts nobody out while another one fetches', async (t) => {
+t.test('an abandoned device does not block senders while another device fetches', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 200, awayMs: 1_000 } })
   const word = wordOf(1)
   await box.mailboxes.leaveWords('ada', phone, [word])
@@ -164,7 +167,7 @@ t.test('a device in a drawer shuts nobody out while another one fetches', async 
   }
   for (let i = 0; i < 200; i++) await store(box, fitting(word), { devices })
   await fetchAll()
-  // Contacts had filled it. Now strangers write more than their half, and are read.
+  // Contacts have filled the mailbox. Strangers then send more than their half, and the active device fetches it.
   for (let i = 0; i < 150; i++) {
     await store(box, messageTo('ada', { sentAtMs: nowMs }), { devices, nowMs })
     if (i % 50 === 49) await fetchAll()
@@ -175,7 +178,7 @@ t.test('a device in a drawer shuts nobody out while another one fetches', async 
   t.equal(box.mailboxes.waiting('ada', laptop), 200)
 })
 
-t.test('a node that is nearly full keeps some room for contacts of a flooded name', async (t) => {
+t.test('a nearly full node reserves some space for the contacts of a flooded name', async (t) => {
   const small = 8 * (100 + rowBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax: 4_096 * small } })
   const word = wordOf(1)
@@ -186,7 +189,7 @@ t.test('a node that is nearly full keeps some room for contacts of a flooded nam
   }
   t.equal(await codeOf(flood()), 'mailbox-full')
   for (;;) {
-    // To the brim of what is for all.
+    // Fills the shared space completely.
     const code = await store(box, messageTo('eve')).then(
       () => undefined,
       ({ code }) => code,
@@ -197,7 +200,7 @@ t.test('a node that is nearly full keeps some room for contacts of a flooded nam
   t.equal(await codeOf(store(box, fitting(word))), 'mailbox-full', 'and no more than its share')
 })
 
-t.test('strangers have half of the rate, and a flood of contacts is told to devices', async (t) => {
+t.test('strangers get half of the rate limit, and devices are told of a flood from contacts', async (t) => {
   const mailboxes = { recipientMessageBurst: 10, recipientMessagesPerSecond: 0.001 }
   const { caller, phone: device, loggedIn } = await adaAtHome(t, { mailboxes })
   const refused = await caller.ask({ kind: 'contact-words', words: [] })

@@ -1,4 +1,4 @@
-/** A real node over a real mixnet protocol, killed at its busiest: nothing that it answered is lost. */
+/** Kills a real node under peak load on the local mixnet, and checks that no confirmed registration is lost. */
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -17,7 +17,7 @@ const names = Array.from({ length: 500 }, (_, i) => `name${i}`)
 const killedAfter = 200
 const inFlight = 32
 
-t.test('kill -9 during 500 registrations', async (t) => {
+t.test('loses no confirmed name on kill -9 during 500 registrations', async (t) => {
   const network = await startLocalnet()
   t.teardown(() => network.close())
   const directory = temporaryDirectory(t)
@@ -67,7 +67,7 @@ t.test('kill -9 during 500 registrations', async (t) => {
     if (answered.size === killedAfter) first.child.kill('SIGKILL')
   }
 
-  /** Registers what is left, several at a time, until the node dies under it. */
+  /** The names still to register. Several workers take from this list until the node is killed. */
   const left = [...names]
   const work = async () => {
     for (let name = left.shift(); name !== undefined; name = left.shift()) await register(name)

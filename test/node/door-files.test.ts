@@ -1,4 +1,4 @@
-/** Files at a node's door: who may leave them, how fast, and who comes first. */
+/** Tests file requests to a node: who may upload, at what rate, and which senders have priority. */
 import { randomBytes } from 'node:crypto'
 import { existsSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -31,7 +31,7 @@ async function codeOf(answer: Promise<ResponseBody>): Promise<string> {
   return refusal(await answer).code
 }
 
-t.test('anybody leaves a file for ada, and whoever knows its id takes it', async (t) => {
+t.test('any sender can upload a file for a name, and its id is enough to download it', async (t) => {
   const { node, clock, caller } = await adaAtHome(t)
   const one = pieceFor('ada', { number: 1, pieces: 2 })
   const { fileId } = one
@@ -55,7 +55,7 @@ t.test('anybody leaves a file for ada, and whoever knows its id takes it', async
   matches(t, node.status().messages, { waiting: 0, bytes: 0 }, 'texts have room of their own')
 })
 
-t.test('a repeated request is answered by what is now, and not from memory', async (t) => {
+t.test('answers a repeated request from the current state, not from the response cache', async (t) => {
   const { caller } = await adaAtHome(t)
   const [one, two] = [pieceFor('ada', { pieces: 2 }), pieceFor('ada', { number: 1, pieces: 2 })]
   const second = { ...two, fileId: one.fileId }
@@ -66,7 +66,7 @@ t.test('a repeated request is answered by what is now, and not from memory', asy
   t.ok(expectKind(await caller.ask(takeOf(second), id), 'take-piece').piece)
 })
 
-t.test('only a home node of the name keeps files for it', async (t) => {
+t.test('only a home node of the name stores files for it', async (t) => {
   const { node, clock, caller } = await adaAtHome(t)
   await caller.claim('bob', newOwner(), { homeNodes: [] })
   await caller.claim('cleo', newOwner(), { homeNodes: [new Uint8Array(randomBytes(32))] })
@@ -77,7 +77,7 @@ t.test('only a home node of the name keeps files for it', async (t) => {
   t.equal((await ask('ada')).kind, 'shelve')
 })
 
-t.test('strangers fill the room of a name slowly, and of no other', async (t) => {
+t.test('rate-limits uploads from strangers per name, without affecting other names', async (t) => {
   const shelf = { ...defaultShelfSettings, nameBytesPerSecond: 24_000, nameBytesBurst: 48_000 }
   const { node, clock, caller } = await adaAtHome(t, { settings: { shelf } })
   await caller.claim('bob', newOwner())
@@ -126,7 +126,7 @@ t.test('the devices learn when holders of their token have filled the quota', as
   t.equal(await isFlooded(), true)
 })
 
-t.test('files expire with the retention of the federation, and outlive a restart', async (t) => {
+t.test('files expire with the retention of the federation, and survive a restart', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const file = dataPaths(dataDirectory).shelf
@@ -143,7 +143,7 @@ t.test('files expire with the retention of the federation, and outlive a restart
   const node = await startTestNode(t, again)
   const caller = new Caller(node, clock)
   t.ok(expectKind(await caller.ask(takeOf(one)), 'take-piece').piece)
-  // Days that pass one by one: a clock that jumps is doubted.
+  // Advances the elapsed time along with the clock, because the node distrusts a clock that jumps.
   const pass = (ms: number) => {
     clock.advance(ms)
     elapsedMs += ms
@@ -155,7 +155,7 @@ t.test('files expire with the retention of the federation, and outlive a restart
   await until(() => node.status().shelf.files === 0, 'it is removed')
 })
 
-t.test('backups leave files out', async (t) => {
+t.test('backups do not include files', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const { caller, clock } = await adaAtHome(t, { dataDirectory })
@@ -175,7 +175,7 @@ t.test('backups leave files out', async (t) => {
   t.notOk(names.some((name) => name.startsWith('shelf')))
 })
 
-t.test('a shelf that was lost costs the files, and nothing else', async (t) => {
+t.test('a lost blob database loses the files and nothing else', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const { caller, clock, node } = await adaAtHome(t, { dataDirectory })
@@ -189,7 +189,7 @@ t.test('a shelf that was lost costs the files, and nothing else', async (t) => {
   t.equal((await next.ask(one)).kind, 'shelve')
 })
 
-t.test('a stopping node has stored what it took', async (t) => {
+t.test('a stopping node finishes storing the chunks that it accepted', async (t) => {
   const { node, caller } = await adaAtHome(t)
   const taken = caller.ask(pieceFor('ada'))
   const closed = node.close()

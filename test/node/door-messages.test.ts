@@ -1,4 +1,4 @@
-/** Messages at a node's door: who may ask for what, what devices are told, and what a flood costs. */
+/** Tests message requests to a node: authorisation, pushes to devices, and flood limits. */
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -43,7 +43,7 @@ async function codeOf(answer: Promise<ResponseBody>): Promise<string> {
   return refusal(await answer).code
 }
 
-t.test('a message from anybody comes to every device, and its sender can ask for it', async (t) => {
+t.test('a message from any sender reaches every device, and the sender can query its state', async (t) => {
   const { node, clock, phone, laptop, loggedIn } = await adaAtHome(t)
   const sender = new Caller(node, clock)
   const message = sendTo('ada')
@@ -74,7 +74,7 @@ t.test('a message from anybody comes to every device, and its sender can ask for
   matches(t, node.status().messages, { names: 1, waiting: 1, bytes: 1_400, stored: 1, refused: 0 })
 })
 
-t.test('a repeated request is answered by what is now, not by what was', async (t) => {
+t.test('answers a repeated request from the current state, not from the response cache', async (t) => {
   const { phone, loggedIn, caller } = await adaAtHome(t)
   const onPhone = await loggedIn(phone)
   const id = randomBytes(16)
@@ -83,7 +83,7 @@ t.test('a repeated request is answered by what is now, not by what was', async (
   t.equal(expectKind(await onPhone.ask(fetchAll, id), 'fetch').messages.length, 1)
 })
 
-t.test('what a sender may not do', async (t) => {
+t.test('refuses invalid send requests with a specific code', async (t) => {
   const { node, clock, caller, supersede, owner } = await adaAtHome(t)
   const ask = (body: SendBody) => new Caller(node, clock).ask(body)
   t.equal(await codeOf(ask(sendTo('nobody'))), 'unknown-name')
@@ -113,7 +113,7 @@ t.test('what a sender may not do', async (t) => {
 })
 
 t.test(
-  'a node shows the places that it gave to a name which has left it, and gives no more',
+  'a former home node still reports the commit slots of a name, but assigns no new ones',
   async (t) => {
     const { node, clock, supersede, phone } = await adaAtHome(t)
     const ask = (body: SendBody) => new Caller(node, clock).ask(body)
@@ -130,7 +130,7 @@ t.test(
   },
 )
 
-t.test('an answer costs what it weighs, not what it was asked with', (t) => {
+t.test('rate limits charge for the size of the response, not only of the request', (t) => {
   const rates = { requestsPerMinute: 60, requestBurst: 20 }
   const gate = createRateLimits({ ...rates, nodeRequestsPerSecond: 1_000, nodeRequestBurst: 1_000 })
   const [reader, other] = ['reader' as SenderTag, 'other' as SenderTag]
@@ -144,7 +144,7 @@ t.test('an answer costs what it weighs, not what it was asked with', (t) => {
   t.end()
 })
 
-t.test('who has no session', async (t) => {
+t.test('refuses mailbox requests without a valid session', async (t) => {
   const { node, clock, phone, laptop, supersede, loggedIn } = await adaAtHome(t)
   const publish = {
     kind: 'publish-key-packages' as const,
@@ -167,8 +167,8 @@ t.test('who has no session', async (t) => {
   }
 })
 
-t.test('a device that is no longer listed loses what waited for it', async (t) => {
-  // Without the sweep after a start, which would find it too.
+t.test('deletes the queued messages of a device that is no longer listed', async (t) => {
+  // Postpones the startup sweep, which would delete them too.
   const mailboxes = { sweepMs: 3_600_000 }
   const { node, caller, phone, laptop, supersede, loggedIn } = await adaAtHome(t, { mailboxes })
   await caller.ask(sendTo('ada'))
@@ -188,7 +188,7 @@ t.test('a device that is no longer listed loses what waited for it', async (t) =
   await until(() => node.status().messages.keyPackageBytes === 0, 'its packages are gone')
 })
 
-t.test('key packages: published by devices, taken by anybody, never used up', async (t) => {
+t.test('devices publish key packages, any client can take them, and they never run out', async (t) => {
   const mailboxes = { namePackageBurst: 3, packageBurst: 3 }
   const { node, clock, caller, owner, phone, laptop, loggedIn } = await adaAtHome(t, { mailboxes })
   const take = (more: object = {}, by = new Caller(node, clock)) =>
@@ -240,7 +240,7 @@ t.test('key packages: published by devices, taken by anybody, never used up', as
   t.equal(await codeOf(take({ name: 'bob' })), 'not-home')
 })
 
-t.test('a flood to one name costs other names nothing', async (t) => {
+t.test('a flood to one name does not affect other names', async (t) => {
   const mailboxes = { recipientMessagesPerSecond: 1, recipientMessageBurst: 5 }
   const { node, clock, caller } = await adaAtHome(t, { mailboxes })
   await caller.claim('bob', newOwner())
@@ -256,12 +256,12 @@ t.test('a flood to one name costs other names nothing', async (t) => {
   matches(t, node.status().messages, { stored: 7, refused: 15 })
 })
 
-t.test('a flood from one sender is paid for by bytes, and by nobody else', async (t) => {
+t.test('a flooding sender is limited by bytes, without affecting other senders', async (t) => {
   const settings = { requestBurst: 20, requestsPerMinute: 60 }
   const { node, clock } = await adaAtHome(t, { settings })
   const flooder = new Caller(node, clock)
   const large = () => sendTo('ada', { envelope: new Uint8Array(65_536) })
-  // Nine tokens each, of twenty.
+  // Each request costs nine of the twenty tokens.
   t.equal((await flooder.ask(large())).kind, 'send')
   t.equal((await flooder.ask(large())).kind, 'send')
   t.equal(await codeOf(flooder.ask(large())), 'rate-limited')
@@ -270,7 +270,7 @@ t.test('a flood from one sender is paid for by bytes, and by nobody else', async
   t.equal((await flooder.ask(large())).kind, 'send')
 })
 
-t.test('nobody fills a mailbox with envelopes that hold nothing', async (t) => {
+t.test('tiny envelopes cannot be used to fill a mailbox cheaply', async (t) => {
   const { node, caller } = await adaAtHome(t)
   const ask = (...envelope: number[]) =>
     caller.ask(sendTo('ada', { envelope: Uint8Array.from(envelope) }))
@@ -280,7 +280,7 @@ t.test('nobody fills a mailbox with envelopes that hold nothing', async (t) => {
   matches(t, node.status().messages, { waiting: 1, bytes: 1_400 }, 'and counts like one of ours')
 })
 
-t.test('questions after states are limited', async (t) => {
+t.test('rate-limits status requests', async (t) => {
   const { node, clock, caller } = await adaAtHome(t, { mailboxes: { stateBurst: 2 } })
   const { recipient, messageId, receiptKey } = sendTo('ada')
   const asked = { kind: 'status', recipient, messageId, receiptKey } as const
@@ -290,7 +290,7 @@ t.test('questions after states are limited', async (t) => {
 })
 
 t.test(
-  'messages outlive the node that stored them, and a data directory of before gets its file',
+  'messages survive a restart, and an older data directory gets a message database',
   async (t) => {
     const dataDirectory = join(temporaryDirectory(t), 'data')
     initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
@@ -314,7 +314,7 @@ t.test(
   },
 )
 
-t.test('while it stops a node answers what it took, and refuses the rest', async (t) => {
+t.test('a stopping node answers accepted requests and refuses new ones', async (t) => {
   const { node, caller } = await adaAtHome(t)
   const taken = caller.ask(sendTo('ada'))
   const closed = node.close()
@@ -323,9 +323,9 @@ t.test('while it stops a node answers what it took, and refuses the rest', async
   await closed
 })
 
-// ---------------------------------------------------------------- what devices are told
+// ---------------------------------------------------------------- pushes to devices
 
-/** A device of ada's on the mixnet, and everything that it was told without asking. */
+/** Connects one of Ada's devices through the mixnet, and records everything that the node pushes to it. */
 async function deviceOnMixnet(
   t: CleanUp,
   replyBlocks: number,
@@ -356,13 +356,13 @@ async function deviceOnMixnet(
 }
 
 t.test(
-  'a device is told what arrives, with the envelope while reply blocks last, then once',
+  'pushes new envelopes to a device while reply blocks last, and then a single hint',
   async (t) => {
     const { caller, device, pushed } = await deviceOnMixnet(t, 10)
     const first = sendTo('ada')
     await caller.ask(first)
     await caller.ask(first)
-    // An answer that comes later shows that everything pushed before it has come.
+    // A later response proves that all earlier pushes have arrived.
     await device.ask({ kind: 'ping' })
     matches(t, pushed, [
       {
@@ -391,7 +391,7 @@ t.test(
 )
 
 t.test(
-  'a large envelope is left in the mailbox; a hint that got lost is given again',
+  'a large envelope stays in the mailbox, and a lost hint is repeated',
   async (t) => {
     const { clock, caller, device, pushed } = await deviceOnMixnet(t, 10)
     await caller.ask(sendTo('ada', { envelope: new Uint8Array(65_536) }))
@@ -405,7 +405,7 @@ t.test(
   },
 )
 
-t.test('nothing is pushed into reply blocks that have ended, and no login mends it', async (t) => {
+t.test('does not push into expired reply blocks, and recovers without a new login', async (t) => {
   const keys = { replyBlocksEndMs: testClock()() + 600_000 }
   const { clock, caller, device, pushed } = await deviceOnMixnet(t, 10, createMemoryNetwork(keys))
   clock.advance(600_000)

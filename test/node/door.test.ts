@@ -1,4 +1,4 @@
-/** What comes to the door, and what leaves it. */
+/** Tests how a node handles client requests, and the responses that it sends. */
 import { randomBytes } from 'node:crypto'
 import Database from 'better-sqlite3'
 import t from 'tap'
@@ -48,7 +48,7 @@ function foreign(message: wire.Request.$Properties, extra: readonly number[] = [
   )
 }
 
-t.test('Hello, Presence and Challenge', async (t) => {
+t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, admissionBits: 7 })
   const caller = new Caller(node, clock)
@@ -85,7 +85,7 @@ t.test('Hello, Presence and Challenge', async (t) => {
   matches(t, challenge, { validMs: 120_000, admissionBits: 7 })
 })
 
-t.test('presence tells of new names, at the pace of a heartbeat', async (t) => {
+t.test('the presence reflects new names at the next heartbeat', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, settings: { namesRootMs: 1 } })
   const caller = new Caller(node, clock)
@@ -107,7 +107,7 @@ t.test('presence tells of new names, at the pace of a heartbeat', async (t) => {
   t.equal(after.namesCount, 1)
   t.notSame(after.namesRoot, before.namesRoot)
 
-  /** Waits until the node has worked out another names root. */
+  /** Waits until the node has computed a different names root. */
   async function otherRoot(than: string | undefined): Promise<string | undefined> {
     for (;;) {
       const { namesRoot } = node.status()
@@ -117,7 +117,7 @@ t.test('presence tells of new names, at the pace of a heartbeat', async (t) => {
   }
 })
 
-t.test('manifests come in pages that fit, and at least one at a time', async (t) => {
+t.test('pages manifests by size, with at least one per page', async (t) => {
   let federation = testFederation(1)
   for (let epoch = 1; epoch <= 4; epoch++) federation = extendFederation(federation)
   const { chain } = federation
@@ -134,7 +134,7 @@ t.test('manifests come in pages that fit, and at least one at a time', async (t)
   t.equal(newestOf(chain).manifest.epoch, 4)
 })
 
-t.test('presence comes in pages that fit, by rising node key', async (t) => {
+t.test('pages presences by size, in ascending order of node key', async (t) => {
   const { federationId, members } = testFederation(64)
   const nodes = members.map(({ node }) =>
     signPresence(
@@ -170,7 +170,7 @@ t.test('presence comes in pages that fit, by rising node key', async (t) => {
   t.equal(presencePage(nodes, undefined, 1).nodes.length, 1, 'at least one at a time')
 })
 
-t.test('a lookup of nobody is answered by a signed absence of this request', async (t) => {
+t.test('answers a lookup of an unknown name with a signed absence bound to the request', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const id = randomBytes(16)
@@ -185,7 +185,7 @@ t.test('a lookup of nobody is answered by a signed absence of this request', asy
   matches(t, absence, { name: 'nobody', epoch: 0 })
 })
 
-t.test('a lookup of several names answers as many as one reply packet carries', async (t) => {
+t.test('a lookup of several names returns as many as fit into one reply packet', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
@@ -219,7 +219,7 @@ t.test('a lookup of several names answers as many as one reply packet carries', 
   t.strictSame(await ask(...three, 'nobody'), three, 'the last does not fit')
 })
 
-t.test('what cannot be read', async (t) => {
+t.test('refuses or drops malformed requests', async (t) => {
   const node = await startTestNode(t)
   const id = randomBytes(16)
   const code = async (bytes: Uint8Array) => {
@@ -252,7 +252,7 @@ t.test('what cannot be read', async (t) => {
   for (const [what, bytes, expected] of table) t.equal(await code(bytes), expected, what)
 })
 
-t.test('what is not for us, and who cannot be answered', async (t) => {
+t.test('ignores frames of other protocols and requests without a reply address', async (t) => {
   const node = await startTestNode(t)
   const ping = encodeRequest({ id: randomBytes(16), body: { kind: 'ping' } })
   t.equal(await node.handle(Buffer.from('{"action":"query"}'), newTag()), undefined)
@@ -262,7 +262,7 @@ t.test('what is not for us, and who cannot be answered', async (t) => {
   matches(t, node.status().requests, { requests: 0, foreign: 2, dropped: { anonymous: 2 } })
 })
 
-t.test('a repeated request gets the same answer, each sender its own', async (t) => {
+t.test('a repeated request gets the cached response, separately for each sender', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, settings: { answeredMs: 60_000 } })
   const caller = new Caller(node, clock)
@@ -296,7 +296,7 @@ t.test('a registration repeated while it is being decided is decided once', asyn
   t.strictSame(answers[2], answers[0])
 })
 
-t.test('a rate counts names, and names beyond it are left out', async (t) => {
+t.test('the rate limit counts each name of a lookup, and omits names beyond it', async (t) => {
   const clock = testClock()
   const settings = { requestsPerMinute: 60, requestBurst: 3 }
   const node = await startTestNode(t, { clock, settings })
@@ -311,7 +311,7 @@ t.test('a rate counts names, and names beyond it are left out', async (t) => {
   t.equal(expectKind(await ask(), 'lookup').more?.length, 1)
 })
 
-t.test('rates of one sender and of all', async (t) => {
+t.test('enforces rate limits per sender and for the whole node', async (t) => {
   const clock = testClock()
   const settings = { requestsPerMinute: 60, requestBurst: 3 }
   const node = await startTestNode(t, { clock, settings })
@@ -348,7 +348,7 @@ t.test('rates of one sender and of all', async (t) => {
 })
 
 t.test(
-  'a registration whose predecessor is missing is refused for now, and not for good',
+  'a registration with a missing predecessor is refused as retryable',
   async (t) => {
     const clock = testClock()
     const node = await startTestNode(t, { clock })
@@ -376,7 +376,7 @@ t.test(
   },
 )
 
-t.test('a slot below a certified one is decided, also where its certificate is not', async (t) => {
+t.test('a slot before a certified one counts as decided, even if its certificate is missing', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const owner = newOwner()
@@ -390,7 +390,7 @@ t.test('a slot below a certified one is decided, also where its certificate is n
   matches(t, refusal(await caller.claim('ada', newOwner())), { code: 'superseded', retry: false })
 })
 
-t.test('floods are told to the operator in numbers', async (t) => {
+t.test('logs floods for the operator as counts', async (t) => {
   const lines: string[] = []
   const loggers = createLoggers('warn', { write: (line) => lines.push(line) })
   const dropped = { anonymous: 0, unreadable: 0, flooding: 5, overloaded: 1 }
@@ -417,13 +417,13 @@ t.test('floods are told to the operator in numbers', async (t) => {
   t.equal(lines.length, 2)
 })
 
-t.test('a full queue of claims is busy for now', async (t) => {
+t.test('refuses claims as busy and retryable when the queue is full', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, {
     clock,
     settings: { deciding: { ...defaultSettings.deciding, queueMax: 1 } },
   })
-  // The driver's own start waits in the same queue.
+  // Waits for the driver's own startup input, which uses the same queue.
   await new Promise((resolve) => setImmediate(resolve))
   const callers = Array.from({ length: 3 }, () => new Caller(node, clock))
   const answers = await Promise.all(callers.map((one, i) => one.claim(`name${i}`, newOwner())))
@@ -432,7 +432,7 @@ t.test('a full queue of claims is busy for now', async (t) => {
   for (const body of busy) matches(t, body, { code: 'busy', retry: true })
 })
 
-t.test('logs and status name no sender, no name and no key', async (t) => {
+t.test('logs and status reveal no sender, name or key', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const tag = 'very-secret-sender' as SenderTag

@@ -1,4 +1,7 @@
-/** What earlier versions have left on disk is read, verified and served. Made by test/fixtures/make-member.ts. */
+/**
+ * Tests that the data directories of older versions can be read, verified and served. test/fixtures/make-member.ts
+ * creates them.
+ */
 import { chmodSync, cpSync, createReadStream, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -32,13 +35,13 @@ const versions = readdirSync(fixtures, { withFileTypes: true }).filter((one) =>
 t.ok(versions.length > 0, 'there are fixtures')
 
 for (const { name: version } of versions) {
-  t.test(`a member of version ${version}`, async (t) => {
+  t.test(`the data directory of a member of version ${version}`, async (t) => {
     const directory = join(temporaryDirectory(t), 'member')
     cpSync(join(fixtures, version), directory, { recursive: true })
     for (const file of readdirSync(directory)) chmodSync(join(directory, file), 0o600)
     const expected: Expected = JSON.parse(readFileSync(join(directory, 'expected.json'), 'utf8'))
 
-    t.test('its files hold', async (t) => {
+    t.test('has a valid genesis file and snapshot', async (t) => {
       const chain = readGenesisFile(join(directory, 'genesis.json'), nodeSignatures)
       t.equal(bytesToHex(chain[0].manifest.federationId), expected.federationId)
       t.equal(chain.length, expected.epoch + 1)
@@ -47,7 +50,7 @@ for (const { name: version } of versions) {
       t.strictSame({ certificates, epoch }, pick(expected, 'certificates', 'epoch'))
     })
 
-    t.test('its store holds, and is brought up to date', async (t) => {
+    t.test('has a store that verifies and is migrated', async (t) => {
       const store = openStore(join(directory, 'names.sqlite'))
       t.teardown(() => store.close())
       t.equal(openChain(store.manifests(), nodeSignatures).length, expected.epoch + 1)
@@ -58,7 +61,7 @@ for (const { name: version } of versions) {
       t.equal(bytesToHex(store.namesRoot()), expected.namesRoot)
     })
 
-    t.test('its node serves', async (t) => {
+    t.test('starts a node that serves its names', async (t) => {
       const node = await startNode(nodeOptions(directory))
       t.teardown(() => node.close())
       matches(t, node.status(), { role: 'member', ...pick(expected, 'epoch', 'federationId') })

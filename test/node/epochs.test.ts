@@ -1,4 +1,4 @@
-/** A node of one from one epoch to the next: what it closes, erases and settles. docs/protocol/epochs.md. */
+/** Tests epoch changes at a sole member: closing, erasing keys and settling. See docs/protocol/epochs.md. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -26,7 +26,7 @@ import { until } from '../support/until.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, testClock } from './support/node.js'
 
-/** A driver on a data directory, as long as no node runs there. */
+/** Starts a driver directly on a data directory. No node may be running there. */
 function drive(t: CleanUp, directory: string) {
   const paths = dataPaths(directory)
   const nodeKey = openKeyFile(paths.nodeKey, 'node key')
@@ -55,7 +55,7 @@ function drive(t: CleanUp, directory: string) {
   }
 }
 
-/** Has the next epoch decided: the same member, under a new voting key. */
+/** Decides the next manifest, which lists the same member under a new voting key. */
 async function decideNextEpoch(t: CleanUp, directory: string): Promise<Answer> {
   const { paths, federation, driver, close } = drive(t, directory)
   const votingKey = existsSync(paths.votingKey(1))
@@ -81,7 +81,7 @@ async function decideNextEpoch(t: CleanUp, directory: string): Promise<Answer> {
   return answer
 }
 
-t.test('the key of a closed epoch is gone, and the node goes on in the next', async (t) => {
+t.test('erases the voting key of a closed epoch, and continues in the next', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   const clock = testClock()
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
@@ -97,7 +97,7 @@ t.test('the key of a closed epoch is gone, and the node goes on in the next', as
   matches(t, await decideNextEpoch(t, dataDirectory), { outcome: 'decided', won: true })
   t.notOk(existsSync(paths.votingKey(0)), 'erased as soon as the CLOSE was durable')
 
-  // A crash may come between the two.
+  // Simulates a crash between writing the CLOSE and erasing the key.
   writeFileSync(paths.votingKey(0), firstKey, { mode: 0o600 })
   const second = await startNode(options)
   t.teardown(() => second.close())
@@ -125,7 +125,7 @@ t.test('the key of a closed epoch is gone, and the node goes on in the next', as
 })
 
 t.test(
-  'with many names, a stop cuts the change short, and the next start goes on with it',
+  'a stop interrupts a long epoch change, and the next start resumes it',
   async (t) => {
     const count = 20_000
     const dataDirectory = join(temporaryDirectory(t), 'data')
@@ -169,7 +169,7 @@ t.test('a node without the voting key of its epoch does not start', async (t) =>
   })
 })
 
-t.test('no export has a private key', async (t) => {
+t.test('exports contain no private key', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   await decideNextEpoch(t, dataDirectory)

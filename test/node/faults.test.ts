@@ -1,4 +1,6 @@
-/** Members that are cut off, restored from a copy, loaded, and looked at meanwhile. */
+/**
+ * Tests members that are partitioned, restored from a copy or under load, and the status that they report meanwhile.
+ */
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -28,7 +30,7 @@ async function claim(node: RunningNode, name: string): Promise<void> {
   if (outcome !== 'certified') throw new Error(`${name} is ${outcome}`)
 }
 
-t.test('a member that is restored from a copy notices, and says what to do', async (t) => {
+t.test('a member restored from a copy detects that, and tells the operator what to do', async (t) => {
   const several = foundSeveral(t, 4)
   const nodes = await startAll(several)
   const [first, second] = nodes
@@ -58,7 +60,7 @@ t.test('a member that is restored from a copy notices, and says what to do', asy
   t.strictSame(second.status().exposed, [], 'it has contradicted nobody')
 })
 
-t.test('a node that is cut off turns unhealthy, and recovers', async (t) => {
+t.test('a partitioned node turns unhealthy and recovers', async (t) => {
   const clock = Object.assign(() => Date.now() + clock.aheadMs, { aheadMs: 0 })
   const several = foundSeveral(t, 4, clock)
   const nodes = await startAll(several, true)
@@ -101,7 +103,7 @@ t.test('a node that is cut off turns unhealthy, and recovers', async (t) => {
   t.strictSame(await health(), { healthy: true, reasons: [] })
 })
 
-t.test('faults are for nodes that were started for them', async (t) => {
+t.test('refuses fault commands without --fault-injection', async (t) => {
   const several = foundSeveral(t, 1)
   const node = await several.start(several.directories[0] ?? '')
   for (const ask of ['block', 'load']) {
@@ -111,7 +113,7 @@ t.test('faults are for nodes that were started for them', async (t) => {
   }
 })
 
-t.test('load: synthetic owners, and what came of their claims', async (t) => {
+t.test('the load generator registers synthetic owners and reports the outcomes', async (t) => {
   const several = foundSeveral(t, 3)
   const [first, second] = await startAll(several, true)
   if (first === undefined || second === undefined) throw new RangeError('three nodes')
@@ -138,7 +140,7 @@ t.test('load: synthetic owners, and what came of their claims', async (t) => {
   await t.rejects(load(first, { rate: 1, seconds: 1, seed: 'A b' }), { message: /The seed must/ })
 })
 
-t.test('a stopping node says so', async (t) => {
+t.test('a stopping node announces that to its peers', async (t) => {
   const several = foundSeveral(t, 3)
   const [first, second] = await startAll(several)
   if (first === undefined || second === undefined) throw new RangeError('three nodes')
@@ -150,7 +152,7 @@ t.test('a stopping node says so', async (t) => {
 })
 
 t.test(
-  'load that nobody decides goes on telling so: silence would end the connection',
+  'the load generator reports progress even if nothing is decided, to keep its connection open',
   async (t) => {
     const { chain, members } = testFederation(3)
     const [{ manifest }] = chain

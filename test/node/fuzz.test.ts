@@ -1,4 +1,4 @@
-/** No frame, however broken, makes the door throw: that would be a fault, and stop the node. */
+/** Tests that no malformed frame makes the request handler throw. That would count as a fault and stop the node. */
 import { randomBytes } from 'node:crypto'
 import fc from 'fast-check'
 import t from 'tap'

@@ -1,4 +1,4 @@
-/** A node as the home of names: what it takes for whom, from clients and from other nodes. */
+/** Tests which messages a home node accepts, from clients and from other nodes. */
 import t from 'tap'
 import type { Known } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
@@ -19,7 +19,7 @@ const [member] = federation.members
 if (member === undefined) throw new Error('a federation of one')
 const { node: nodeKey } = member
 
-/** A home that knows of names what a test says; its mailboxes are real. */
+/** Creates a home node with real mailboxes, whose name lookups are answered from `known`. */
 function homeOf(t: CleanUp, known: Readonly<Record<string, Known>>, options: TestMailboxesOptions) {
   const box = openTestMailboxes(t, options)
   const told: Arrival[] = []
@@ -45,7 +45,7 @@ function certified(name: string, homeNodes: readonly Uint8Array[]): Known {
 
 const ada = certified('ada', [nodeKey.publicKey])
 
-t.test('a relayed message is stored like one from a client, once', async (t) => {
+t.test('stores a relayed message like one from a client, and only once', async (t) => {
   const { home, told, box } = homeOf(t, { ada }, {})
   const message = messageTo('ada')
   const { recipient, messageId } = message
@@ -57,7 +57,7 @@ t.test('a relayed message is stored like one from a client, once', async (t) => 
 })
 
 t.test(
-  'what is refused is told to the node that relays, with whether it may help to wait',
+  'returns a refusal to the relaying node, and says whether a retry may help',
   async (t) => {
     const settings = { messagesPerName: 1, recipientMessageBurst: 3 }
     const claim = claimName(federation, 'late')
@@ -81,14 +81,14 @@ t.test(
   },
 )
 
-t.test('a fault is no outcome: the node that relays will try again', async (t) => {
+t.test('a store fault produces no outcome, so that the relaying node retries', async (t) => {
   const { home, box, faults } = homeOf(t, { ada }, {})
   box.database.close()
   await t.rejects(home.takeRelayed(messageTo('ada')), { name: 'StoreFault' })
   t.equal(faults.length, 1)
 })
 
-t.test('what a client is told of a name that may yet be known', (t) => {
+t.test('gives a client the right refusal for a name that is pending or unsettled', (t) => {
   const known: Record<string, Known> = {
     late: { kind: 'pending', value: new Uint8Array(32), epoch: 0 },
     early: { kind: 'unsettled' },

@@ -1,4 +1,4 @@
-/** What a node answers over HTTP, whom, and what it keeps to itself. */
+/** Tests a node's HTTP API: its responses, its access control, and the data that it must not reveal. */
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
@@ -26,14 +26,14 @@ async function answerOf(url: string, headers: Readonly<Record<string, string>> =
   return { status: response.status, text, headers: response.headers }
 }
 
-/** The paths that the document lists, without parameters. */
+/** Returns the paths without parameters from the OpenAPI document. */
 async function pathsOf(base: string): Promise<string[]> {
   const { text } = await answerOf(`${base}api/openapi.json`)
   const { paths } = JSON.parse(text)
   return Object.keys(paths).filter((path) => !path.includes('{'))
 }
 
-t.test('everything that the document lists is answered', async (t) => {
+t.test('serves every path in the OpenAPI document', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, http: loopback })
   const base = node.http ?? ''
@@ -61,7 +61,7 @@ t.test('everything that the document lists is answered', async (t) => {
   matches(t, await answerOf(`${base}elsewhere`), { status: 404, text: /Not found\. See \/api\// })
 })
 
-t.test('names are looked up where the operator wants that', async (t) => {
+t.test('serves name lookups if the operator enables them', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, http: { ...loopback, lookups: true } })
   expectKind(await new Caller(node, clock).claim('zoe', newOwner()), 'register')
@@ -79,7 +79,7 @@ t.test('names are looked up where the operator wants that', async (t) => {
   }
 })
 
-t.test('nothing tells who asked, or what', async (t) => {
+t.test('reveals neither who sent requests nor what they asked for', async (t) => {
   const clock = testClock()
   const log: string[] = []
   const loggers = createLoggers('debug', { write: (line) => log.push(line) })
@@ -118,7 +118,7 @@ t.test('nothing tells who asked, or what', async (t) => {
   }
 })
 
-t.test('who is answered', async (t) => {
+t.test('restricts access by origin and token', async (t) => {
   const token = 'a token of some length'.replaceAll(' ', '-')
   const open = await startTestNode(t, { http: loopback })
   const guarded = await startTestNode(t, { http: { ...loopback, token } })
@@ -144,7 +144,7 @@ t.test('who is answered', async (t) => {
   matches(t, error, { message: /401/ })
 })
 
-t.test('a name that leads here is no way in for web sites', async (t) => {
+t.test('refuses a foreign Host header, against DNS rebinding', async (t) => {
   const node = await startTestNode(t, { http: loopback })
   const { port } = new URL(node.http ?? '')
   const asked = askPlainly({
@@ -159,7 +159,7 @@ t.test('a name that leads here is no way in for web sites', async (t) => {
   t.equal(response.statusCode, 421)
 })
 
-t.test('with a certificate of their own', async (t) => {
+t.test('serves TLS and requires a client certificate if configured', async (t) => {
   const tls = { cert: certificate, key: certificateKey, clientCa: certificate }
   const node = await startTestNode(t, { http: { ...loopback, tls } })
   const { port } = new URL(node.http ?? '')
@@ -174,7 +174,7 @@ t.test('with a certificate of their own', async (t) => {
   await t.rejects(ask({}), 'whoever has none hears nothing')
 })
 
-t.test('a port that is taken keeps the node from starting, before it connects', async (t) => {
+t.test('a port in use stops the node from starting, before it connects', async (t) => {
   const one = await startTestNode(t, { http: loopback })
   const port = Number(new URL(one.http ?? '').port)
   await t.rejects(startTestNode(t, { http: { ...loopback, port } }), {
@@ -183,7 +183,7 @@ t.test('a port that is taken keeps the node from starting, before it connects', 
   })
 })
 
-t.test('options', async (t) => {
+t.test('parses and validates the HTTP options', async (t) => {
   const folder = temporaryDirectory(t)
   const file = (name: string, content: string) => {
     writeFileSync(join(folder, name), content)
@@ -226,7 +226,7 @@ t.test('options', async (t) => {
   }
 })
 
-t.test('any node shows the whole federation, and names that are contested', async (t) => {
+t.test('any node reports the whole federation and contested names', async (t) => {
   const several = foundSeveral(t, 4)
   const running = await Promise.all(
     several.directories.map((directory, i) =>
@@ -245,7 +245,7 @@ t.test('any node shows the whole federation, and names that are contested', asyn
     nodes.map(({ member }: { member: number }) => member),
     [0, 1, 2, 3],
   )
-  // Two of four decide nothing.
+  // Splits the members two against two, so that neither side can decide.
   const keys = nodes.map(({ nodeKey }: { nodeKey: string }) => nodeKey)
   several.wire.partition(keys.slice(0, 2), keys.slice(2))
   for (const node of running.slice(0, 2)) {

@@ -1,4 +1,4 @@
-/** What a member keeps of invitations: while its clock jumps, after a restore, and of who has left them. */
+/** Tests a member's invitation store: clock jumps, restores, and the privacy of the users who deposited codes. */
 
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -39,7 +39,7 @@ function openInvitations(t: CleanUp, path = join(temporaryDirectory(t), 'invitat
   return { open, invitations, codes, certified }
 }
 
-t.test('a clock that was far ahead for a while', async (t) => {
+t.test('copes with a clock that was temporarily far ahead', async (t) => {
   const { invitations, codes } = openInvitations(t)
   const [one, two, three] = codes
   if (!one || !two || !three) throw new Error('three codes')
@@ -57,14 +57,14 @@ t.test('a clock that was far ahead for a while', async (t) => {
   t.ok(vouch(two, labelBytes('dan')), 'the code is not lost for a year')
 })
 
-t.test('nothing on disk tells which codes a name has left', async (t) => {
+t.test('the disk does not reveal which codes a name has deposited', async (t) => {
   const path = join(temporaryDirectory(t), 'invitations.sqlite')
   const { invitations } = openInvitations(t, path)
   t.equal(invitations.leave('ada', [ann, bob], testTimeMs), 1)
   t.equal(statSync(`${path}-wal`).size, 0, 'its log would')
 })
 
-t.test('whoever asks again and again has the node look through all names once', async (t) => {
+t.test('repeated requests make the node scan all names only once', async (t) => {
   const { invitations, open, codes, certified } = openInvitations(t)
   const [code] = codes
   if (!code) throw new Error('a code')
@@ -80,7 +80,7 @@ t.test('whoever asks again and again has the node look through all names once', 
   t.throws(() => ask(again), { message: /already used/ })
 })
 
-t.test('after a restore no number is used again, wherever the backup is from', async (t) => {
+t.test('reuses no voucher number after a restore, whenever the backup was made', async (t) => {
   const path = join(temporaryDirectory(t), 'invitations.sqlite')
   const today = dayOf(testTimeMs)
   const dayOfNext = (path: string) => {

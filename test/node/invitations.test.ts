@@ -1,4 +1,4 @@
-/** Names by invitation at a node's door: codes, vouchers, and what the operator does with them. */
+/** Tests names by invitation through a node's requests: codes, vouchers and the operator's commands. */
 
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -52,7 +52,7 @@ async function codesOf(node: RunningNode, count: number): Promise<Uint8Array[]> 
   })
 }
 
-/** Somebody with a registration that is signed, and kept. */
+/** A new user with an owner key, who signs registrations and presents invitation codes. */
 class Newcomer extends Caller {
   readonly owner: Signer = newOwner()
 
@@ -65,7 +65,7 @@ class Newcomer extends Caller {
     return this.ask({ kind: 'vouch', code, registrationId: id, replaced })
   }
 
-  /** Shows the code, and hands in what it gets. */
+  /** Presents the code, and registers with the voucher that it yields. */
   async enter(code: Uint8Array, registration: Registration) {
     const shown = await this.show(code, registration)
     if (shown.kind === 'refusal') return shown
@@ -85,7 +85,7 @@ async function closedNode(t: Test) {
   return { clock, node, newcomer: () => new Newcomer(node, clock) }
 }
 
-t.test('a code lets one person in, and nobody comes in without', async (t) => {
+t.test('a code admits one user, and registration without a code is refused', async (t) => {
   const { node, clock, newcomer } = await closedNode(t)
   const [code, other] = await codesOf(node, 2)
   if (code === undefined || other === undefined) throw new Error('two codes')
@@ -115,7 +115,7 @@ t.test('a code lets one person in, and nobody comes in without', async (t) => {
   })
 })
 
-t.test('two people at once: the first goes on, the other may tomorrow', async (t) => {
+t.test('if two users present the same code, the first proceeds and the other may retry the next day', async (t) => {
   const { node, clock, newcomer } = await closedNode(t)
   const [code] = await codesOf(node, 1)
   if (code === undefined) throw new Error('a code')
@@ -140,7 +140,7 @@ t.test('two people at once: the first goes on, the other may tomorrow', async (t
   )
 })
 
-t.test('a race for a name costs no invitation', async (t) => {
+t.test('losing a race for a name does not use up the invitation', async (t) => {
   const { node, newcomer } = await closedNode(t)
   const [code, other] = await codesOf(node, 2)
   if (code === undefined || other === undefined) throw new Error('two codes')
@@ -155,7 +155,7 @@ t.test('a race for a name costs no invitation', async (t) => {
   matches(t, refusal(await ann.show(code, ann.sign('more'), again)), { sentence: /already used/ })
 })
 
-t.test('a voucher runs out, and the same code gives another', async (t) => {
+t.test('a voucher expires, and the same code yields a new one', async (t) => {
   const { node, clock, newcomer } = await closedNode(t)
   const [code] = await codesOf(node, 1)
   if (code === undefined) throw new Error('a code')
@@ -172,7 +172,7 @@ t.test('a voucher runs out, and the same code gives another', async (t) => {
   matches(t, await ann.enter(code, later), { outcome: 'certified' })
 })
 
-t.test('codes of another federation, and codes that were taken back', async (t) => {
+t.test('refuses revoked codes and those of another federation', async (t) => {
   const [here, elsewhere] = [await closedNode(t), await closedNode(t)]
   const [foreign] = await codesOf(elsewhere.node, 1)
   const [one, two, three] = await codesOf(here.node, 3)
@@ -190,7 +190,7 @@ t.test('codes of another federation, and codes that were taken back', async (t) 
   matches(t, await ask(here.node, 'invitations', { allow: ['all'] }), { stopped: [] })
 })
 
-t.test('a name that is a month old invites three friends a month', async (t) => {
+t.test('a name that is a month old can invite three friends per month', async (t) => {
   const { node, clock, newcomer } = await closedNode(t)
   const [code] = await codesOf(node, 1)
   if (code === undefined) throw new Error('a code')
@@ -218,7 +218,7 @@ t.test('a name that is a month old invites three friends a month', async (t) => 
   matches(t, node.status().invitations, { openOfMembers: 2, stopped: ['ann'] })
 })
 
-t.test('a name invites at one node a month, whatever its home nodes are', async (t) => {
+t.test('a name can invite at only one node per month, even if it changes its home nodes', async (t) => {
   let aheadMs = 0
   const clock = () => Date.now() + aheadMs
   const leapToNextMonth = () => {
@@ -267,7 +267,7 @@ t.test('a name invites at one node a month, whatever its home nodes are', async 
 })
 
 t.test(
-  'after a restart the node knows its codes; after a restore it uses no number again',
+  'codes survive a restart, and no voucher number is reused after a restore',
   async (t) => {
     const clock = testClock()
     const options = { clock }
@@ -296,7 +296,7 @@ t.test(
   },
 )
 
-t.test('four members: the code is good at one, the voucher at all', async (t) => {
+t.test('a code is valid at one of four members, and its voucher at all of them', async (t) => {
   const several = foundSeveral(t, 4)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
@@ -334,7 +334,7 @@ t.test('four members: the code is good at one, the voucher at all', async (t) =>
   await until(() => third.status().invitations?.vouchers[0]?.given === 1, 'each sees who vouched')
 })
 
-t.test('an operator prints invitations, and keeps names for the community', async (t) => {
+t.test('an operator prints invitations and reserves names for the community', async (t) => {
   const { node } = await closedNode(t)
   const { directory } = node.paths
   const run = (...words: string[]) => runHere([...words, '--data', directory])

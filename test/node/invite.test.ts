@@ -1,4 +1,4 @@
-/** How an operator passes a node's invite on: a line, a QR code that a camera reads, a file for a web site. */
+/** Tests how an operator shares a node's invite: as a line of text, a scannable QR code, or a file for a web site. */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import decodeQR from 'qr/decode.js'
@@ -12,7 +12,7 @@ import { temporaryDirectory } from './support/directory.js'
 const key = (byte: number) => new Uint8Array(32).fill(byte)
 const address = mixnetAddressOf([key(1), key(2), key(3)])
 
-/** A node that has been in the mixnet, and does not run. */
+/** Prepares a stopped node that has been connected to the mixnet before. */
 async function stoppedNode(t: { teardown(run: () => void): void }) {
   const directory = temporaryDirectory(t)
   const data = join(directory, 'data')
@@ -36,7 +36,7 @@ async function stoppedNode(t: { teardown(run: () => void): void }) {
   return { directory, tell, invite: { federationId, addresses: [address] } }
 }
 
-/** As a camera sees it: each half of a character is a square. */
+/** Renders terminal output as an image, with one square for each half of a character. */
 function photograph(lines: readonly string[]) {
   const rows = lines.flatMap((line) => {
     const characters = [...line]
@@ -55,7 +55,7 @@ function photograph(lines: readonly string[]) {
   return { width, height, data }
 }
 
-t.test('one line for programs, and a QR code where a person reads', async (t) => {
+t.test('prints one line for scripts, and also a QR code on a terminal', async (t) => {
   const { tell, invite } = await stoppedNode(t)
   const line = `${formatInvite(invite)}\n`
   matches(t, await tell(['invite']), { code: 0, data: line, notices: '' })
@@ -76,7 +76,7 @@ t.test('one line for programs, and a QR code where a person reads', async (t) =>
   t.notMatch(narrow.notices, /█/)
 })
 
-t.test('a file for a web site: of a site, or by name, and never in place of another', async (t) => {
+t.test('writes the invite file into a site directory or to a path, and never overwrites another file', async (t) => {
   const { directory, tell, invite } = await stoppedNode(t)
   const site = join(directory, 'site')
   mkdirSync(site)

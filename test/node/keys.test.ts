@@ -17,7 +17,7 @@ import { nodeOptions, startTestNode } from './support/node.js'
 const passphrase = Buffer.from('correct horse battery staple')
 const message = Buffer.from('message')
 
-t.test('a key comes back as it was, plain or under a passphrase', async (t) => {
+t.test('a key survives a round trip, with or without a passphrase', async (t) => {
   for (const secret of [undefined, passphrase]) {
     const path = join(temporaryDirectory(t), 'key')
     const made = createKeyFile(path, 'node key', secret)
@@ -37,21 +37,21 @@ t.test('an existing file is never replaced', async (t) => {
   t.notOk(existsSync(`${path}.new`))
 })
 
-t.test('a key file is there as a whole or not at all', async (t) => {
+t.test('a key file is written atomically', async (t) => {
   const path = join(temporaryDirectory(t), 'key')
-  // What a crash in the middle of it leaves.
+  // The leftover of a crash during the write.
   writeFileSync(`${path}.new`, '{"rookery": "node', { mode: 0o600 })
   const made = createKeyFile(path, 'node key')
   t.strictSame(openKeyFile(path, 'node key').publicKey, made.publicKey)
   t.notOk(existsSync(`${path}.new`))
 })
 
-t.test('what is wrong with a key file is said', async (t) => {
+t.test('reports what is wrong with a key file', async (t) => {
   const path = join(temporaryDirectory(t), 'key')
   createKeyFile(path, 'node key', passphrase)
   const good = readFileSync(path, 'utf8')
   const parsed = JSON.parse(good)
-  // A key of the file: base64 may spell anything.
+  // Matches only JSON property names, because base64 could spell "seed" by chance.
   t.notMatch(good, /seed\w*":/i)
   const open = (
     content: string,
@@ -90,7 +90,7 @@ t.test('what is wrong with a key file is said', async (t) => {
   t.throws(() => openKeyFile(path, 'node key', passphrase), { message: /chmod 600/ })
 })
 
-t.test('a node under a passphrase starts with it only', async (t) => {
+t.test('a node with encrypted keys starts only with the passphrase', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   const federationId = initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0, passphrase })
   const options = nodeOptions(dataDirectory)
@@ -100,7 +100,7 @@ t.test('a node under a passphrase starts with it only', async (t) => {
   await node.close()
 })
 
-t.test('a passphrase for a node whose keys are plain is told to be none', async (t) => {
+t.test('warns if a passphrase is given but the keys are not encrypted', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const lines: string[] = []
@@ -152,14 +152,14 @@ t.test('a voting key is announced for its own epoch only', async (t) => {
   t.equal(next.publicKeyFor(1), undefined)
   next.enter(federation.chain)
   t.strictSame(next.publicKeyFor(1), keys.publicKey(1))
-  // A manifest is known a moment before its epoch is entered here.
+  // A node learns of a manifest shortly before it enters that epoch.
   t.equal(next.publicKeyFor(2), undefined)
   next.enter(extendFederation(federation).chain)
   t.strictSame(next.publicKeyFor(2), keys.publicKey(2))
   t.equal(next.publicKeyFor(1), undefined)
 })
 
-t.test('voting keys are found by epoch, and erased for good', async (t) => {
+t.test('voting keys are found by epoch, and erased permanently', async (t) => {
   for (const secret of [undefined, passphrase]) {
     const paths = dataPaths(temporaryDirectory(t))
     const made = [0, 2, 10].map((epoch) => {
@@ -183,7 +183,7 @@ t.test('voting keys are found by epoch, and erased for good', async (t) => {
 })
 
 t.test(
-  'a voting key that is damaged or under a passphrase is not taken for a missing one',
+  'a damaged or encrypted voting key is not mistaken for a missing one',
   async (t) => {
     const paths = dataPaths(temporaryDirectory(t))
     createKeyFile(paths.votingKey(0), 'voting key', passphrase)

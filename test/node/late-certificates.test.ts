@@ -1,4 +1,7 @@
-/** A node that catches up hears of a name's older registrations after the newest. Its other parts are simulated. */
+/**
+ * Tests a node that, while catching up, receives a name's older registrations after the newest one. The rest of the
+ * node is mocked.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import type { StoredCertificate } from '../../cluster/ports.js'
@@ -14,7 +17,7 @@ import { certify, claimName, labelBytes, testFederation } from '../support/feder
 import { temporaryDirectory } from './support/directory.js'
 import { laptop, messageTo, phone, retentionMs, startMs } from './support/mailboxes.js'
 
-t.test('what is kept for a new device stays', async (t) => {
+t.test('a late older certificate does not delete the data stored for a new device', async (t) => {
   const directory = temporaryDirectory(t)
   const database = openMailboxDatabase(join(directory, 'messages.sqlite'))
   const ringDatabase = openRingDatabase(join(directory, 'rings.sqlite'))

@@ -1,6 +1,7 @@
 /**
- * A name has moved to other home nodes while one of its devices was away: what waits for that device at the node that was
- * left comes to the new ones. Time and the other nodes are simulated; database, mailboxes and relay are real.
+ * Tests mailbox forwarding. When a name moves to other home nodes while one of its devices is offline, the old home
+ * node forwards that device's messages to the new ones. Time and the other nodes are simulated; the database, mailboxes
+ * and relay are real.
  */
 import t from 'tap'
 import { openMailboxes } from '../../node/mailboxes/mailboxes.js'
@@ -75,7 +76,7 @@ function openLeaving(t: CleanUp, limits?: OutboxLimits) {
       world.register('ada', homes)
       await parts.handingOn.registered('ada')
     },
-    /** The process ends here and begins anew. */
+    /** Simulates a crash and restart of the process. */
     crash() {
       world.crash()
       parts = start()
@@ -92,7 +93,7 @@ const idsAt = (world: World, node: string) =>
   world.node(node).brought.map(({ message }) => nameOf(message))
 const idsOf = (...labels: readonly string[]) => labels.map((label) => nameOf(relayed('ada', label)))
 
-t.test('what a device has not fetched goes on some minutes after the change', async (t) => {
+t.test('forwards unfetched messages a few minutes after the move', async (t) => {
   const { world, pass, store, fetch, move, mailboxes, stateOf } = openLeaving(t)
   world.connect('new')
   world.register('ada', [selfLabel])
@@ -119,7 +120,7 @@ t.test('what a device has not fetched goes on some minutes after the change', as
   )
 })
 
-t.test('a home that is silent or full, and a node that is killed, lose nothing', async (t) => {
+t.test('loses nothing if the new home node is unreachable or full, or if this node crashes', async (t) => {
   const leaving = openLeaving(t)
   const { world, pass, store, fetch, move, stateOf } = leaving
   const labels = Array.from({ length: 40 }, (_, i) => `text ${i}`)
@@ -143,7 +144,7 @@ t.test('a home that is silent or full, and a node that is killed, lose nothing',
   t.strictSame(world.faults, [])
 })
 
-t.test('what no home takes expires when it would have', async (t) => {
+t.test('a message that no home node accepts expires at its original time', async (t) => {
   const { world, pass, store, fetch, move, stateOf } = openLeaving(t)
   world.register('ada', [selfLabel])
   await store(['one', 'another'], 13 * dayMs)
@@ -158,7 +159,7 @@ t.test('what no home takes expires when it would have', async (t) => {
   t.strictSame(idsAt(world, 'new'), [])
 })
 
-t.test('a name that moves on, or back, is followed', async (t) => {
+t.test('follows a name that moves again or moves back', async (t) => {
   const leaving = openLeaving(t)
   const { world, pass, store, fetch, move, stateOf } = leaving
   world.register('ada', [selfLabel])
@@ -195,7 +196,7 @@ t.test('a name that moves on, or back, is followed', async (t) => {
   t.strictSame([...world.here.has.keys()], idsOf('two'), 'what waits to leave comes back')
 })
 
-t.test('a clock that is set holds up nothing, and loses nothing', async (t) => {
+t.test('a clock change neither delays forwarding nor loses messages', async (t) => {
   for (const setMs of [-20 * hourMs, 20 * hourMs]) {
     const { world, pass, store, move } = openLeaving(t)
     world.connect('new')
@@ -208,7 +209,7 @@ t.test('a clock that is set holds up nothing, and loses nothing', async (t) => {
   }
 })
 
-t.test('more than the relay has room for goes on by and by', async (t) => {
+t.test('forwards gradually when there are more messages than the outbox holds', async (t) => {
   const leaving = openLeaving(t, { ...defaultOutboxLimits, recipientMessagesMax: 5 })
   const { world, pass, store, move } = leaving
   const labels = Array.from({ length: 12 }, (_, i) => `text ${i}`)
@@ -223,7 +224,7 @@ t.test('more than the relay has room for goes on by and by', async (t) => {
   t.strictSame(idsAt(world, 'new'), idsOf(...labels))
 })
 
-t.test('names and devices that are gone hand nothing on', async (t) => {
+t.test('forwards nothing for names and devices that no longer exist', async (t) => {
   const { world, pass, store, move, mailboxes, stateOf } = openLeaving(t)
   world.connect('new')
   world.register('ada', [selfLabel])
@@ -241,7 +242,7 @@ t.test('names and devices that are gone hand nothing on', async (t) => {
   t.strictSame(idsAt(world, 'new'), [])
 })
 
-t.test('a queue that counts more than it has comes to an end', async (t) => {
+t.test("forwarding terminates even if a queue's counter is too high", async (t) => {
   const { world, pass, store, move } = openLeaving(t)
   world.connect('new')
   world.register('ada', [selfLabel])
@@ -252,7 +253,7 @@ t.test('a queue that counts more than it has comes to an end', async (t) => {
   t.strictSame(idsAt(world, 'new'), idsOf('one'))
 })
 
-t.test('an id that another message has holds up nothing', async (t) => {
+t.test('a message id collision does not block forwarding', async (t) => {
   const { world, pass, store, move } = openLeaving(t)
   world.register('ada', ['new'])
   await world.take({ ...relayed('ada', 'one'), receiptHash: new Uint8Array(32) })

@@ -1,4 +1,4 @@
-/** A process killed while it stores messages: nothing that it has answered is lost, or comes back. */
+/** Kills a process while it stores messages. No confirmed message may be lost, and no acknowledged one may reappear. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
@@ -13,7 +13,7 @@ import { openTestMailboxes } from './support/mailboxes.js'
 const program = fileURLToPath(new URL('./support/storing-process.js', import.meta.url))
 const killedAfter = 1_000
 
-t.test('kill -9 while messages are stored', async (t) => {
+t.test('confirmed stores and acknowledgements survive kill -9', async (t) => {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   const child = spawn(process.execPath, [program, path], { stdio: ['ignore', 'pipe', 'inherit'] })
   t.teardown(() => child.kill('SIGKILL'))

@@ -1,4 +1,7 @@
-/** What the disk tells of messages: all of them to a later version, and of those that are over nothing to others. */
+/**
+ * Tests the mailbox database on disk: later versions can migrate all messages, and finished messages leave no revealing
+ * metadata.
+ */
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -25,17 +28,17 @@ import {
 } from './support/mailboxes.js'
 import { dayMs, numbered, orderGroup } from './support/numbered-messages.js'
 
-/** Every value of a table, as text. */
+/** Returns all values of a table as one string. */
 function valuesOf(box: TestMailboxes, table: string): string {
   const rows = box.database.sql.prepare(`SELECT * FROM ${table}`).raw().all() as unknown[][]
   return rows.flat().map(String).join(' ')
 }
 
 for (const version of ['cc96a1a', '2cf1d87']) {
-  t.test(`messages of ${version} are taken over`, (t) => takesOver(t, version))
+  t.test(`migrates the messages of version ${version}`, (t) => takesOver(t, version))
 }
 
-/** Seven were given out, and two are left. */
+/** Inserts the key packages of a device that has two left after seven were handed out. */
 function leavePackages(path: string, expiresAtMs: number): void {
   const sql = openSqlite(path)
   const insert = sql.prepare('INSERT INTO key_packages VALUES (?, ?, ?, ?, ?)')
@@ -118,7 +121,7 @@ async function takesOver(t: Test, version: string): Promise<void> {
   }
 }
 
-t.test('a message that is over leaves no name, group, size or time', async (t) => {
+t.test('a finished message leaves no name, group, size or time on disk', async (t) => {
   const box = openTestMailboxes(t)
   const order = { group: orderGroup, epoch: 3 }
   const [text, commit, lost] = [messageTo('ada'), messageTo('ada'), messageTo('ada')]
@@ -139,7 +142,7 @@ t.test('a message that is over leaves no name, group, size or time', async (t) =
   }
 })
 
-t.test('what keeps a place is sealed, and opened to who comes second', async (t) => {
+t.test('stores the winning commit of a slot encrypted, and decrypts it for a rival sender', async (t) => {
   const box = openTestMailboxes(t)
   const order = { group: orderGroup, epoch: 3 }
   const commit = messageTo('ada')
@@ -153,7 +156,7 @@ t.test('what keeps a place is sealed, and opened to who comes second', async (t)
   t.strictSame(second.outcome, { outcome: 'conflict', messageId, envelope })
 })
 
-t.test('a queue tells neither how much came nor when', async (t) => {
+t.test('a queue reveals neither how many messages arrived nor when', async (t) => {
   const box = openTestMailboxes(t)
   const names = Array.from({ length: 16 }, (_, i) => `name${i}`)
   for (const name of names) await box.store(messageTo(name))
@@ -169,7 +172,7 @@ t.test('a queue tells neither how much came nor when', async (t) => {
 })
 
 t.test(
-  'key packages tell neither how many were given out nor when their device was here',
+  'key packages reveal neither how many were handed out nor when their device was online',
   async (t) => {
     const box = openTestMailboxes(t)
     const names = Array.from({ length: 16 }, (_, i) => `name${i}`)
@@ -192,7 +195,7 @@ t.test(
   },
 )
 
-t.test('times of what is over are whole hours', async (t) => {
+t.test('rounds the times of finished messages to whole hours', async (t) => {
   const box = openTestMailboxes(t)
   const message = messageTo('ada', { sentAtMs: startMs - 12_345 })
   await box.store(message)
@@ -204,7 +207,7 @@ t.test('times of what is over are whole hours', async (t) => {
   t.strictSame(times, [untilMs, toWholeHours(endMs + defaultMailboxSettings.finishedKnownMs)])
 })
 
-t.test('the outbox forgets for whom a message was once a home has it', async (t) => {
+t.test('the outbox forgets the recipient once a home node has stored the message', async (t) => {
   const box = openTestMailboxes(t)
   const outbox = openOutbox(box.database, defaultOutboxLimits)
   const message = messageTo('bob', { sentAtMs: startMs - 12_345 })

@@ -1,4 +1,7 @@
-/** Mailboxes without a node: what expires, is swept, given out and freed, and what that costs others. */
+/**
+ * Tests mailbox maintenance without a node: expiry, sweeps, key packages, freeing space, and how long each blocks other
+ * work.
+ */
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import t from 'tap'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
@@ -19,7 +22,7 @@ import {
 } from './support/mailboxes.js'
 import { dayMs } from './support/numbered-messages.js'
 
-t.test('what has expired is gone, and known for a while to have expired', async (t) => {
+t.test('deletes expired messages, and reports them as expired for a while', async (t) => {
   const box = openTestMailboxes(t, { settings: { finishedKnownMs: 5_000 } })
   const [fetched, half, lost] = [messageTo('ada'), messageTo('ada'), messageTo('ada')]
   for (const one of [fetched, half, lost]) await box.store(one, { devices: [phone, laptop] })
@@ -40,7 +43,7 @@ t.test('what has expired is gone, and known for a while to have expired', async 
   t.strictSame([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
 })
 
-t.test('what has expired can be sent again, and is not said to be there before', async (t) => {
+t.test('an expired message can be sent again, and is not reported as stored until then', async (t) => {
   const box = openTestMailboxes(t)
   const [lost, fetched, commit] = [messageTo('ada'), messageTo('ada'), messageTo('ada')]
   const order = { group: new Uint8Array(32), epoch: 1 }
@@ -65,7 +68,7 @@ t.test('what has expired can be sent again, and is not said to be there before',
   t.equal(box.mailboxes.counts().atRest, box.count('at_rest'))
 })
 
-t.test('a message expires from when it was sent, by whichever clock is behind', async (t) => {
+t.test("expiry counts from the send time or the node's time, whichever is earlier", async (t) => {
   const box = openTestMailboxes(t)
   const until = async (sentAtMs: number) => {
     const { outcome } = await box.store(messageTo('ada', { sentAtMs }))
@@ -77,14 +80,14 @@ t.test('a message expires from when it was sent, by whichever clock is behind', 
   t.equal(await codeOf(box.store(old)), 'stale')
 })
 
-t.test('sweeping is done in bounded steps', async (t) => {
+t.test('sweeps in bounded steps', async (t) => {
   const box = openTestMailboxes(t)
   await Promise.all(Array.from({ length: 500 }, () => box.store(messageTo('ada'))))
   t.ok((await box.sweepAll(startMs + retentionMs)) >= 500 / 32)
   matches(t, box.mailboxes.counts(), { waiting: 0, atRest: 500 })
 })
 
-t.test('messages at rest are known in bounded numbers, of a name and of all', async (t) => {
+t.test('limits the records of finished messages per name and in total', async (t) => {
   const box = openTestMailboxes(t, { settings: { atRestPerName: 2, atRestMax: 3 } })
   const ofAda = [1, 2, 3].map(() => messageTo('ada'))
   const ofBob = [1, 2].map(() => messageTo('bob'))
@@ -101,12 +104,12 @@ t.test('messages at rest are known in bounded numbers, of a name and of all', as
   t.equal(box.mailboxes.counts().atRest, 3)
 })
 
-t.test('what is forgotten to make room for others while it is due is counted once', async (t) => {
+t.test('a record that is evicted while it is also due for removal is counted once', async (t) => {
   const finishedKnownMs = 5_000
   const box = openTestMailboxes(t, { settings: { atRestMax: 3, finishedKnownMs } })
   const messages = Array.from({ length: 8 }, () => messageTo('ada'))
   const nowMs = startMs + retentionMs
-  // All are due together, and each of the first makes one forgotten that is due too.
+  // All messages are due at once, and each of the first ones evicts a record that is due too.
   for (const one of messages) await box.store(one)
   const fetched = messages.slice(-3)
   await box.mailboxes.acknowledge(
@@ -120,7 +123,7 @@ t.test('what is forgotten to make room for others while it is due is counted onc
   t.strictSame([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
 })
 
-t.test('devices that are no longer listed lose their queues and packages', async (t) => {
+t.test('devices that are no longer listed lose their queues and key packages', async (t) => {
   const box = openTestMailboxes(t)
   const devices = [phone, laptop]
   const messages = Array.from({ length: 200 }, () => messageTo('ada'))
@@ -147,7 +150,7 @@ t.test('devices that are no longer listed lose their queues and packages', async
   t.strictSame([box.count('waiting'), box.count('envelopes'), box.count('queues')], [0, 0, 0])
 })
 
-t.test('what was certified while nobody looked is made good after a start', async (t) => {
+t.test('applies device changes after a start that were certified while the mailboxes were closed', async (t) => {
   const listed = new Map<string, readonly Uint8Array[]>()
   const box = openTestMailboxes(t, { devicesOf: (name) => listed.get(name) })
   const names = Array.from({ length: 50 }, (_, i) => `name${i}`)
@@ -165,7 +168,7 @@ t.test('what was certified while nobody looked is made good after a start', asyn
   t.equal(left(laptop), 49, 'all but the retired one')
 })
 
-t.test('key packages are given out once, and the last resort when none is left', async (t) => {
+t.test('hands out each key package once, and the last-resort package when none is left', async (t) => {
   const box = openTestMailboxes(t, { settings: { keyPackagesPerDevice: 4 } })
   const pack = (...numbers: number[]) => numbers.map((number) => new Uint8Array(20).fill(number))
   const publish = (packages: Uint8Array[], more: object = {}, device = phone) =>
@@ -212,7 +215,7 @@ t.test('key packages are given out once, and the last resort when none is left',
   t.equal(box.count('key_packages'), 1)
 })
 
-t.test('space is really freed: the file shrinks, and no byte of an envelope is left', async (t) => {
+t.test('deleting shrinks the file and leaves no byte of an envelope', async (t) => {
   const box = openTestMailboxes(t)
   const small = Buffer.from('a small secret that is kept inside of its row')
   const large = Buffer.alloc(60_000, 'a large secret over many pages; ')
@@ -243,7 +246,7 @@ t.test('space is really freed: the file shrinks, and no byte of an envelope is l
   t.equal(statSync(`${box.path}-wal`).size, 0, 'and the log is empty')
 })
 
-t.test('a node that is never idle still empties its log of deleted envelopes', async (t) => {
+t.test('a node that is never idle still purges deleted envelopes from its write-ahead log', async (t) => {
   const box = openTestMailboxes(t)
   const message = messageTo('ada', { envelope: Buffer.from('a secret on a busy node') })
   await box.store(message)
@@ -257,7 +260,7 @@ t.test('a node that is never idle still empties its log of deleted envelopes', a
   t.notOk(box.holds('a secret'))
 })
 
-t.test('the first sweep empties the log that a killed node left behind', async (t) => {
+t.test('the first sweep empties the write-ahead log that a killed node left behind', async (t) => {
   const box = openTestMailboxes(t)
   const message = messageTo('ada', { envelope: Buffer.from('a secret before a crash') })
   await box.store(message)
@@ -273,7 +276,7 @@ t.test('the first sweep empties the log that a killed node left behind', async (
   database.close()
 })
 
-t.test('nobody else may read the files', async (t) => {
+t.test('only the owner can read the database files', async (t) => {
   const box = openTestMailboxes(t)
   await box.store(messageTo('ada'))
   for (const file of [box.path, `${box.path}-wal`, `${box.path}-shm`]) {
@@ -281,7 +284,7 @@ t.test('nobody else may read the files', async (t) => {
   }
 })
 
-t.test('a fetch reads what it brings, however much waits', async (t) => {
+t.test('a fetch reads only the rows that it returns, however many are queued', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 200_000 } })
   const plan = box.database.sql
     .prepare(`EXPLAIN QUERY PLAN ${fetchStatement}`)
@@ -307,7 +310,7 @@ t.test('a fetch reads what it brings, however much waits', async (t) => {
   }
 })
 
-t.test('more than can be written is refused, and what was taken is written', async (t) => {
+t.test('refuses messages beyond the write queue limit, and writes all that it accepted', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 100_000 } })
   const outcomes = await Promise.allSettled(
     Array.from({ length: 9_000 }, () => box.store(messageTo('ada'))),
@@ -319,7 +322,7 @@ t.test('more than can be written is refused, and what was taken is written', asy
   t.ok(refused.every((one) => one instanceof RefusedError && one.code === 'busy'))
 })
 
-/** Rows that are changed from one turn of the event loop to the next, until some work is done. */
+/** Returns the number of rows changed in each turn of the event loop until `work` completes. */
 async function rowsPerTurn(box: TestMailboxes, work: Promise<unknown>): Promise<number[]> {
   const changes = box.database.sql.prepare<[], number>('SELECT total_changes()').pluck()
   const read = () => changes.get() ?? 0
@@ -335,7 +338,7 @@ async function rowsPerTurn(box: TestMailboxes, work: Promise<unknown>): Promise<
   return turns.filter((rows) => rows > 0)
 }
 
-t.test('whoever acknowledges, stores or loses much keeps nobody waiting', async (t) => {
+t.test('large batches of stores, acknowledgements and deletions do not block the event loop', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 100_000 } })
   const messages = Array.from({ length: 64 * 40 }, () => messageTo('ada'))
   const stored = await rowsPerTurn(box, Promise.all(messages.map((one) => box.store(one))))
@@ -354,7 +357,7 @@ t.test('whoever acknowledges, stores or loses much keeps nobody waiting', async 
   t.equal((await acknowledging.at(-1)) ?? Number.NaN, 0)
 })
 
-t.test('large envelopes are written over a few at a time', async (t) => {
+t.test('overwrites large envelopes a few at a time', async (t) => {
   const box = openTestMailboxes(t)
   const large = Array.from({ length: 64 }, () =>
     messageTo('ada', { envelope: new Uint8Array(65_000) }),
@@ -365,7 +368,7 @@ t.test('large envelopes are written over a few at a time', async (t) => {
   t.ok(turns.length >= 2, `${turns.length} turns`)
 })
 
-t.test('what is too much to be acknowledged now is refused', async (t) => {
+t.test('refuses acknowledgements as busy when the write queue is full', async (t) => {
   const box = openTestMailboxes(t, { settings: { messagesPerName: 100_000 } })
   const storing = Array.from({ length: 8_192 }, () => box.store(messageTo('ada')))
   t.equal(await codeOf(box.mailboxes.acknowledge('ada', phone, [new Uint8Array(16)])), 'busy')
@@ -373,7 +376,7 @@ t.test('what is too much to be acknowledged now is refused', async (t) => {
   t.equal(await box.mailboxes.acknowledge('ada', phone, []), 8_192)
 })
 
-t.test('a fault of the database is none of the sender', async (t) => {
+t.test('reports a database failure as a StoreFault, not as a refusal', async (t) => {
   const box = openTestMailboxes(t)
   box.database.sql.exec('DROP TABLE waiting')
   await t.rejects(box.store(messageTo('ada')), { name: 'StoreFault' })

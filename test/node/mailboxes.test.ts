@@ -1,4 +1,4 @@
-/** Mailboxes without a node: what is stored, found again, and refused when there is no room. */
+/** Tests mailboxes without a node: storing, fetching, and refusing messages when a quota is full. */
 import t from 'tap'
 import { toWholeHours } from '../../node/mailboxes/message-traces.js'
 import { rowBytes } from '../../node/mailboxes/totals.js'
@@ -54,7 +54,7 @@ t.test(
   },
 )
 
-t.test('a state is shown to whoever has the receipt key', async (t) => {
+t.test('reveals the state of a message only to a holder of its receipt key', async (t) => {
   const box = openTestMailboxes(t)
   const message = messageTo('ada')
   await box.store(message)
@@ -65,13 +65,13 @@ t.test('a state is shown to whoever has the receipt key', async (t) => {
   t.equal(mailboxes.stateOf('ada', message.messageId, message.receiptKey), 'stored')
 })
 
-t.test('an id that another message has is refused, not answered for it', async (t) => {
+t.test('refuses a different message that reuses an id', async (t) => {
   const box = openTestMailboxes(t)
   const message = messageTo('ada')
   await box.store(message)
   const other = messageTo('ada', { messageId: message.messageId })
   t.equal(await codeOf(box.store(other)), 'malformed')
-  // Both at once, so that the first is not there yet when the second comes.
+  // Stores both concurrently, so that the first is not written yet when the second arrives.
   const [one, two] = [messageTo('bob'), messageTo('bob')]
   const first = box.store(one)
   t.equal(await codeOf(box.store({ ...two, messageId: one.messageId })), 'malformed')
@@ -82,7 +82,7 @@ t.test('an id that another message has is refused, not answered for it', async (
   t.equal(left.arrivals.length + right.arrivals.length, 1)
 })
 
-t.test('each device has a queue, by places that rise by one', async (t) => {
+t.test('each device has its own queue with consecutive positions', async (t) => {
   const box = openTestMailboxes(t)
   const [one, two, three] = [messageTo('ada'), messageTo('ada'), messageTo('ada')]
   const devices = [phone, laptop]
@@ -113,7 +113,7 @@ t.test('each device has a queue, by places that rise by one', async (t) => {
   t.equal(box.mailboxes.waiting('ada', phone), 2)
 })
 
-t.test('a queue that is made again goes on behind the first', async (t) => {
+t.test('a recreated queue continues after the positions of the old one', async (t) => {
   const box = openTestMailboxes(t)
   await box.store(messageTo('ada'))
   await box.store(messageTo('ada'))
@@ -123,7 +123,7 @@ t.test('a queue that is made again goes on behind the first', async (t) => {
   t.ok((box.fetch('ada').messages[0]?.place ?? 0) > before)
 })
 
-t.test('a fetch brings at least one, and else as many bytes as are asked for', async (t) => {
+t.test('a fetch returns at least one message, and otherwise respects the byte limit', async (t) => {
   const box = openTestMailboxes(t)
   const messages = [300, 300, 300].map((length) =>
     messageTo('ada', { envelope: new Uint8Array(length).fill(7) }),
@@ -141,7 +141,7 @@ t.test('a fetch brings at least one, and else as many bytes as are asked for', a
   t.strictSame(box.fetch('nobody'), { messages: [], waiting: 0, more: false })
 })
 
-t.test('of those who want a place in an order the first gets it', async (t) => {
+t.test('the first commit for a commit slot wins it', async (t) => {
   const box = openTestMailboxes(t)
   const order = { group: new Uint8Array(32).fill(9), epoch: 4 }
   const [first, second] = [messageTo('ada'), messageTo('ada')]
@@ -202,7 +202,7 @@ t.test('a full mailbox refuses, and nothing changes', async (t) => {
   matches(t, (await box.store(three)).outcome, { outcome: 'stored' }, 'and so has it, once fetched')
 })
 
-t.test('a node that is full refuses everybody', async (t) => {
+t.test('a full node refuses messages and key packages for all names', async (t) => {
   const bytesMax = (2 * (100 + rowBytes) * 4) / 3
   const box = openTestMailboxes(t, { settings: { bytesMax } })
   const one = messageTo('ada')
@@ -217,11 +217,14 @@ t.test('a node that is full refuses everybody', async (t) => {
   matches(t, (await box.store(messageTo('cleo'))).outcome, { outcome: 'stored' })
 })
 
-t.test('names that fill a node leave room to those that have little', async (t) => {
+t.test('heavy users cannot take the space of names that store little', async (t) => {
   const large = 64_000
   const bytesMax = 4_096 * (100 + rowBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax, bytesPerName: 5 * large } })
-  /** @returns how many it could have before its mailbox was full */
+  /**
+   * Fills the mailbox of a name.
+   * @returns The number of messages that fitted.
+   */
   const fill = async (name: string, bytes: number) => {
     for (let count = 0; ; count++) {
       const work = box.store(messageTo(name, { envelope: new Uint8Array(bytes) }))
@@ -241,7 +244,7 @@ t.test('names that fill a node leave room to those that have little', async (t) 
   t.equal(await fill('ada', 100), 1)
 })
 
-t.test('a device that is away makes room for those that fetch', async (t) => {
+t.test('evicts messages that wait only for an inactive device, to make space for active ones', async (t) => {
   const settings = { messagesPerName: 4, awayMs: 1_000 }
   const box = openTestMailboxes(t, { settings })
   const devices = [phone, laptop]

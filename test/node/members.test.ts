@@ -1,6 +1,6 @@
 /**
- * Four members on four SQLite stores who decide contested names while each of them is killed and started
- * again: what a restart gives back is enough to end every slot, and to contradict nobody.
+ * Four members on SQLite stores decide contested names while each is repeatedly killed and restarted. The state
+ * restored from disk must be enough to finish every slot without equivocating.
  */
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -27,7 +27,7 @@ import { type CleanUp, temporaryDirectory } from './support/directory.js'
 const federation = testFederation(4, undefined, 'restarting')
 const names = Array.from({ length: 12 }, (_, i) => `name${i}`)
 
-/** mulberry32: the same numbers for the same seed. */
+/** Returns a seeded pseudo-random generator (mulberry32). */
 function seededRandom(seed: number): () => number {
   let state = seed
   return () => {
@@ -38,7 +38,7 @@ function seededRandom(seed: number): () => number {
   }
 }
 
-/** Time that passes from event to event. */
+/** A discrete-event clock that jumps from one scheduled event to the next. */
 class World {
   nowMs = 1_000_000
   #events: { readonly atMs: number; readonly order: number; readonly run: () => void }[] = []
@@ -48,7 +48,7 @@ class World {
     this.#events.push({ atMs: this.nowMs + Math.ceil(delayMs), order: this.#order++, run })
   }
 
-  /** Until something holds, or so much time has passed. */
+  /** Runs events until `holds` returns true or `boundMs` has passed. */
   runUntil(holds: () => boolean, boundMs: number): boolean {
     const endMs = this.nowMs + boundMs
     while (!holds()) {
@@ -68,7 +68,7 @@ class RestartingMember {
   readonly #index: number
   readonly #path: string
   readonly #overlay: Overlay
-  /** Erased for good, also across restarts. */
+  /** The epochs whose voting keys are erased. This survives restarts. */
   readonly erased = new Set<number>()
   #life = 0
   store: Store
@@ -95,7 +95,7 @@ class RestartingMember {
     return openStore(this.#path, { nodeKey: this.#self.node.publicKey })
   }
 
-  /** What is not on disk is lost, with all that was under way. */
+  /** Restarts the member, which loses all pending work and all state that is not on disk. */
   restart(): void {
     this.#life += 1
     this.store.close()
@@ -106,7 +106,7 @@ class RestartingMember {
   #drive(): Driver {
     const life = this.#life
     const world = this.#world
-    /** Nothing of an earlier life happens. */
+    /** Wraps a callback so that it does nothing after a restart. */
     const whileAlive = (run: () => void) => () => {
       if (this.#life === life) run()
     }
@@ -154,7 +154,7 @@ function restartingMembers(t: CleanUp, world: World, random: () => number): Rest
       send(to, message) {
         const from = members[index]?.id ?? ''
         const receiver = members.find(({ id }) => id === to)
-        // One in ten is lost.
+        // One message in ten is lost.
         if (random() < 0.1) return
         world.at(1 + random() * 30, () => receiver?.driver.receive(from, message))
       },
@@ -178,7 +178,7 @@ function memberOf(members: readonly RestartingMember[], id: string): RestartingM
   return member
 }
 
-/** Names with two rivals each, and members that are restarted in their midst. */
+/** Schedules two rival claims for each name, and restarts of the members while they decide. */
 function begin(t: CleanUp, seed: number) {
   const random = seededRandom(seed)
   const world = new World()
@@ -229,7 +229,7 @@ function expectOneOwner(
 }
 
 for (const seed of [1, 2, 3]) {
-  t.test(`contested names, each member restarted three times (seed ${seed})`, async (t) => {
+  t.test(`decides contested names while each member restarts three times (seed ${seed})`, async (t) => {
     const { world, members, answers } = begin(t, seed)
     t.notOk(world.runUntil(() => false, 3_000))
     t.ok(
@@ -241,13 +241,13 @@ for (const seed of [1, 2, 3]) {
     for (const { store } of members) t.strictSame(store.slots(), [])
   })
 
-  t.test(`the same, while the next epoch is decided (seed ${seed})`, async (t) => {
+  t.test(`decides contested names and the next epoch while members restart (seed ${seed})`, async (t) => {
     const { world, members, answers } = begin(t, seed + 100)
     const [, one] = extendFederation(federation).chain
     if (one === undefined) throw new Error('a second manifest')
     const { manifest, approvals } = one
     const claim = verified({ kind: 'manifest', manifest, approvals } as const)
-    // Everyone's operator does it: whoever is restarted forgets whom to answer, not the claim.
+    // Every member submits the manifest. A restart loses the pending answer, but not the claim.
     for (const { id } of members) {
       world.at(700, () => memberOf(members, id).driver.submit(claim, () => undefined))
     }

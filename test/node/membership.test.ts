@@ -1,4 +1,4 @@
-/** Who is a member: cards, proposals, approvals, and the epochs that follow. docs/protocol/epochs.md. */
+/** Tests membership changes: cards, proposals, approvals, and the epochs that follow. See docs/protocol/epochs.md. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -29,14 +29,14 @@ import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
 import { foundSeveral, type Several } from './support/several.js'
 
-/** As its operator would, over the socket. */
+/** Sends a request over the operator socket. */
 async function ask(node: RunningNode, what: string, given: object = {}) {
   const answer = await askOperatorJson(node.paths.operatorSocket, what, given)
   if (answer === undefined) throw new Error('the node runs')
   return answer
 }
 
-/** A node that follows from the chain that another knows, running. */
+/** Starts a new node that follows the federation, initialised with the manifest chain of `known`. */
 async function follower(several: Several, name: string, known: RunningNode) {
   const directory = join(several.root, name)
   const store = openStore(known.paths.store, { readonly: true })
@@ -66,7 +66,7 @@ const inEpoch = (nodes: readonly RunningNode[], epoch: number) =>
 
 const keyOf = (node: RunningNode) => bytesToHex(node.nodeKey)
 
-/** Until a node has heard everyone, and everyone's keys for the next epoch. */
+/** Waits until `node` has received from each of the others a presence that announces its next voting key. */
 async function untilHeard(node: RunningNode, others: readonly RunningNode[]): Promise<void> {
   await until(() => {
     const { peers, epoch } = node.status()
@@ -134,7 +134,7 @@ t.test('a federation of one grows to three, and one of three is replaced', async
   })
 })
 
-t.test('proposals that should not be are refused, each with its reason', async (t) => {
+t.test('refuses invalid proposals, each with its reason', async (t) => {
   const several = foundSeveral(t, 4)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   const [first, second, third, fourth] = nodes
@@ -226,7 +226,7 @@ t.test('proposals that should not be are refused, each with its reason', async (
   })
 })
 
-t.test('whoever has announced no key is listed without, and named', async (t) => {
+t.test('a member that announced no voting key is listed without one, and reported', async (t) => {
   const several = foundSeveral(t, 4)
   const [a, b, c] = several.directories
   if (!a || !b || !c) throw new RangeError('four nodes')
@@ -256,7 +256,7 @@ t.test('whoever has announced no key is listed without, and named', async (t) =>
   t.strictSame(last.notes, [])
 })
 
-t.test('operators who share no keys found a federation', async (t) => {
+t.test('operators found a federation without sharing private keys', async (t) => {
   const several = foundSeveral(t, 3)
   const directories = [0, 1, 2].map((i) => join(several.root, `founder${i}`))
   const passphrase = Buffer.from('horse')
@@ -298,7 +298,7 @@ t.test('operators who share no keys found a federation', async (t) => {
   t.ok(directories.every((one) => existsSync(dataPaths(one).store)))
 })
 
-t.test('a card that was changed is refused', async (t) => {
+t.test('refuses a tampered member card', async (t) => {
   const directory = join(temporaryDirectory(t), 'founder')
   const card = initialiseFounder({ dataDirectory: directory, multiaddrs: [], issuedAtMs: 1 })
   const good = formatCard(card) as Record<string, unknown>

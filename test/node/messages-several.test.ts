@@ -1,4 +1,4 @@
-/** Messages in a federation of four: sent to any node, kept at home, relayed, and lost nowhere. */
+/** Tests messages in a federation of four: any node accepts them, relays them to the home node, and loses none. */
 import { createHash, randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { RunningNode } from '../../node/compose.js'
@@ -62,7 +62,10 @@ async function stateOf(node: RunningNode, { recipient, messageId, receiptKey }: 
   return expectKind(await new Caller(node, Date.now).ask(body), 'status').state
 }
 
-/** Logs in and takes what waits. @returns message ids, hex */
+/**
+ * Logs in, and fetches and acknowledges the queued messages.
+ * @returns Their ids in hex.
+ */
 async function collect(node: RunningNode, name: string, owner: Signer): Promise<string[]> {
   const caller = new Caller(node, Date.now)
   expectKind(await caller.session('login', name, owner), 'login')
@@ -77,7 +80,7 @@ async function collect(node: RunningNode, name: string, owner: Signer): Promise<
 
 const idOf = ({ messageId }: Sent) => Buffer.from(messageId).toString('hex')
 
-t.test('what any node takes comes to the home node, once', async (t) => {
+t.test('a message sent to any node reaches the home node exactly once', async (t) => {
   const { at, claim } = await fourNodes(t)
   const ada = newOwner()
   await claim('ada', ada, [1])
@@ -102,7 +105,7 @@ t.test('what any node takes comes to the home node, once', async (t) => {
   t.equal(refusal(ordered).code, 'not-home', 'a place in an order is given by home nodes')
 })
 
-t.test('a home node that is down loses nothing, nor does the node that relays', async (t) => {
+t.test('no message is lost while the home node is down or the relaying node restarts', async (t) => {
   const four = await fourNodes(t)
   const { at, claim, restart } = four
   const ada = newOwner()
@@ -119,7 +122,7 @@ t.test('a home node that is down loses nothing, nor does the node that relays', 
   t.strictSame(new Set(await collect(at(1), 'ada', ada)), new Set(messages.map(idOf)))
 })
 
-t.test('the first home node is down, and the next one is used', async (t) => {
+t.test('uses the next home node when the first is down', async (t) => {
   const { at, claim } = await fourNodes(t)
   const ada = newOwner()
   await claim('ada', ada, [1, 2])
@@ -130,7 +133,7 @@ t.test('the first home node is down, and the next one is used', async (t) => {
   t.strictSame(await collect(at(2), 'ada', ada), [idOf(message)])
 })
 
-t.test('what waits for a device that is away follows its name to other home nodes', async (t) => {
+t.test('messages for an offline device follow its name to new home nodes', async (t) => {
   const mailboxes = { ...defaultSettings.mailboxes, leftMs: 0, sweepMs: 50 }
   const { at, nodes } = await fourNodes(t, { mailboxes })
   const [ada, phone, laptop] = [newOwner(), newOwner(), newOwner()]

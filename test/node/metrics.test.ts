@@ -1,4 +1,4 @@
-/** What a node tells over HTTP must not show who is online, to whoever sees it or keeps it. */
+/** Tests that the HTTP statistics do not reveal who is online to an observer who reads or records them. */
 import t from 'tap'
 import {
   countsAnswer,
@@ -11,7 +11,7 @@ import { figuresNow } from '../../node/http/figures.js'
 import { createMetrics } from '../../node/http/metrics.js'
 import { startTestNode, testClock } from './support/node.js'
 
-t.test('what few people do is counted in steps, and late', async (t) => {
+t.test('with few users, activity figures are rounded and delayed', async (t) => {
   const node = await startTestNode(t, { clock: testClock() })
   const seen = { sessions: 3, requests: 1_234, stored: 17, packets: 0, oldestMs: 1_234_567 }
   const status = () => {
@@ -75,7 +75,7 @@ t.test('what few people do is counted in steps, and late', async (t) => {
   t.strictSame(await read(), [10, 1_801, 44], 'no counter goes back')
 })
 
-t.test('packets of one second do not show among few that somebody asks', async (t) => {
+t.test('with few users, polling does not reveal the packet counts of a single second', async (t) => {
   const node = await startTestNode(t, { clock: testClock() })
   let [elapsedMs, sent] = [0, 20]
   const given = { status: () => node.status(), packets: () => ({ sent, received: sent }) }

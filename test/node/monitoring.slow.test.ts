@@ -1,4 +1,4 @@
-/** What is there to import for Prometheus and Grafana asks for metrics that nodes have. */
+/** Tests that the Prometheus and Grafana files query only metrics that nodes export. */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { startTestNode } from './support/node.js'
 
 const fileOf = (name: string) => fileURLToPath(repositoryFile(`tools/grafana/${name}`))
 
-t.test('every metric that they name is there', async (t) => {
+t.test('a node exports every metric that the dashboard and alerts use', async (t) => {
   const node = await startTestNode(t, { http: { host: '127.0.0.1', port: 0, lookups: false } })
   const metrics = await (await fetch(`${node.http}metrics`)).text()
   const told = new Set([...metrics.matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name))

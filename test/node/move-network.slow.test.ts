@@ -1,4 +1,6 @@
-/** A node moves on a real mixnet, and nobody who knows its old address is lost. */
+/**
+ * Tests that a node can move to another gateway on the local mixnet without losing clients that know its old address.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import { type ConnectOptions, connect } from '../../client/core/connect.js'
@@ -18,7 +20,7 @@ import { silent, unhurried } from './support/node.js'
 
 const dayMs = 86_400_000
 
-/** A mixnet with two gateways, a node at the first of them, and time that passes faster when a test wants it to. */
+/** Sets up a mixnet with two gateways, a node at the first one, and a clock that the test can advance. */
 async function place(t: Parameters<typeof temporaryDirectory>[0]) {
   const mixnet: Localnet = await startLocalnet({ meanDelayMs: 0 })
   t.teardown(() => mixnet.close())
@@ -63,7 +65,7 @@ async function place(t: Parameters<typeof temporaryDirectory>[0]) {
   }
 }
 
-/** One command of the program, in this process. */
+/** Runs one CLI command in this process. */
 async function command(...args: readonly string[]) {
   const lines: string[] = []
   const notices: string[] = []
@@ -79,7 +81,7 @@ async function command(...args: readonly string[]) {
   return { code, data: lines.join('\n'), notices: notices.join('\n') }
 }
 
-t.test('a gateway that takes paid credentials only is no way out', async (t) => {
+t.test('a move to a gateway that requires paid credentials fails and changes nothing', async (t) => {
   const { mixnet, directory, second, start } = await place(t)
   const node = await start({ newGatewayMs: 5_000 })
   const { invite } = node
@@ -91,7 +93,7 @@ t.test('a gateway that takes paid credentials only is no way out', async (t) => 
   t.strictSame(node.status().formerAddresses, [])
 })
 
-t.test('moved by its operator', async (t) => {
+t.test('clients keep working when the operator moves the node', async (t) => {
   const { directory, first, second, advance, start, enter } = await place(t)
   const node = await start()
   const oldInvite = node.invite
@@ -130,9 +132,9 @@ t.test('moved by its operator', async (t) => {
   matches(t, await last.lookup('after'), { status: 'held', node: again.address })
 })
 
-t.test('by itself, when its gateway is gone', async (t) => {
+t.test('the node moves automatically when its gateway disappears', async (t) => {
   const { mixnet, second, start, enter, advance } = await place(t)
-  /** Lets time pass, faster than it does, until something holds. */
+  /** Fast-forwards the clock until `holds` returns true. */
   const passing = async (holds: () => boolean) => {
     while (!holds()) {
       advance(30_000)

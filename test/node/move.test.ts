@@ -1,4 +1,4 @@
-/** A node that goes to another gateway: what it says at each of its addresses, keeps on disk, and does by itself. */
+/** Tests moving a node to another gateway: its responses at each address, its state on disk, and automatic moves. */
 import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -33,7 +33,7 @@ const gatewayOf = (address: string) => address.split('@')[1] ?? ''
 const identitiesIn = (directory: string) =>
   readdirSync(directory).filter((name) => name.startsWith('mixnet-identity'))
 
-/** A node's directory, time that the test puts forward, and gateways, each of which can fail alone. */
+/** Sets up a data directory, a clock that the test advances, and gateways that can fail independently. */
 function place(t: CleanUp) {
   const directory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory: directory, admissionBits: 0, quarantineMs: 0 })
@@ -57,7 +57,7 @@ function place(t: CleanUp) {
     if (refused.has(wanted)) throw new CarrierError('disconnected', 'the gateway is gone')
     const network = at(wanted)
     const carrier = await network.open(events, identity)
-    // A network in memory gives each address a gateway of its own.
+    // The memory network gives each address its own gateway.
     gateways.set(gatewayOf(carrier.address), network)
     tellListing.set(carrier.address, (isListed) => events.onListing?.(isListed))
     return carrier
@@ -68,7 +68,7 @@ function place(t: CleanUp) {
     clock,
     at,
     refused,
-    /** What nym-api says of the gateway of an address. */
+    /** Sets whether nym-api lists the gateway of an address. */
     list(address: string, isListed: boolean) {
       tellListing.get(address)?.(isListed)
     },
@@ -96,7 +96,7 @@ const move = (
     onProgress(progress as MoveProgress),
   )
 
-/** Lets time pass, faster than it does, until something holds. */
+/** Fast-forwards the clock until `holds` returns true. */
 async function passing(clock: ReturnType<typeof testClock>, holds: () => boolean): Promise<void> {
   while (!holds()) {
     clock.advance(30_000)
@@ -104,7 +104,7 @@ async function passing(clock: ReturnType<typeof testClock>, holds: () => boolean
   }
 }
 
-/** Somebody who writes to one address. */
+/** A client that sends requests to a given address of the node. */
 class Visitor {
   readonly pushed: ResponseBody[] = []
   #carrier: Answerer | undefined
@@ -144,7 +144,7 @@ class Visitor {
   }
 }
 
-t.test('both addresses are served, and the old one leads to the new', async (t) => {
+t.test('serves both addresses, and the old one points to the new one', async (t) => {
   const { clock, at, directory, start } = place(t)
   const node = await start()
   const old = node.address
@@ -193,7 +193,7 @@ t.test('both addresses are served, and the old one leads to the new', async (t) 
   matches(t, await newcomer.ask(node.address, hello), { kind: 'hello' })
 })
 
-t.test('a restart keeps both, and the time that the old one has left', async (t) => {
+t.test('a restart keeps both addresses and the remaining lifetime of the old one', async (t) => {
   const { clock, at, directory, start } = place(t)
   const first = await start()
   const old = first.address
@@ -220,7 +220,7 @@ t.test('a restart keeps both, and the time that the old one has left', async (t)
   await t.rejects(start(), { code: 'identity', message: /mixnet-addresses\.json is damaged/ })
 })
 
-t.test('a move that does not work changes nothing', async (t) => {
+t.test('a failed move changes nothing', async (t) => {
   const { at, clock, directory, refused, start } = place(t)
   const node = await start()
   const { address } = node
@@ -244,7 +244,7 @@ t.test('a move that does not work changes nothing', async (t) => {
   t.strictSame(readdirSync(directory).sort(), files)
 })
 
-t.test('one move at a time, and none for a nym-client', async (t) => {
+t.test('refuses a second concurrent move, and a move of a node that uses nym-client', async (t) => {
   const { at, start } = place(t)
   const node = await start()
   const slow = newKey()
@@ -263,7 +263,7 @@ t.test('one move at a time, and none for a nym-client', async (t) => {
 })
 
 t.test(
-  'back to a gateway where the node is still served: the old address is the current one again',
+  'moving back to a gateway that is still served makes the old address current again',
   async (t) => {
     const { clock, at, directory, start } = place(t)
     const node = await start()
@@ -280,7 +280,7 @@ t.test(
   },
 )
 
-t.test('of many addresses the oldest ends', async (t) => {
+t.test('drops the oldest former address when there are too many', async (t) => {
   const { directory, start } = place(t)
   const node = await start()
   const addresses = [node.address]
@@ -296,7 +296,7 @@ t.test('of many addresses the oldest ends', async (t) => {
   )
 })
 
-t.test('while the new gateway is out of reach, others are told of the old address', async (t) => {
+t.test('advertises the old address while the new gateway is unreachable', async (t) => {
   const { clock, at, start } = place(t)
   const node = await start()
   const old = node.address
@@ -320,7 +320,7 @@ t.test('while the new gateway is out of reach, others are told of the old addres
 })
 
 t.test(
-  'a gateway that stays away is left by itself, and served again when it comes back',
+  'automatically leaves a gateway that stays down, and serves it again when it returns',
   async (t) => {
     const { clock, at, start } = place(t)
     const node = await start({ gatewayPatienceMs: 3_600_000 })
@@ -345,7 +345,7 @@ t.test(
   },
 )
 
-t.test('a gateway that works and is not listed is left sooner, and served on', async (t) => {
+t.test('leaves a working but unlisted gateway sooner, and keeps serving it', async (t) => {
   const { clock, at, list, start } = place(t)
   const node = await start({ unlistedPatienceMs: 600_000 })
   const old = node.address
@@ -375,7 +375,7 @@ t.test('a gateway that works and is not listed is left sooner, and served on', a
   t.equal(node.address, address, 'so it needs no third one')
 })
 
-t.test('a gateway that is gone at the start', async (t) => {
+t.test('moves automatically if its gateway is gone at startup', async (t) => {
   const { clock, refused, start } = place(t)
   const node = await start()
   const old = node.address

@@ -1,4 +1,4 @@
-/** A mailbox that stays open while its home node goes to another gateway. */
+/** Tests a client mailbox that stays open while its home node moves to another gateway. */
 import { join } from 'node:path'
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
@@ -22,7 +22,7 @@ import { silent, unhurried } from './support/node.js'
 
 const hourMs = 3_600_000
 
-t.test('letters come before, during and after', async (t) => {
+t.test('envelopes arrive before, during and after the move', async (t) => {
   const network = createMemoryNetwork()
   let aheadMs = 0
   const clock = {

@@ -51,7 +51,7 @@ t.test('a backdated update does not make a name older', async (t) => {
   t.equal(isOld(7), false)
 })
 
-t.test('a claim that was stored late is asked about once a minute at most', async (t) => {
+t.test('asks peers about a claim that was stored late at most once a minute', async (t) => {
   const { isOld, asked } = agesOf([
     { action: 'claim', storedAtMs: daysAgo(1), issuedAtMs: daysAgo(90) },
   ])

@@ -1,4 +1,7 @@
-/** The life of a name at one node's door: claims, rivals, updates, rotations, retirements, quarantine. */
+/**
+ * Tests the lifecycle of a name through one node's requests: claims, rivals, updates, rotations, retirements and
+ * quarantine.
+ */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { signRegistration } from '../../proto/names/registration.js'
@@ -32,7 +35,7 @@ async function newest(caller: Caller, name: string) {
 }
 
 t.test(
-  'the same bytes again are certified again; other bytes of the same owner are taken',
+  'a repeated registration is certified again, but a different claim by the same owner is answered as taken',
   async (t) => {
     const clock = testClock()
     const caller = new Caller(await startTestNode(t, { clock }), clock)
@@ -41,14 +44,14 @@ t.test(
     const first = certified(await caller.register(registration, owner))
     const again = certified(await caller.register(registration, owner))
     t.strictSame(again.id, first.id)
-    // Even days later, when it would be stale: its owner may have lost the answer.
+    // This holds even days later, when the registration would be stale, because its owner may have lost the response.
     clock.advance(10 * 86_400_000)
     t.strictSame(certified(await caller.register(registration, owner)).id, first.id)
     t.strictSame(taken(await caller.claim('ada', owner)).id, first.id)
   },
 )
 
-t.test('rivals that race: one wins, and all hear of the same one', async (t) => {
+t.test('one of several racing claims wins, and all owners learn of the same winner', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const answers = await Promise.all(
@@ -108,7 +111,7 @@ t.test('update, rotate, retire, and claim again after the quarantine', async (t)
   t.equal(refusal(await caller.claim('ada', owner, reclaim)).code, 'quarantined', 'rotated away')
   clock.advance(3_000_000)
   t.strictSame(certified(await caller.claim('ada', stranger, reclaim)).ownerKey, stranger.publicKey)
-  // A first claim is decided for ever, whatever became of the name.
+  // The slot of a first claim stays decided, whatever happens to the name later.
   t.strictSame(taken(await caller.claim('ada', newOwner())).id, claim.id)
 })
 
@@ -138,7 +141,7 @@ t.test(
   },
 )
 
-t.test('whoever has given a name up gets it back during the quarantine', async (t) => {
+t.test('the former owner can reclaim a retired name during the quarantine', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, quarantineMs: 3_600_000 })
   const caller = new Caller(node, clock)
@@ -152,7 +155,7 @@ t.test('whoever has given a name up gets it back during the quarantine', async (
   t.equal((await newest(caller, 'ada'))?.sequence, 2)
 })
 
-t.test('what a registration is refused for', async (t) => {
+t.test('refuses invalid registrations with a specific code', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, admissionBits: 4 })
   const caller = new Caller(node, clock)

@@ -1,6 +1,6 @@
 /**
- * nymCHAT's clients at a real node: its door and carrier, its store, its driver. docs/protocol/nymchat.md, "A node as
- * server".
+ * Tests nymCHAT clients against a real node, including its request handling, transport, store and driver. See
+ * docs/protocol/nymchat.md, "A node as server".
  */
 import { createHash, randomBytes } from 'node:crypto'
 import { join } from 'node:path'
@@ -41,10 +41,10 @@ import {
 } from './support/node.js'
 import { drawSecrets, NymchatUser } from './support/nymchat-user.js'
 
-/** Longer than a pushed message takes to count as arrived when its reader is heard again. */
+/** A delay long enough for a pushed message to count as delivered at its recipient's next request. */
 const confirmedMs = 11_000
 
-/** One node that can be stopped and started, and users of nymCHAT on its mixnet. */
+/** Sets up a restartable node, and helpers that create nymCHAT users on its mixnet. */
 async function town(t: CleanUp, more: TestNodeOptions = {}) {
   const network = more.network ?? createMemoryNetwork()
   const clock = testClock()
@@ -78,7 +78,7 @@ async function town(t: CleanUp, more: TestNodeOptions = {}) {
   }
 }
 
-/** The one key that signed all of these. */
+/** Returns the key that signed all of these replies, if there is one. */
 function signerOf(replies: readonly ReceivedReply[]): Uint8Array | undefined {
   const [first, ...others] = replies.map(({ content, signature }) => signersOf(content, signature))
   return first?.find((key) => others.every((keys) => keys.some((one) => equalBytes(one, key))))
@@ -118,7 +118,7 @@ t.test('register, login, query and send at one node', async (t) => {
 })
 
 t.test(
-  'what comes for somebody who is away follows a login, and is there no more then',
+  'delivers messages for an offline user after login, and then deletes them',
   async (t) => {
     const one = await town(t)
     const [alice, bob] = [await one.user('alice'), await one.user('bob')]
@@ -151,7 +151,7 @@ t.test(
 )
 
 t.test(
-  'what comes while reply blocks have ended follows the next word, without a login',
+  'delivers messages that arrived after the reply blocks expired on the next request, without a login',
   async (t) => {
     const clock = testClock()
     const keys = { replyBlocksEndMs: clock() + 600_000 }
@@ -170,7 +170,7 @@ t.test(
   },
 )
 
-t.test('where names are by invitation, a newcomer hears why, and members go on', async (t) => {
+t.test('with names by invitation, a new user gets an explanation and existing users are unaffected', async (t) => {
   const { node, network, server, user } = await town(t)
   const ann = await user('ann')
   const change = { change: 'policy', policy: { names: 'invited' } }
@@ -181,7 +181,7 @@ t.test('where names are by invitation, a newcomer hears why, and members go on',
   t.equal(await ann.login(server), 'success')
 })
 
-t.test('a node that starts again has names, mailboxes and its key, and no routes', async (t) => {
+t.test('a restarted node keeps its names, mailboxes and key, but not its reply routes', async (t) => {
   const one = await town(t)
   const [alice, bob] = [await one.user('alice'), await one.user('bob')]
   const key = signerOf(alice.heard)
@@ -204,14 +204,14 @@ t.test('a node that starts again has names, mailboxes and its key, and no routes
   t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: before', 'alice: after'])
 })
 
-t.test('a node stops while a message is being pushed, and loses nothing', async (t) => {
+t.test('a node that stops while pushing a message does not lose it', async (t) => {
   const network = createMemoryNetwork({ waitMsMax: 60_000 })
   const one = await town(t, { network, settings: { ...defaultSettings, stopMs: 50 } })
   const [alice, bob] = [await one.user('alice'), await one.user('bob')]
   const content = contentText({ sender: 'alice', recipient: 'bob', body: 'late' })
   const send = clientFrames.send(content, signText(alice.signer, content))
   network.interrupt()
-  // Past the carrier: the push that follows waits for a mixnet that is out of reach.
+  // Bypasses the transport, so that the resulting push waits for the interrupted mixnet.
   const handed = one.node.handle(Buffer.from(send), 'a tag' as SenderTag)
   await until(() => one.waiting === 1, 'the message is kept')
   const { node } = one
@@ -227,7 +227,7 @@ t.test('a node stops while a message is being pushed, and loses nothing', async 
   await until(() => bob.messages().length === 1, 'it comes after the next start')
 })
 
-t.test('a repeated send is delivered once, and moves no route', async (t) => {
+t.test('a replayed send is delivered once and changes no reply route', async (t) => {
   const one = await town(t)
   const [alice, bob, mallory] = [
     await one.user('alice'),
@@ -252,7 +252,7 @@ t.test('a repeated send is delivered once, and moves no route', async (t) => {
   t.strictSame(mallory.messages(), [], 'who repeats her words does not get her mail')
 })
 
-t.test('a native user and a nymCHAT user write to each other', async (t) => {
+t.test('a native user and a nymCHAT user exchange messages', async (t) => {
   const one = await town(t)
   const privateKey = p256PrivateKey(new Uint8Array(randomBytes(48)))
   const ada = p256Signer(privateKey)
@@ -302,7 +302,7 @@ t.test('a native user and a nymCHAT user write to each other', async (t) => {
   t.strictSame(said, { kind: 'chat', text: 'hello native' })
 })
 
-t.test('a forged envelope in a mailbox is not shown, and keeps nothing from coming', async (t) => {
+t.test('a forged envelope in a mailbox is not delivered and does not block other messages', async (t) => {
   const one = await town(t)
   const [alice, bob, mallory] = [
     await one.user('alice'),
@@ -323,7 +323,7 @@ t.test('a forged envelope in a mailbox is not shown, and keeps nothing from comi
   t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: genuine'])
 })
 
-t.test('a flood from one sender is dropped, and nobody else notices', async (t) => {
+t.test('drops a flood from one sender without affecting others', async (t) => {
   const { nodeRequestBurst, requestBurst } = defaultSettings
   const one = await town(t, { settings: { ...defaultSettings } })
   const [alice, bob] = [await one.user('alice'), await one.user('bob')]

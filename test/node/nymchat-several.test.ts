@@ -1,4 +1,4 @@
-/** nymCHAT's clients at several nodes of one federation: names for all, mail by the relay, homes that are away. */
+/** Tests nymCHAT clients at several nodes of one federation: shared names, relayed messages and offline home nodes. */
 import t from 'tap'
 import type { RunningNode } from '../../node/compose.js'
 import { until } from '../support/until.js'
@@ -35,7 +35,7 @@ async function threeTowns(t: CleanUp) {
   }
 }
 
-t.test('users of two nodes write to each other, whoever is away', async (t) => {
+t.test('users of two nodes exchange messages, even while a user or a node is offline', async (t) => {
   const { at, user, network, stop, restart } = await threeTowns(t)
   const [alice, bob] = [await user('alice', 0), await user('bob', 1)]
   const keys = { alice: alice.signer.publicKey, bob: bob.signer.publicKey }
@@ -62,11 +62,11 @@ t.test('users of two nodes write to each other, whoever is away', async (t) => {
   await bob.start()
   t.equal(await bob.login(at(1).address), 'success')
   await until(() => bob.messages().length === 3, 'everything that he has not confirmed')
-  // Nodes promise each other no order.
+  // Relaying between nodes does not guarantee order.
   t.strictSame(bob.texts(keys).sort(), ['alice: over there', 'alice: three', 'alice: two'])
 })
 
-t.test('somebody logs in away from home', async (t) => {
+t.test('a user can log in at a node other than their home node', async (t) => {
   const { at, user } = await threeTowns(t)
   const [alice, bob] = [await user('alice', 0), await user('bob', 1)]
   const keys = { alice: alice.signer.publicKey, bob: bob.signer.publicKey }

@@ -20,7 +20,7 @@ import {
   testClock,
 } from './support/node.js'
 
-t.test('a running node hands out everything that it has certified', async (t) => {
+t.test('a running node exports all of its certificates', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
@@ -45,7 +45,7 @@ t.test('a running node hands out everything that it has certified', async (t) =>
   matches(t, await askOperatorJson(socket, 'invite'), { invite: node.invite })
 })
 
-t.test('an operator who leaves in the middle disturbs nobody', async (t) => {
+t.test('an operator client that disconnects mid-response does not disturb the node', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
@@ -59,7 +59,7 @@ t.test('an operator who leaves in the middle disturbs nobody', async (t) => {
   matches(t, await askOperatorJson(node.paths.operatorSocket, 'status'), { names: 300 })
 })
 
-t.test('a node that still connects shows itself and hands out its names', async (t) => {
+t.test('a node that is still connecting reports its status and exports its names', async (t) => {
   const directory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory: directory, admissionBits: 0, quarantineMs: 0 })
   const { operatorSocket } = dataPaths(directory)
@@ -100,7 +100,7 @@ t.test('a node that still connects shows itself and hands out its names', async 
   matches(t, await askOperatorJson(operatorSocket, 'invite'), { invite: node.invite })
 })
 
-t.test('a node that is too busy to answer runs, and is told from none', async (t) => {
+t.test('distinguishes a node that is too busy to answer from one that is not running', async (t) => {
   const path = join(temporaryDirectory(t), 'operator.sock')
   const server = createServer((socket) => t.teardown(() => socket.destroy()))
   await listenPrivately(server, path)
@@ -111,7 +111,7 @@ t.test('a node that is too busy to answer runs, and is told from none', async (t
   })
 })
 
-t.test('no node, no answer', async (t) => {
+t.test('returns undefined if no node is running', async (t) => {
   const directory = temporaryDirectory(t)
   t.equal(await askOperator(join(directory, 'operator.sock'), 'status'), undefined)
   const node = await startTestNode(t)

@@ -1,4 +1,7 @@
-/** Settings as they reach a node: from files saved anywhere, from containers, and with passphrases of earlier versions. */
+/**
+ * Tests how a node reads its settings: from files in any encoding, from container environments, and with passphrases of
+ * older versions.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -7,7 +10,7 @@ import { chooseOptions, openingPassphraseOf, passphraseOf } from '../../node/cli
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { temporaryDirectory } from './support/directory.js'
 
-t.test('variables that others have set are nobody’s options; a misspelt one is told', async (t) => {
+t.test('ignores environment variables set by Kubernetes, and reports a misspelt one', async (t) => {
   const ofKubernetes = {
     ROOKERY_NODE_SERVICE_HOST: '10.0.0.7',
     ROOKERY_NODE_PORT: 'tcp://10.0.0.7:7470',
@@ -22,13 +25,13 @@ t.test('variables that others have set are nobody’s options; a misspelt one is
   t.throws(() => chooseOptions({}, misspelt), { message: 'Unknown option: ROOKERY_NODE_PORTS' })
 })
 
-t.test('a configuration as PowerShell writes it', async (t) => {
+t.test('reads a configuration file written by PowerShell', async (t) => {
   const config = join(temporaryDirectory(t), 'config.json')
   writeFileSync(config, Buffer.from('\ufeff{\r\n  "data": "~/schlüssel"\r\n}\r\n', 'utf16le'))
   t.equal(chooseOptions({ config }, {}).text('data'), join(homeFolder(), 'schlüssel'))
 })
 
-t.test('keys of earlier versions open with the file that they were made with', async (t) => {
+t.test('keys of older versions open with their original passphrase file', async (t) => {
   const directory = temporaryDirectory(t)
   const contents = ['horse\n', '\ufeffhorse\r\n', Buffer.from('\ufeffhorse\r\n', 'utf16le')]
   for (const [i, content] of [...contents, Buffer.from('schlüssel', 'latin1')].entries()) {
@@ -36,7 +39,7 @@ t.test('keys of earlier versions open with the file that they were made with', a
     mkdirSync(data)
     const file = join(directory, `passphrase-${i}`)
     writeFileSync(file, content)
-    // As they read it.
+    // Decodes the file as older versions did.
     const [line = ''] = readFileSync(file, 'utf8').split(/\r?\n/)
     const { publicKey } = createKeyFile(join(data, 'node.key'), 'node key', Buffer.from(line))
     const chosen = chooseOptions({ data, 'passphrase-file': file }, {})

@@ -1,4 +1,4 @@
-/** A node that messages do not get through to: what it tells its operator, its clients and the other nodes. */
+/** Tests what a node that is unreachable over the mixnet reports to its operator, its clients and other nodes. */
 import t from 'tap'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { startNode } from '../../node/compose.js'
@@ -8,11 +8,11 @@ import { until } from '../support/until.js'
 import { Caller, expectKind, nodeOptions, startTestNode, testClock } from './support/node.js'
 import { foundSeveral } from './support/several.js'
 
-/** No message comes back at all, so a short patience loses none that would have. */
+/** Short probe timeouts. They cause no false alarms here, because no message comes back at all. */
 const impatient = { loopProbeMs: 100, loopProbePatienceMs: 100 }
 const hello = { kind: 'hello', versions: [1], knownEpoch: undefined } as const
 
-t.test('an open carrier does not make a node healthy', async (t) => {
+t.test('an open transport alone does not make a node healthy', async (t) => {
   const clock = testClock()
   const faults = { loss: 1 }
   const network = createMemoryNetwork(faults)
@@ -46,7 +46,7 @@ t.test('an open carrier does not make a node healthy', async (t) => {
   matches(t, node.status().requests, { requests: 2, dropped: { anonymous: 0 } }, 'no request')
 })
 
-t.test('a carrier that gives up while nothing has come back yet ends the start', async (t) => {
+t.test('startup fails if the transport gives up before any probe has returned', async (t) => {
   const first = await startTestNode(t)
   await first.close()
   const network = createMemoryNetwork({ loss: 1 })
@@ -63,7 +63,7 @@ t.test('a carrier that gives up while nothing has come back yet ends the start',
   })
 })
 
-t.test('other nodes send no client to a node that is out of reach', async (t) => {
+t.test('other nodes do not advertise an unreachable node to clients', async (t) => {
   let aheadMs = 0
   const clock = () => Date.now() + aheadMs
   const several = foundSeveral(t, 3, clock)

@@ -1,4 +1,4 @@
-/** More is asked of a node than its carrier can send. */
+/** Tests a node that receives more requests than its transport can answer. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { Frame } from '../../client/mixnet/carrier.js'
@@ -25,26 +25,29 @@ interface Asked {
 }
 
 interface Way {
-  /** What the carrier's client sends, one after the other, however much it has taken. */
+  /** The rate at which the Nym client sends packets, however many it has queued. */
   readonly packetsPerSecond: number
-  /** From leaving to coming back. */
+  /** The round-trip time of a packet. */
   readonly wayMs: number
-  /** Every so manieth probe is lost. */
+  /** Every nth probe is lost. */
   readonly lostEach?: number
 }
 
 const packetsOfPiece = 41
 
-/** Askers of a node, and the queue that its carrier's client keeps to itself. */
+/** Simulates clients that send requests to a node, and the hidden send queue of its Nym client. */
 function rush({ packetsPerSecond, wayMs, lostEach = Number.POSITIVE_INFINITY }: Way) {
   const time = createVirtualTime(10_000_000)
   const waits: { readonly atMs: number; readonly waitMs: number }[] = []
   const counts = { probes: 0, dropped: 0, droppedOfSessions: 0 }
-  // As the first probe of a node, which nothing waits with, has it.
+  // The initial value is what a node's first probe measures, with an empty queue.
   let roundTripMs = wayMs
   let freeAtMs = 0
 
-  /** @returns how long a packet waits until it has left */
+  /**
+   * Queues a packet.
+   * @returns The milliseconds until it is sent.
+   */
   function send(): number {
     freeAtMs = Math.max(freeAtMs, time.nowMs) + 1_000 / packetsPerSecond
     return freeAtMs - time.nowMs
@@ -74,7 +77,7 @@ function rush({ packetsPerSecond, wayMs, lostEach = Number.POSITIVE_INFINITY }: 
     if (hasSession) counts.droppedOfSessions += 1
   }
 
-  /** Gives pieces of files, one after the other, as many as may leave now. */
+  /** Sends file chunks for as long as the backlog admits them, and returns their number. */
   function givePieces(): number {
     let pieces = 0
     for (; backlog.admitsPiece(); pieces++) {
@@ -103,7 +106,7 @@ function rush({ packetsPerSecond, wayMs, lostEach = Number.POSITIVE_INFINITY }: 
   }
 }
 
-t.test('a node admits what leaves in time, at any pace', async (t) => {
+t.test('admits only as many requests as it can answer in time, at any send rate', async (t) => {
   const table: readonly (Way & { readonly asked: number })[] = [
     { packetsPerSecond: 50, wayMs: 800, asked: 60 },
     { packetsPerSecond: 80, wayMs: 500, asked: 400 },
@@ -118,7 +121,7 @@ t.test('a node admits what leaves in time, at any pace', async (t) => {
     const seconds = 120
     run(seconds, [{ hasSession: false, perSecond: asked }])
     const what = `${asked} asked a second, ${JSON.stringify(way)}`
-    // A flood that nothing has announced is measured by what it does.
+    // The node needs some time to measure a sudden flood, so the stricter bound applies only afterwards.
     const settled = waits.filter(({ atMs }) => atMs > 15_000)
     const longestMs = (some: typeof waits) =>
       Math.round(some.reduce((all, { waitMs }) => Math.max(all, waitMs), 0))
@@ -131,7 +134,7 @@ t.test('a node admits what leaves in time, at any pace', async (t) => {
   }
 })
 
-t.test('a mixnet that hardly moves', async (t) => {
+t.test('keeps delays bounded on a very slow mixnet', async (t) => {
   const { run, waits, counts } = rush({ packetsPerSecond: 10, wayMs: 2_000 })
   run(300, [{ hasSession: false, perSecond: 100 }])
   const settled = waits.filter(({ atMs }) => atMs > 60_000)
@@ -139,7 +142,7 @@ t.test('a mixnet that hardly moves', async (t) => {
   t.ok(waits.length + counts.probes > 0.93 * 300 * 10)
 })
 
-t.test('what leaves in time is never dropped, also when it comes at once', async (t) => {
+t.test('drops nothing that can be answered in time, even in bursts', async (t) => {
   const { run, counts, ask } = rush({ packetsPerSecond: 80, wayMs: 500 })
   for (let i = 0; i < 10; i++) {
     for (let j = 0; j < 100; j++) ask(false)
@@ -153,7 +156,7 @@ t.test('what leaves in time is never dropped, also when it comes at once', async
   t.equal(quick.counts.dropped, 0, 'a carrier that is known to be quick')
 })
 
-t.test('a flood is over when it is over, and sessions never notice', async (t) => {
+t.test('recovers as soon as a flood ends, and never drops the requests of sessions', async (t) => {
   const { run, counts, backlog, ask } = rush({ packetsPerSecond: 80, wayMs: 500 })
   run(60, [
     { hasSession: false, perSecond: 2_000 },
@@ -171,7 +174,7 @@ t.test('a flood is over when it is over, and sessions never notice', async (t) =
   t.equal(backlog.droppingMs, 0)
 })
 
-t.test('pieces of files leave room for texts', async (t) => {
+t.test('file chunks leave capacity for messages', async (t) => {
   const packetsPerSecond = 250
   const { run, counts, backlog, ask, givePieces, waits } = rush({ packetsPerSecond, wayMs: 500 })
   let pieces = 0
@@ -188,7 +191,7 @@ t.test('pieces of files leave room for texts', async (t) => {
   t.equal(backlog.droppingMs, 0, 'and no operator is told of a flood')
 })
 
-t.test('a mixnet that swallows everything for a while', async (t) => {
+t.test('keeps admitting some requests when all probes are lost', async (t) => {
   const { run, counts, waits } = rush({ packetsPerSecond: 80, wayMs: 500, lostEach: 1 })
   run(120, [{ hasSession: false, perSecond: 100 }])
   t.ok(counts.dropped > 0)
@@ -199,7 +202,7 @@ t.test('requests that could not be answered in time are dropped before any work'
   const clock = testClock()
   const network = createMemoryNetwork()
   const pace = { messagesPerSecond: 1_000 }
-  // Its first message to itself takes ten of these, and from then on they stand still.
+  // The clock advances by 10 ms during the node's first loop probe, and then stands still.
   let elapsedMs = 0
   const node = await startTestNode(t, {
     clock,

@@ -1,4 +1,7 @@
-/** A mixnet of the federation's own: who is in it, who agrees on that, and what becomes of a node that fails. */
+/**
+ * Tests a federation's own mixnet: its list of nym-nodes, the members' agreement on it, and the handling of failed
+ * nodes.
+ */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -63,7 +66,7 @@ function listsAt(member: number, kept: readonly NymNodeList[] = []) {
   return { lists, written }
 }
 
-t.test('a list arrives as it was signed, or is refused', async (t) => {
+t.test('a signed node list survives a round trip, and an invalid one is refused', async (t) => {
   const list = listOf(0, 7, ['ada', 'bob'])
   t.strictSame(decodeNymNodeList(encodeNymNodeList(list)), list)
   const [node] = list.nodes
@@ -88,13 +91,13 @@ t.test('a list arrives as it was signed, or is refused', async (t) => {
 })
 
 t.test(
-  'in whatever order lists come, and whatever a liar says, all know the same nodes',
+  'all members converge on the same nodes, whatever the order of lists and despite a liar',
   async (t) => {
     const random = seededRandom('lists')
     const said = [
       ...[listOf(0, 1, ['ada']), listOf(0, 2, ['ada', 'bob']), listOf(0, 3, ['bob'])],
       ...[listOf(1, 5, ['bob', 'cleo']), listOf(1, 6, [])],
-      // The liar tells different members different lists under one number.
+      // The liar sends different lists with the same number to different members.
       ...[listOf(2, 9, ['dan']), listOf(2, 9, ['eve']), listOf(2, 9, ['dan', 'eve'])],
       listOf(3, 1, ['fay', 'bob']),
     ]
@@ -119,7 +122,7 @@ t.test(
   },
 )
 
-t.test('what gossip does with a list', async (t) => {
+t.test('accepts, ignores or rejects gossiped lists as appropriate', async (t) => {
   const { lists, written } = listsAt(0)
   const list = listOf(1, 5, ['ada'])
   t.equal(lists.take({ ...list, signature: listOf(2, 5, ['ada']).signature }), 'reject')
@@ -179,7 +182,7 @@ const sorted = (nodes: readonly MixnetNode[]) =>
   [...nodes].sort((a, b) => compareBytes(a.identity, b.identity))
 
 t.test(
-  'layers: every epoch deals them anew, and none stays empty while there are enough mixes',
+  'reassigns layers every epoch, and leaves none empty while there are enough mixes',
   async (t) => {
     const random = seededRandom('layers')
     const layersIn = (nodes: readonly MixnetNode[], nowMs: number) =>
@@ -217,7 +220,7 @@ t.test(
   },
 )
 
-t.test('keys of the rotation, also announced ones', async (t) => {
+t.test('uses the Sphinx keys of the current rotation, including pre-announced ones', async (t) => {
   const nodes = sorted([mixnetNode('mix'), mixnetNode('gate', 0.25, true)])
   for (const rotationId of [20, 21]) {
     const view = viewMixnet(nodes, origin, rotationId * 24 * hour)
@@ -232,7 +235,7 @@ t.test('keys of the rotation, also announced ones', async (t) => {
   matches(t, gateway, { performance: 0.25, entry: { port: 9_000 } }, 'its clients still need it')
 })
 
-t.test('a mix that fails loses its layer, and gets one again', async (t) => {
+t.test('a failed mix loses its layer, and gets one again after it recovers', async (t) => {
   const elsewhere = await startLocalnet()
   t.teardown(() => elsewhere.close())
   const options = { nymApi: [elsewhere.apiUrl], mixesPerLayer: 1, gateways: 1 }
@@ -289,7 +292,7 @@ t.test('a mix that fails loses its layer, and gets one again', async (t) => {
   t.equal(watch.measured.length, 4)
 })
 
-/** A node is silent until it has heard of the epoch. */
+/** Retries a request until the nym-node answers. It is silent until it has learned the epoch. */
 async function untilAnswered<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   for (;;) {
     try {
@@ -331,7 +334,7 @@ const askedNode = (node: RunningNode): Asked => ({
   },
 })
 
-/** All documents of a node's nym-api, without the time of the answer. */
+/** Fetches all documents of a node's nym-api, with their timestamps removed. */
 async function documentsOf({ nymApi }: RunningNode): Promise<string> {
   const texts = nymApiDocuments.map(async ({ path, method }) => {
     const response = await fetch(`${nymApi}/${path}`, { method })
@@ -340,7 +343,7 @@ async function documentsOf({ nymApi }: RunningNode): Promise<string> {
   return (await Promise.all(texts)).join('\n').replaceAll(/"refreshed_at":"[^"]+"/g, '')
 }
 
-t.test('a node that one member names is told alike by all, also after restarts', async (t) => {
+t.test('all members serve the same documents for a nym-node that one of them added, even after restarts', async (t) => {
   const several = foundSeveral(t, 4)
   const nymApi = { host: '127.0.0.1', port: 0 }
   const start = async (directory: string) => askedNode(await several.start(directory, { nymApi }))
@@ -390,7 +393,7 @@ t.test('a node that one member names is told alike by all, also after restarts',
   await agree(7)
 })
 
-t.test('what a hostile nym-node answers harms nobody', async (t) => {
+t.test('the responses of a hostile nym-node do no harm', async (t) => {
   const signing = generateSigningKeyPair()
   const key = base58.encode(signing.rawPublicKey)
   const { port, setAnswers } = await answeringServer(t)
@@ -442,7 +445,9 @@ t.test('what a hostile nym-node answers harms nobody', async (t) => {
   matches(t, await node.mixnet('remove', key), { nodes: [] })
 })
 
-/** Answers below /api/v1 with these texts, and everything else alike. */
+/**
+ * Starts a mock server that answers paths below /api/v1 with the configured texts, and all other paths with a default.
+ */
 async function answeringServer(t: CleanUp) {
   let answers: Readonly<Record<string, string>> = {}
   const server = createServer(({ url = '' }, response) => {
@@ -460,7 +465,7 @@ async function answeringServer(t: CleanUp) {
   }
 }
 
-t.test('what is no nym-node is not named', async (t) => {
+t.test('refuses to add a server that is not a nym-node', async (t) => {
   const several = foundSeveral(t, 1)
   const nymApi = { host: '127.0.0.1', port: 0 }
   const node = askedNode(await several.start(several.directories[0] ?? '', { nymApi }))
@@ -485,7 +490,7 @@ t.test('what is no nym-node is not named', async (t) => {
   })
 })
 
-t.test('a node for everybody is not named by an address of this machine', async (t) => {
+t.test('refuses to add a nym-node by a loopback address that other members cannot reach', async (t) => {
   const several = foundSeveral(t, 1)
   const node = askedNode(await several.start(several.directories[0] ?? ''))
   await t.rejects(

@@ -1,11 +1,14 @@
-/** P-256 keys taken in by WebCrypto. A program of its own: an imported key is not imported again. */
+/**
+ * Tests preloading P-256 keys through WebCrypto. These tests have their own file because a key that the process has
+ * already imported is not imported again.
+ */
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
 import { nodeP256Signer, nodeSignatures, takeP256Keys } from '../../node/keys/signatures.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { p256Cases } from '../proto/signature-cases.js'
 
-t.test('every odd case of a key or signature is decided as ever', async (t) => {
+t.test('preloaded keys give the same verdict for every edge case of a key or signature', async (t) => {
   const cases = p256Cases()
   await takeP256Keys(cases.map(({ publicKey }) => publicKey))
   for (const { name, publicKey, message, signature, valid } of cases) {
@@ -13,7 +16,7 @@ t.test('every odd case of a key or signature is decided as ever', async (t) => {
   }
 })
 
-t.test('what is no key is passed over, and the others are taken', async (t) => {
+t.test('skips invalid keys and preloads the others', async (t) => {
   const signers = [1, 2, 3].map((byte) => nodeP256Signer(new Uint8Array(32).fill(byte)))
   const uncompressed = p256.Point.fromBytes(signers[0]?.publicKey ?? new Uint8Array()).toBytes(
     false,

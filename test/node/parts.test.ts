@@ -1,4 +1,4 @@
-/** Routes, rates, challenges, remembered answers: the small tables of a node. */
+/** Tests a node's small in-memory tables: reply routes, rate limits, challenges and the response cache. */
 import { randomBytes } from 'node:crypto'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
@@ -33,11 +33,11 @@ const device = (n: number) => {
   return bytes
 }
 
-t.test('routes', async (t) => {
+t.test('reply routes', async (t) => {
   const settings = { sessionSeconds: 100, routesMax: 3, noticeSeconds: 10 }
   const newRoutes = (changes = {}) => new ReplyRoutes({ ...settings, ...changes }, startMs)
 
-  t.test('one session for a sender, one sender for a device', async (t) => {
+  t.test('each sender has one session, and each device one sender', async (t) => {
     const routes = newRoutes()
     t.ok(routes.login(tag('a'), 'ada', device(1), 10, startMs))
     t.strictSame(routes.session(tag('a'), startMs), {
@@ -59,7 +59,7 @@ t.test('routes', async (t) => {
   })
 
   t.test(
-    'a hint lasts a minute, and not until a clock that was put back is there again',
+    'a hint lasts a minute, and ends if the clock is set back',
     async (t) => {
       const routes = newRoutes()
       routes.login(tag('a'), 'ada', device(1), 10, startMs)
@@ -73,7 +73,7 @@ t.test('routes', async (t) => {
     },
   )
 
-  t.test('replies spend a budget that requests fill, within what a carrier keeps', async (t) => {
+  t.test('replies spend a budget that requests refill, up to what the transport retains', async (t) => {
     const routes = newRoutes()
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     routes.spent(tag('a'), 4)
@@ -89,7 +89,7 @@ t.test('routes', async (t) => {
     t.equal(routes.size, 1)
   })
 
-  t.test('reply blocks end a day after they came, or with the keys of the mixes', (t) => {
+  t.test('reply blocks expire a day after arrival, or with the keys of the mixes', (t) => {
     const dayMs = 86_400_000
     const table: readonly [string, number | undefined, number][] = [
       ['nothing is known', undefined, dayMs],
@@ -103,7 +103,7 @@ t.test('routes', async (t) => {
     t.end()
   })
 
-  t.test('nothing leads back once the reply blocks have ended; the session waits', async (t) => {
+  t.test('a route is unusable once its reply blocks expire, but the session remains', async (t) => {
     const keys = { endMs: startMs + 600_000 }
     const routes = newRoutes({
       sessionSeconds: 3_600,
@@ -131,7 +131,7 @@ t.test('routes', async (t) => {
     t.equal(routes.size, 0)
   })
 
-  t.test('nobody is told of an end whom no reply block reaches', async (t) => {
+  t.test('sends no expiry notice to a session without usable reply blocks', async (t) => {
     const routes = newRoutes({ replyBlocksEndMs: (cameMs: number) => cameMs + 50_000 })
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     t.strictSame(routes.sweep(startMs + 92_000).expiring, [])
@@ -139,7 +139,7 @@ t.test('routes', async (t) => {
     matches(t, routes.sweep(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
   })
 
-  t.test('a sweep ends what is over, and names once what soon will be', async (t) => {
+  t.test('a sweep removes expired sessions, and reports each expiring one once', async (t) => {
     const routes = newRoutes()
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     routes.login(tag('b'), 'bob', device(2), 10, startMs + 50_000)
@@ -153,7 +153,7 @@ t.test('routes', async (t) => {
     t.equal(routes.size, 1)
   })
 
-  t.test('a full table takes a login only in place of another', async (t) => {
+  t.test('a full table accepts a login only if it replaces another', async (t) => {
     const routes = newRoutes()
     for (let i = 0; i < 3; i++) t.ok(routes.login(tag(`t${i}`), 'ada', device(i), 10, startMs))
     t.notOk(routes.login(tag('t3'), 'ada', device(3), 10, startMs))
@@ -162,7 +162,7 @@ t.test('routes', async (t) => {
     t.ok(routes.login(tag('t4'), 'ada', device(4), 10, startMs + 100_000), 'after the others ended')
   })
 
-  t.test('a refused login leaves the notices of others alone', async (t) => {
+  t.test('a refused login does not consume the expiry notices of other sessions', async (t) => {
     const routes = newRoutes()
     for (let i = 0; i < 3; i++) routes.login(tag(`t${i}`), 'ada', device(i), 10, startMs)
     const later = startMs + 95_000
@@ -176,7 +176,7 @@ t.test('routes', async (t) => {
     const routes = newRoutes({ routesMax: count })
     const before = usedMemory()
     for (let i = 0; i < count; i++) {
-      // Tags and names as they come out of the decoder: strings of their own.
+      // Tags and names are separately allocated strings, as the decoder produces them.
       const senderTag = randomBytes(16).toString('base64').slice(0, 22) as SenderTag
       routes.login(senderTag, `name-${i}`, device(i), 10, startMs)
     }
@@ -187,7 +187,7 @@ t.test('routes', async (t) => {
 })
 
 t.test('token buckets', async (t) => {
-  t.test('one', async (t) => {
+  t.test('a single bucket allows a burst and then refills at its rate', async (t) => {
     const bucket = createTokenBucket({ perSecond: 2, burst: 3 })
     t.strictSame(
       [1, 2, 3, 4].map(() => bucket.take(startMs)),
@@ -203,7 +203,7 @@ t.test('token buckets', async (t) => {
     t.ok(bucket.take(startMs) > 0, 'a clock that goes back gives nothing')
   })
 
-  t.test('one for each key, in bounded memory', async (t) => {
+  t.test('each key has its own bucket, in bounded memory', async (t) => {
     const buckets = createKeyedTokenBuckets<string>({ perSecond: 1, burst: 2 }, 10)
     t.strictSame(
       [1, 2, 3].map(() => buckets.take('a', startMs)),
@@ -231,7 +231,7 @@ t.test('token buckets', async (t) => {
   })
 })
 
-t.test('challenges', async (t) => {
+t.test('a challenge is bound to its sender and purpose, and expires', async (t) => {
   const challenges = createChallenges(1_000)
   const issued = challenges.issue(tag('a'), 'login', startMs)
   const open = (challenge: Uint8Array, nowMs = startMs) =>
@@ -265,7 +265,7 @@ t.test('challenges', async (t) => {
   t.ok(open(back) > (stamps.at(-1) ?? 0), 'also when the clock goes back')
 })
 
-t.test('taken challenges', async (t) => {
+t.test('a used challenge and older ones are refused for the same device', async (t) => {
   const taken = createTakenChallenges(1_000)
   taken.expectNewer('ada', device(1), 5)
   taken.take('ada', device(1), 5, startMs)
@@ -280,7 +280,7 @@ t.test('taken challenges', async (t) => {
   t.equal(taken.size, 2, 'what would be refused as expired is forgotten')
 })
 
-t.test('remembered answers', async (t) => {
+t.test('the response cache is per sender, and bounded by age and size', async (t) => {
   const answered = new Answered({ bytesMax: 3_000, ageMsMax: 1_000 })
   const id = (n: number) => new Uint8Array(16).fill(n)
   const answer = new Uint8Array(600)
@@ -298,7 +298,7 @@ t.test('remembered answers', async (t) => {
   t.equal(answered.bytes, 900, 'what is too old is forgotten too')
 })
 
-t.test('many answers are remembered at a steady cost', async (t) => {
+t.test('the response cache handles many entries at a steady cost', async (t) => {
   const answered = new Answered({ bytesMax: 3_000_000, ageMsMax: 1_000 })
   const answer = new Uint8Array(0)
   const id = (n: number) => {
@@ -315,7 +315,7 @@ t.test('many answers are remembered at a steady cost', async (t) => {
   t.equal(answered.get(tag('a'), id(1), startMs), undefined, 'too large to be kept')
 })
 
-t.test('a recent map keeps what is used, within its bound', async (t) => {
+t.test('RecentEntries keeps entries that are in use, within its size limit', async (t) => {
   const recent = new RecentEntries<number, string>(10)
   recent.set(0, 'kept')
   for (let i = 1; i < 100; i++) {
@@ -331,7 +331,7 @@ t.test('a recent map keeps what is used, within its bound', async (t) => {
   t.equal(recent.get(0), undefined)
 })
 
-t.test('a meter tells what the last full second brought', async (t) => {
+t.test('a per-second counter reports the last full second', async (t) => {
   const meter = createPerSecondCounter()
   meter.count(3, startMs)
   meter.count(4, startMs + 999)
@@ -340,7 +340,7 @@ t.test('a meter tells what the last full second brought', async (t) => {
   t.equal(meter.lastSecond(startMs + 3_000), 0)
 })
 
-t.test('traffic of the last 24 hours, by the hour', async (t) => {
+t.test('totals the traffic of the last 24 hours in hourly buckets', async (t) => {
   let hours = 0.5
   const traffic = createDayTraffic(() => hours * 3_600_000)
   t.strictSame(traffic.total, { sentBytes: 0, receivedBytes: 0 })

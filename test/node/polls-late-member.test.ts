@@ -1,4 +1,4 @@
-/** A member that missed a poll's creation, and signing with shares of an absent member's key. */
+/** Tests a member that missed a poll's creation, and signing with shares of an absent member's key. */
 import t, { type Test } from 'tap'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { forgoOpenPolls } from '../../node/polls/database.js'
@@ -14,7 +14,7 @@ import { Caller, expectKind, newOwner, refusal } from './support/node.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
 import { foundSeveral } from './support/several.js'
 
-/** Four members, of which the last has not heard of the poll. */
+/** Starts four members and a poll that the last one does not know. */
 async function pollOfThree(t: Test) {
   const time = { aheadMs: 0 }
   const clock = () => Date.now() + time.aheadMs
@@ -34,7 +34,7 @@ async function pollOfThree(t: Test) {
   return { started, time, file, keep, first, second, third, late, voter: new Voter(file, olga) }
 }
 
-t.test('a late member notes tickets, and helps to sign for an absent one', async (t) => {
+t.test('a late member acknowledges tickets, and helps to sign for an absent member', async (t) => {
   const { file, keep, first, second, third, late, voter } = await pollOfThree(t)
   matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
   matches(t, refusal(await keep(encodePollFile(file, file.members.slice(1)))), {
@@ -60,7 +60,7 @@ t.test('a late member notes tickets, and helps to sign for an absent one', async
   t.equal(combineAnswers([...shares, new Uint8Array(96)]), undefined)
 })
 
-t.test('a late member gives a name no second ticket, by a note or by a share', async (t) => {
+t.test('a late member gives a name no second ticket, either directly or through a key share', async (t) => {
   const { file, keep, second, third, late, voter } = await pollOfThree(t)
   expectKind(await keep(file), 'keep-poll')
   const notes = await Promise.all([second, third, late].map((one, i) => voter.note(i + 1, one)))
@@ -69,7 +69,7 @@ t.test('a late member gives a name no second ticket, by a note or by a share', a
   matches(t, refusal(await again.sign(late, notes, 0)), { code: 'bad-signature' })
 })
 
-t.test('a restored member does not join late, since it may have noted tickets', async (t) => {
+t.test('a restored member does not join late, because it may already have acknowledged tickets', async (t) => {
   const { started, file, keep, late, voter } = await pollOfThree(t)
   for (const { paths } of started) forgoOpenPolls(paths.polls, dayOf(Date.now()))
   matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })

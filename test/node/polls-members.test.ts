@@ -1,4 +1,4 @@
-/** Polls of several members: what one of them does after it has left, and who takes no part. */
+/** Tests polls in a federation: members that leave during a poll, and members that must not take part. */
 import { join } from 'node:path'
 import t from 'tap'
 import { makeBackup } from '../../node/backup/make-backup.js'
@@ -16,7 +16,7 @@ import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from 
 import { keysOfNode, openPoll, signedHead, Voter } from './support/polls.js'
 import { foundSeveral } from './support/several.js'
 
-t.test('a member that leaves in mid-poll gives and takes ballots until the end', async (t) => {
+t.test('a member that leaves during a poll issues tickets and accepts ballots until its end', async (t) => {
   const several = foundSeveral(t, 4)
   const started = await Promise.all(several.directories.map((one) => several.start(one)))
   const { members, quorum } = several.founded.genesis.manifest
@@ -70,7 +70,7 @@ t.test('a member that leaves in mid-poll gives and takes ballots until the end',
 })
 
 t.test(
-  'a restored node has its polls, and takes part in no other that may have begun',
+  'a restored node keeps its polls, and joins no other poll that may already have begun',
   async (t) => {
     const node = await startTestNode(t, { clock: Date.now })
     const caller = new Caller(node, Date.now)
@@ -99,7 +99,7 @@ t.test(
   },
 )
 
-t.test('what costs a node much counts as many requests', async (t) => {
+t.test('expensive poll requests count as many requests against the rate limit', async (t) => {
   const settings = { requestsPerMinute: 60, requestBurst: 30 }
   const clock = testClock()
   const node = await startTestNode(t, { clock, settings })

@@ -1,4 +1,4 @@
-/** Polls at a node's door: keys, tickets, ballots, and what is kept of them. */
+/** Tests poll requests to a node: keys, tickets, ballots, and the data that it stores. */
 
 import { readFileSync } from 'node:fs'
 import t, { type Test } from 'tap'
@@ -54,7 +54,7 @@ async function pollAt(place: Place, content: Partial<PollHeadContent> = {}): Pro
   return openPoll([place.caller], signedHead(place.node, olga, place.clock(), content))
 }
 
-/** Reads everything, so many at once. */
+/** Reads all ballots in pages of `count`. */
 async function readAll({ caller }: Place, { hash: fileHash }: PollFile, count: number) {
   const pages = []
   for (let after: Uint8Array | undefined; ; ) {
@@ -66,7 +66,7 @@ async function readAll({ caller }: Place, { hash: fileHash }: PollFile, count: n
   }
 }
 
-t.test('a name votes once, and everybody can count after the end', async (t) => {
+t.test('a name votes once, and any client can count the ballots after the end', async (t) => {
   const place = await oneNode(t)
   const { node, clock, caller } = place
   const file = await pollAt(place)
@@ -79,7 +79,7 @@ t.test('a name votes once, and everybody can count after the end', async (t) => 
   for (const [i, name] of ['ann', 'bob', 'cat'].entries()) {
     const voter = new Voter(file, await named(place, name))
     const ballot = voter.vote(await voter.ticket(here), i % 2)
-    // Somebody else brings it: nobody can tell whose it is.
+    // A different client submits the ballot, which cannot be linked to its voter.
     const body = { kind: 'cast-ballot', fileHash, ballot } as const
     const { receipt } = expectKind(await new Caller(node, clock).ask(body), 'cast-ballot')
     const id = ballotId(ballot)
@@ -120,7 +120,7 @@ t.test('a name votes once, and everybody can count after the end', async (t) => 
   matches(t, node.status().polls, { open: 0 })
 })
 
-t.test('each name has one ticket, whoever asks how often', async (t) => {
+t.test('each name gets one ticket, only on its first device, however often it asks', async (t) => {
   const place = await oneNode(t)
   const { caller, clock } = place
   const file = await pollAt(place)
@@ -143,7 +143,7 @@ t.test('each name has one ticket, whoever asks how often', async (t) => {
   const nobody = new Voter(file, { name: 'nobody', device: phone })
   matches(t, refusal(await nobody.draw(caller)), { code: 'unknown-name' })
 
-  // Zero, no point, and a point of the curve outside the group: none of them uses the ticket up.
+  // The point at infinity, an invalid encoding and a point outside the subgroup must not use up the ticket.
   const cat = new Voter(file, await named(place, 'cat'))
   const zero = new Uint8Array(96)
   zero[0] = 0xc0
@@ -166,7 +166,7 @@ t.test('each name has one ticket, whoever asks how often', async (t) => {
   )
 })
 
-t.test('a restart between drawing and voting changes nothing', async (t) => {
+t.test('a restart between obtaining a ticket and voting changes nothing', async (t) => {
   const place = await oneNode(t)
   const { node, clock, caller } = place
   const file = await pollAt(place)
@@ -185,7 +185,7 @@ t.test('a restart between drawing and voting changes nothing', async (t) => {
   const receipt = expectKind(await there.ask(body), 'cast-ballot')
   await again.close()
 
-  // As after a restore: whoever has a ballot keeps it, and nobody gets a second one.
+  // Simulates a restore: issued tickets stay valid, and no name gets a second one.
   forgoOpenPolls(node.paths.polls, dayOf(clock()))
   const restored = await startTestNode(t, { ...options, dataDirectory: node.paths.directory })
   const last = new Caller(restored, clock)
@@ -199,7 +199,7 @@ t.test('a restart between drawing and voting changes nothing', async (t) => {
   await openPoll([last], signedHead(restored, bob, clock()))
 })
 
-t.test('names must be as old as the poll wants on its first day', async (t) => {
+t.test("a name must have the poll's minimum age on its first day", async (t) => {
   const place = await oneNode(t)
   const { clock, caller } = place
   const ann = await named(place, 'ann')
@@ -215,7 +215,7 @@ t.test('names must be as old as the poll wants on its first day', async (t) => {
     sentence: new RegExp(`on ${dayText(file.head.firstDay - 8)} or earlier can vote`),
   })
 
-  // Who retires a name and takes it back has had it all the time; somebody else has it anew.
+  // An owner who retires and reclaims a name keeps its age. For a new owner, the age starts again.
   const retire = async (one: Person) => {
     const newest = expectKind(await caller.ask({ kind: 'lookup', name: one.name }), 'lookup')
     if (newest.outcome !== 'found') throw new Error('it is registered')
@@ -239,7 +239,7 @@ t.test('names must be as old as the poll wants on its first day', async (t) => {
   })
 })
 
-t.test('the day in a refusal is the last one whose names can vote', async (t) => {
+t.test('a too-young refusal names the last registration day that is eligible', async (t) => {
   const place = await oneNode(t)
   const { clock, caller } = place
   const lastDay = dayOf(clock()) + 1
@@ -256,7 +256,7 @@ t.test('the day in a refusal is the last one whose names can vote', async (t) =>
   })
 })
 
-t.test('what is no poll, and one too many', async (t) => {
+t.test('refuses invalid polls and polls beyond the quota', async (t) => {
   const place = await oneNode(t)
   const { node, clock, caller } = place
   const olga = await named(place, 'olga')
@@ -292,7 +292,7 @@ t.test('what is no poll, and one too many', async (t) => {
   const file = encodePollFile(signed, [{ member: 0, keys }])
   expectKind(await keep(file), 'keep-poll')
   expectKind(await keep(file), 'keep-poll')
-  // P-256 signatures differ each time, and with them the file.
+  // P-256 signatures are randomised, so signing again yields a different poll file.
   const second = { ...signed, signature: olga.device.sign(pollSigningBytes(signed.head)) }
   matches(t, refusal(await keep(encodePollFile(second, [{ member: 0, keys }]))), {
     sentence: /already exists with another content/,
@@ -304,7 +304,7 @@ t.test('what is no poll, and one too many', async (t) => {
   await keysOfNode(caller, signedHead(node, olga, clock()))
 })
 
-t.test('three polls at once are one too many', async (t) => {
+t.test('refuses the third of three concurrent polls by one name', async (t) => {
   const place = await oneNode(t)
   const { node, clock, caller } = place
   const olga = await named(place, 'olga')
@@ -316,7 +316,7 @@ t.test('three polls at once are one too many', async (t) => {
   matches(t, node.status().polls, { open: 2 })
 })
 
-t.test('two choices by one ballot cancel each other, and a third is refused', async (t) => {
+t.test('two different choices with one ticket cancel each other, and a third is refused', async (t) => {
   const place = await oneNode(t)
   const { caller, clock, node } = place
   const file = await pollAt(place, { choices: ['one', 'two', 'three'] })
@@ -371,7 +371,7 @@ t.test('a pass has a key for each day', async (t) => {
   matches(t, refusal(await caller.ask(body)), { sentence: /not counted/ })
 })
 
-t.test('the disk tells neither who has voted nor in which order, and forgets', async (t) => {
+t.test('the disk reveals neither who voted nor in which order, and old polls are deleted', async (t) => {
   const place = await oneNode(t)
   const { caller, clock, node } = place
   const file = await pollAt(place)
@@ -389,7 +389,7 @@ t.test('the disk tells neither who has voted nor in which order, and forgets', a
     const bytes = Buffer.from(disk())
     return sorted.map((id) => bytes.indexOf(id, 0, 'hex'))
   }
-  // SQLite fills its pages from their ends.
+  // SQLite fills a page from its end, so later rows have lower offsets.
   await until(() => {
     const places = placesOf()
     return places.every((at, i) => at > 0 && (i === 0 || at < (places[i - 1] ?? 0)))

@@ -1,4 +1,4 @@
-/** What is kept of what others say about themselves. */
+/** Tests which presences of other nodes a node accepts and keeps. */
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { Presences, presentMs } from '../../node/peers/presences.js'
@@ -53,7 +53,7 @@ function sign(
   )
 }
 
-t.test('the newest of each node is kept until it was silent for long', async (t) => {
+t.test('keeps the newest presence of each node until it times out', async (t) => {
   const { clock, presences, said } = rig()
   const first = said(other.label, { role: 'member' })
   t.equal(presences.take(first), 'accept')
@@ -74,7 +74,7 @@ t.test('the newest of each node is kept until it was silent for long', async (t)
   t.strictSame(presences.all(), [])
 })
 
-t.test('what is not believed', async (t) => {
+t.test('rejects or ignores foreign, forged and mistimed presences, and its own', async (t) => {
   const { clock, presences, said } = rig()
   const foreign = new Uint8Array(32).fill(7)
   t.equal(presences.take(said(other.label, { federationId: foreign })), 'reject')
@@ -89,7 +89,7 @@ t.test('what is not believed', async (t) => {
   t.equal(presences.memberHeardAtMs, undefined)
 })
 
-t.test('strangers fill their room, and members find theirs', async (t) => {
+t.test('non-members can fill only their own quota, and members are still accepted', async (t) => {
   const { clock, presences, said, enter } = rig()
   for (let i = 0; i < 256; i++) t.equal(presences.take(said(`mirror ${i}`)), 'accept')
   t.equal(presences.take(said('one more')), 'ignore')
@@ -105,7 +105,7 @@ t.test('strangers fill their room, and members find theirs', async (t) => {
   t.equal(presences.memberHeardAtMs, clock())
 })
 
-t.test('words forged in the name of a node do not silence it', async (t) => {
+t.test('forged presences do not block the real presence of a node', async (t) => {
   const { clock, presences, said } = rig()
   t.equal(presences.take(said(other.label)), 'accept')
   for (let i = 0; i < 50; i++) {
@@ -116,7 +116,7 @@ t.test('words forged in the name of a node do not silence it', async (t) => {
 })
 
 t.test(
-  'old words of a member bring it back from nowhere, unless it says them itself',
+  'an old presence does not bring back a silent member, unless the member sends it itself',
   async (t) => {
     const { clock, presences, said } = rig()
     const old = said(other.label, { mixnetAddress: 'left' })

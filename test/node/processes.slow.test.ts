@@ -1,4 +1,4 @@
-/** Four members as four processes that talk over libp2p, and a mirror. */
+/** Runs four members and a mirror as separate processes that communicate over libp2p. */
 
 import { join } from 'node:path'
 import t from 'tap'
@@ -26,7 +26,7 @@ async function untilStatus(
   }
 }
 
-t.test('four processes and a mirror', async (t) => {
+t.test('four members and a mirror work together as separate processes', async (t) => {
   const network = await startLocalnet()
   t.teardown(() => network.close())
   const root = temporaryDirectory(t)
@@ -68,7 +68,7 @@ t.test('four processes and a mirror', async (t) => {
     stdout: /^50 certificates/,
   })
   matches(t, await runProgram(['health', '--data', second]), { code: 0, stdout: 'healthy\n' })
-  // What others say of themselves is some seconds old.
+  // The presences of peers lag by a few seconds.
   await untilStatus(mirror, ({ peers }) =>
     (peers as readonly { names?: number }[]).every((one) => one.names === 50),
   )

@@ -1,4 +1,4 @@
-/** The command line, as people and scripts use it. */
+/** Tests the `rookery-node` command line as operators and scripts use it. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createConnection, createServer } from 'node:net'
@@ -13,7 +13,7 @@ import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { runHere, runProgram, startProgram } from './support/program.js'
 
-t.test('installed, the program runs with the options that it is started with elsewhere', (t) => {
+t.test("the installed program's shebang has the same V8 options as other ways of starting it", (t) => {
   const main = new URL('../../node/main.js', import.meta.url)
   for (const file of [main, repositoryFile('tools/bin/rookery-node.mjs')]) {
     const program = readFileSync(file, 'utf8')
@@ -22,7 +22,7 @@ t.test('installed, the program runs with the options that it is started with els
   t.end()
 })
 
-t.test('wrong input is refused with exit code 2, a sentence, and nothing done', async (t) => {
+t.test('invalid input exits with code 2 and an error message, and changes nothing', async (t) => {
   const directory = temporaryDirectory(t)
   const data = join(directory, 'data')
   const file = (name: string, content: string) => {
@@ -128,7 +128,7 @@ t.test('wrong input is refused with exit code 2, a sentence, and nothing done', 
     t.equal(code, 2, 'exit code')
   }
   t.notOk(existsSync(data))
-  // As Docker asks: what is not well is 1, whatever the reason.
+  // Docker health checks require exit code 1 for every failure, whatever its cause.
   for (const args of [
     ['health'],
     ['health', '--data', data],
@@ -138,7 +138,7 @@ t.test('wrong input is refused with exit code 2, a sentence, and nothing done', 
   }
 })
 
-t.test('init, once', async (t) => {
+t.test('init creates a data directory, and refuses to do so twice', async (t) => {
   const directory = temporaryDirectory(t)
   const config = join(directory, 'config.json')
   writeFileSync(config, JSON.stringify({ data: join(directory, 'ignored'), 'admission-bits': 3 }))
@@ -171,8 +171,8 @@ t.test('init, once', async (t) => {
     stderr:
       /^0 certificates, all verified, in stdout\n[\s\S]*0 certificates, all verified\. Imported 0 of them/,
   })
-  // Room for ten bytes more: the system takes so many, and says so. What the test runner puts into
-  // programs by NODE_OPTIONS would end them at that.
+  // The file size limit leaves room for ten more bytes, so the system reports a partial write. NODE_OPTIONS is unset
+  // because the hooks that the test runner injects would crash the program at that limit.
   const almostFull = join(directory, 'almost-full')
   writeFileSync(almostFull, Buffer.alloc(1_048_576 - 10))
   const room = 'unset NODE_OPTIONS; ulimit -f 1024'
@@ -185,7 +185,7 @@ t.test('init, once', async (t) => {
   matches(t, early, { code: 1, stdout: '', stderr: /no mixnet address yet/ })
 })
 
-t.test('a directory that a process uses without answering says so', async (t) => {
+t.test('reports a data directory that is locked by a process that does not answer', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
   matches(t, await runHere(['init', '--data', data]), { code: 0 })
   const lock = takeLock(join(data, 'lock'))
@@ -224,7 +224,7 @@ t.test('help and version go to stdout', async (t) => {
   })
 })
 
-t.test('a running node and its operator', async (t) => {
+t.test('the operator commands work against a running node', async (t) => {
   const network = await startLocalnet()
   t.teardown(() => network.close())
   const directory = temporaryDirectory(t)
@@ -271,7 +271,7 @@ t.test('a running node and its operator', async (t) => {
   matches(t, offline, { code: 0, stdout: '', stderr: /0 certificates, all verified/ })
 })
 
-t.test('a command that waits for a node ends at the first signal', async (t) => {
+t.test('a command that waits for a node exits on the first signal', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
   await runProgram(['init', '--data', data])
   let asked = () => {}

@@ -1,4 +1,4 @@
-/** Push addresses of pages on a node's disk: how many, how long, and which go first. */
+/** Tests the stored push addresses of browsers: their number, their lifetime, and the order of eviction. */
 import { join } from 'node:path'
 import t from 'tap'
 import { openRingDatabase } from '../../node/push/database.js'
@@ -13,7 +13,7 @@ const keepMs = 90 * dayMs
 const [one, two, three, four] = ['one', 'two', 'three', 'four'].map((label) => labelBytes(label))
 if (!one || !two || !three || !four) throw new Error('four numbers')
 
-t.test('what is no address makes room, and those that rang stay', async (t) => {
+t.test('evicts unproven addresses first, and keeps those that have received a push', async (t) => {
   const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
   const settings = { addressesMax: 2, keepMs }
@@ -39,7 +39,7 @@ t.test('what is no address makes room, and those that rang stay', async (t) => {
   t.equal(addresses.count, 1, 'so many at once')
 })
 
-t.test('a damaged one is as good as none, until the page leaves it anew', async (t) => {
+t.test('treats a corrupt address as missing until the browser registers it again', async (t) => {
   const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
   const addresses = new PushAddresses(database, { addressesMax: 2, keepMs })
@@ -52,7 +52,7 @@ t.test('a damaged one is as good as none, until the page leaves it anew', async 
   t.equal(addresses.find(one, startMs), 'https://push/1')
 })
 
-t.test('numbers go with the devices that a name drops', async (t) => {
+t.test('removes push tokens together with the devices that a name drops', async (t) => {
   const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
   const numbers = new RingNumbers(database, keepMs)

@@ -1,4 +1,4 @@
-/** One ring, at services on this machine that do not answer as they should. */
+/** Tests a single push request against local mock services that misbehave. */
 import { createECDH } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import t from 'tap'
@@ -12,7 +12,10 @@ function newKey() {
   return { publicKey: new Uint8Array(pair.getPublicKey()), privateKey }
 }
 
-/** @param answer sent to whoever connects, after which the connection ends; undefined: it says nothing */
+/**
+ * Starts a mock push service on loopback.
+ * @param answer The raw response, after which the connection closes. If undefined, the service never responds.
+ */
 async function serviceWith(t: CleanUp, answer: string | undefined): Promise<string> {
   const sockets = new Set<Socket>()
   const server = createServer((socket) => {
@@ -28,7 +31,7 @@ async function serviceWith(t: CleanUp, answer: string | undefined): Promise<stri
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-t.test('a ring ends, whatever is answered', async (t) => {
+t.test('a push request completes whatever the service responds', async (t) => {
   const answers = {
     taken: 'HTTP/1.1 201 Created\r\ncontent-length: 5\r\n\r\n',
     gone: 'HTTP/1.1 410 Gone\r\n\r\n',
@@ -54,7 +57,7 @@ t.test('a ring ends, whatever is answered', async (t) => {
   )
 })
 
-t.test('a ring ends with the node', async (t) => {
+t.test('a push request is aborted when the node stops', async (t) => {
   const origin = await serviceWith(t, undefined)
   const choice = { contact: 'mailto:operator@example.org', services: [origin] }
   const closing = new AbortController()

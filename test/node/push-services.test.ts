@@ -1,10 +1,13 @@
-/** To whom a node sends rings: clients name the addresses, and must not make it ask anybody else. Nothing here connects. */
+/**
+ * Tests which addresses a node may send push requests to. Clients choose the addresses, and must not be able to make
+ * the node contact other hosts. These tests open no connections.
+ */
 import t from 'tap'
 import { isPublicAddress, publicLookup, pushServiceOf } from '../../node/push/push-services.js'
 
 const named = ['http://127.0.0.1:8080']
 
-t.test('rings go to the makers of browsers, and to services that the operator names', async (t) => {
+t.test('allows the push services of browsers, and services that the operator configures', async (t) => {
   const right = [
     'https://fcm.googleapis.com/fcm/send/abc:def',
     'https://jmt17.google.com/fcm/send/abc',
@@ -30,7 +33,7 @@ t.test('rings go to the makers of browsers, and to services that the operator na
   for (const address of wrong) t.equal(pushServiceOf(address, named), undefined, address)
 })
 
-t.test('no maker of browsers is in this machine or a private network', async (t) => {
+t.test('treats loopback, private and reserved IP addresses as not public', async (t) => {
   const isOutside = ['142.250.1.95', '17.253.1.1', '2a00:1450:4001::5f', '2620:149::1']
   for (const address of isOutside) t.equal(isPublicAddress(address), true, address)
   const isInside = [
@@ -42,7 +45,7 @@ t.test('no maker of browsers is in this machine or a private network', async (t)
   for (const address of isInside) t.equal(isPublicAddress(address), false, address)
 })
 
-t.test('a name leads to public addresses only', async (t) => {
+t.test('resolves a host name to public addresses only', async (t) => {
   const found = [
     { address: '10.0.0.1', family: 4 },
     { address: '142.250.1.95', family: 4 },

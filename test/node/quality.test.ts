@@ -1,4 +1,4 @@
-/** How members measure the mixnet, and what a liar among them changes. */
+/** Tests how members measure the quality of the mixnet, and how much a lying member can distort the result. */
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { createMixnetProbes } from '../../node/quality/mixnet-probes.js'
@@ -40,7 +40,7 @@ function tableFor(clock: () => number) {
   })
 }
 
-t.test('a report arrives as it was signed', (t) => {
+t.test('a signed quality report survives a round trip, and an invalid one is refused', (t) => {
   const report = reportOf(0, 1_000, 50)
   t.strictSame(decodeQualityReport(encodeQualityReport(report)), report)
   const [node] = report.nodes
@@ -57,7 +57,7 @@ function raise(): never {
   throw new RangeError('There are members')
 }
 
-t.test('what a liar says of others changes little, and of itself nothing', (t) => {
+t.test("a liar's report barely affects the figures of others, and never its own", (t) => {
   const clock = testClock()
   const table = tableFor(clock)
   for (const member of [0, 1, 2]) t.equal(table.take(reportOf(member, clock(), 50)), 'accept')
@@ -69,7 +69,7 @@ t.test('what a liar says of others changes little, and of itself nothing', (t) =
   t.end()
 })
 
-t.test('whose reports count, and for how long', (t) => {
+t.test('accepts only valid reports from members, and lets them expire', (t) => {
   const clock = testClock()
   const table = tableFor(clock)
   const report = reportOf(0, clock(), 50)
@@ -89,7 +89,7 @@ t.test('whose reports count, and for how long', (t) => {
   t.end()
 })
 
-t.test('every member is asked once a minute, and counted when its answer came or is lost', (t) => {
+t.test('probes every member once a minute, and counts a probe once it is answered or lost', (t) => {
   let nowMs = 0
   const timers: { atMs: number; run: (() => void) | undefined }[] = []
   const after = (ms: number, run: () => void) => {
@@ -126,7 +126,7 @@ t.test('every member is asked once a minute, and counted when its answer came or
           requestId,
           body: { ...body, validMs: 1, admissionBits: 0 },
         })
-        // The last one is never heard.
+        // The last member never answers.
         if (address !== 'member-3') after(100, () => t.ok(probes.take(answer)))
       },
     }),

@@ -7,13 +7,13 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
 import { crowded, pairs } from '../cluster/certified-pairs.js'
 
-/** As in a store of 250 million names: a bucket has this many, and its range on disk 64 times as many. */
+/** The density of a store with 250 million names: 4,096 names per stored range, and a 64th of that per bucket. */
 const crowdOfRange = 4_096
 const crowdOfBucket = crowdOfRange / 64
 
 /**
- * Digests of a database, and how many rows were read for them.
- * @param bucketNamesMax by default so few that buckets are split as often as they can be
+ * Opens the range digests of a database, and counts the rows that they read.
+ * @param bucketNamesMax By default so low that buckets are split as often as possible.
  */
 function counted(database: Database.Database, bucketNamesMax = 1e-4) {
   let rows = 0
@@ -52,11 +52,14 @@ function newDatabase(t: Test) {
   return { database, add }
 }
 
-t.test('a name costs a bucket, however many others its range on disk has', async (t) => {
+t.test('adding a name reads only its bucket, however many names its stored range has', async (t) => {
   const { database, add } = newDatabase(t)
   const crowd = Array.from({ length: crowdOfRange + 30 }, (_, i) => crowded('abcd', `${i}`))
   let here = crowdOfRange
-  /** One after the other, as they come to a node. @returns rows read for each */
+  /**
+   * Adds names one at a time, as a node receives them.
+   * @returns The number of rows read for each.
+   */
   const rowsOfFurther = ({ digests, rowsReadFor }: ReturnType<typeof counted>, count: number) =>
     Array.from({ length: count }, () => {
       add(digests, crowd.slice(here, here + 1))
@@ -70,19 +73,19 @@ t.test('a name costs a bucket, however many others its range on disk has', async
     })
 
   const writer = counted(database)
-  // They are more than a program leaves without digests on disk.
+  // This many names force the digests to be written to disk.
   const atFirst = writer.rowsReadFor(() => add(writer.digests, crowd.slice(0, crowdOfRange)))
   t.equal(atFirst, crowdOfRange)
   const each = rowsOfFurther(writer, 10)
   t.ok(Math.max(...each) < 2 * crowdOfBucket, `${each.join(', ')} rows`)
 
-  // After a crash a program knows the range as a whole, and reads its buckets once.
+  // After a crash, only the digest of the whole range is known, so its buckets are read once.
   const next = counted(database)
   const [first = 0, ...later] = rowsOfFurther(next, 10)
   t.equal(first, here - later.length)
   t.ok(Math.max(...later) < 2 * crowdOfBucket, `${later.join(', ')} rows`)
 
-  // After a stop it reads nothing to start, and then no more than if it had gone on.
+  // After a clean stop, startup reads no rows, and later additions cost no more than without the restart.
   next.digests.leave()
   const last = counted(database)
   const atStart = last.rowsReadFor(() => last.digests.summary(''))
@@ -92,14 +95,14 @@ t.test('a name costs a bucket, however many others its range on disk has', async
 })
 
 t.test(
-  'digests are right after stops and crashes in any order, while buckets are split',
+  'digests stay correct after any sequence of stops and crashes, while buckets are split',
   async (t) => {
     const { database, add } = newDatabase(t)
     const all: CertifiedSlot[] = []
-    // With some 700 names a run, every other one writes the digests of ranges before it ends.
+    // With about 700 names per run, every second run writes the range digests before it ends.
     const ends = 'stop stop crash stop crash crash stop crash crash crash stop stop'.split(' ')
     for (const [run, end] of ends.entries()) {
-      // Split at 1,311, 2,622 and 5,243 names.
+      // Buckets are split at 1,311, 2,622 and 5,243 names.
       const { digests } = counted(database, 0.02)
       for (let step = 0; step < 7; step++) {
         // Most ranges get names in some runs only.
@@ -107,7 +110,7 @@ t.test(
         const more = prefixes.flatMap((prefix) =>
           Array.from({ length: 25 }, (_, i) => crowded(prefix, `${prefix} ${run} ${step} ${i}`)),
         )
-        // One name leaves the other buckets of its range as they were loaded.
+        // A single name leaves the other buckets of its range as they were loaded.
         more.push(crowded(`cd0${step}`, `one ${run} ${step}`))
         add(digests, more)
         all.push(...more)

@@ -1,4 +1,4 @@
-/** Whether a node knows that messages get through to it, and says so. */
+/** Tests how a node detects and reports whether it is reachable over the mixnet. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { CarrierEvents, CarrierState, Frame } from '../../client/mixnet/carrier.js'
@@ -12,7 +12,7 @@ import { matches } from '../support/matches.js'
 
 const minuteMs = 60_000
 
-/** A node's view of itself on a mixnet whose faults the test changes, in simulated time. */
+/** Creates a `Reachability` in simulated time, on a mixnet whose faults the test controls. */
 async function selfOnNetwork() {
   const faults = { loss: 0, duplication: 0, isSlow: false }
   const network = createMemoryNetwork(faults)
@@ -42,7 +42,7 @@ async function selfOnNetwork() {
   return { faults, network, clock, lines, unknown, states, self, carrier }
 }
 
-t.test('a node is reachable when a message of its own has come back', async (t) => {
+t.test('a node is reachable once its own loop probe has returned', async (t) => {
   const { clock, self, carrier, unknown, faults } = await selfOnNetwork()
   faults.duplication = 1
   matches(t, self, { state: 'connecting', isReachable: false, isForClients: false })
@@ -59,7 +59,7 @@ t.test('a node is reachable when a message of its own has come back', async (t) 
   t.equal(self.probes.sent, 4)
 })
 
-t.test('one lost message is bad luck, and two are a node out of reach', async (t) => {
+t.test('tolerates one lost probe, and is unreachable after two', async (t) => {
   const { clock, self, carrier, faults, lines } = await selfOnNetwork()
   self.open(carrier)
   await clock.run(1_000)
@@ -89,7 +89,7 @@ t.test('one lost message is bad luck, and two are a node out of reach', async (t
   )
 })
 
-t.test('a start on a mixnet that loses messages', async (t) => {
+t.test('stays connecting and explains why if probes are lost at startup', async (t) => {
   const { clock, self, carrier, faults, lines } = await selfOnNetwork()
   faults.loss = 1
   self.open(carrier)
@@ -104,7 +104,7 @@ t.test('a start on a mixnet that loses messages', async (t) => {
   matches(t, self, { state: 'connected', reason: undefined })
 })
 
-t.test('a gateway that drops for a moment', async (t) => {
+t.test('keeps advertising the node during a brief gateway outage', async (t) => {
   const { clock, self, carrier, network } = await selfOnNetwork()
   self.open(carrier)
   await clock.run(1_000)
@@ -122,7 +122,7 @@ t.test('a gateway that drops for a moment', async (t) => {
   matches(t, self, { state: 'connected', isForClients: true, probes: { sent: sent + 1, lost: 0 } })
 })
 
-t.test('a gateway that nym-api does not list', async (t) => {
+t.test('stops advertising the node if nym-api does not list its gateway', async (t) => {
   const { clock, self, carrier } = await selfOnNetwork()
   self.open(carrier)
   await clock.run(1_000)
@@ -134,7 +134,7 @@ t.test('a gateway that nym-api does not list', async (t) => {
   matches(t, self, { state: 'connected', isForClients: true, reason: undefined })
 })
 
-t.test('a client that is stuck is started anew, less and less often', async (t) => {
+t.test('restarts a stuck client with increasing delays', async (t) => {
   const { clock, self, carrier, faults, states } = await selfOnNetwork()
   const renewals = () => states.filter(({ state }) => state === 'reconnecting')
   self.open(carrier)
@@ -157,7 +157,7 @@ t.test('a client that is stuck is started anew, less and less often', async (t) 
   t.equal(self.state, 'connected')
 })
 
-t.test('a probe that comes late was lost, and is no request', async (t) => {
+t.test('a late probe counts as lost, and is not handled as a request', async (t) => {
   const network = createMemoryNetwork()
   const clock = new SimulatedClock(network)
   const frames: Frame[] = []
@@ -200,7 +200,7 @@ t.test('a late probe shows that the client is not stuck', async (t) => {
   )
 })
 
-t.test('the reason is told once for each change, and fit to be read', async (t) => {
+t.test('logs a readable reason once for each change', async (t) => {
   const { self, lines } = await selfOnNetwork()
   lines.length = 0
   self.heed('reconnecting', 'no route to host')

@@ -1,4 +1,4 @@
-/** Programs whose reader goes away, or whose words do not fit on the disk: commands end, nodes go on. */
+/** Tests programs whose stdout is closed or full: commands exit, and nodes keep running. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, existsSync, openSync } from 'node:fs'
@@ -18,10 +18,10 @@ const programs = {
 }
 type Program = keyof typeof programs
 
-/** Every write to it finds a full disk. */
+/** A device on which every write fails with ENOSPC. */
 const fullDisk = '/dev/full'
 
-/** Starts a program whose stdout nobody reads, or whose stdout is a full disk. */
+/** Starts a program whose stdout is a closed pipe or a full disk. */
 function startUnheard(program: Program, args: readonly string[], stdout: 'closed' | 'full') {
   const file = stdout === 'full' ? openSync(fullDisk, 'w') : undefined
   const child = spawn(process.execPath, [programs[program], ...args], {
@@ -33,7 +33,7 @@ function startUnheard(program: Program, args: readonly string[], stdout: 'closed
 }
 
 t.test(
-  'a command ends without a word when its reader has gone, and tells of a full disk',
+  'a command exits silently on a closed pipe, and reports a full disk',
   async (t) => {
     const directory = temporaryDirectory(t)
     const data = join(directory, 'data')
@@ -66,12 +66,12 @@ t.test(
   },
 )
 
-t.test('a node goes on without anybody who reads its log, and ends in order', async (t) => {
+t.test('a node keeps running when its log cannot be written, and shuts down cleanly', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0 })
   for (const stdout of ['closed', 'full'] as const) {
     if (stdout === 'full' && !existsSync(fullDisk)) continue
-    // It has much to tell: no mixnet is there.
+    // The mixnet is unreachable, so the node logs a lot.
     const start = [
       'start',
       '--data',
@@ -89,7 +89,7 @@ t.test('a node goes on without anybody who reads its log, and ends in order', as
     node.stderr.destroy()
     const ask = () => askOperatorJson(join(data, 'operator.sock'), 'status')
     for (let asked = 0; asked < 20; ) {
-      // Each question is a line of its log.
+      // Each request adds a line to the node's log.
       if ((await ask()) === undefined) await pause(20)
       else asked += 1
       if (node.exitCode !== null) break

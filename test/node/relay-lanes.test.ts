@@ -1,4 +1,6 @@
-/** The relay with simulated time and nodes: whoever does not answer holds up nobody else, under any schedule. */
+/**
+ * Tests the relay with simulated time and nodes: an unresponsive node must not delay other traffic, under any schedule.
+ */
 import t, { type Test } from 'tap'
 import { backoffMsMax } from '../../node/relay/backoff.js'
 import { StoreFault } from '../../node/store/fault.js'
@@ -14,7 +16,7 @@ import {
   stateOf,
 } from './support/relay-world.js'
 
-t.test('a home that does not answer holds up nobody else', async (t) => {
+t.test('an unresponsive home node does not delay messages to others', async (t) => {
   const world = openWorld(t)
   const slow = world.node('slow home')
   slow.isSilent = () => true
@@ -30,7 +32,7 @@ t.test('a home that does not answer holds up nobody else', async (t) => {
   t.ok((await world.advanceUntil(() => quick.has.size === 1, 60_000)) <= 1_000)
 })
 
-t.test('what is carried to a home that does not answer leaves room for its carrier', async (t) => {
+t.test("messages proxied to an unresponsive home node leave capacity for the proxy's own messages", async (t) => {
   const world = openWorld(t)
   const member = world.node('member')
   world.members.push(member.id)
@@ -47,7 +49,7 @@ t.test('what is carried to a home that does not answer leaves room for its carri
   t.ok((await world.advanceUntil(hasIt, 60_000)) <= 1_000)
 })
 
-t.test('what is carried to one home holds up nothing that is carried to another', async (t) => {
+t.test('messages proxied to one home node do not delay those proxied to another', async (t) => {
   const world = openWorld(t)
   const member = world.node('member')
   world.members.push(member.id)
@@ -66,12 +68,12 @@ t.test('what is carried to one home holds up nothing that is carried to another'
   t.equal(world.relay.counts().queued, 40, 'the others wait')
 })
 
-t.test('homes that do not answer leave the carrier to others in turn', async (t) => {
+t.test('unresponsive home nodes share a proxy fairly with others', async (t) => {
   const world = openWorld(t)
   const member = world.node('member')
   world.members.push(member.id)
   world.node('mirror').isHeard = true
-  // As long as a carrier waits, and not so long that it is asked no more.
+  // This is as long as a proxy waits, but not so long that the relay stops using it.
   member.refusal = refusalOf('not-ready')
   member.latencyMs = 20_000
   for (let i = 0; i < 12; i++) {
@@ -91,7 +93,7 @@ t.test('homes that do not answer leave the carrier to others in turn', async (t)
   t.ok(tookMs <= 100_000, `${tookMs} ms`)
 })
 
-t.test('a carrier that does not answer is passed over for one that does', async (t) => {
+t.test('skips an unresponsive proxy in favour of a working one', async (t) => {
   const world = openWorld(t)
   world.node('mirror').isHeard = true
   for (const label of ['broken member', 'member']) {
@@ -108,7 +110,7 @@ t.test('a carrier that does not answer is passed over for one that does', async 
   t.equal(world.node('member').has.size, 60)
 })
 
-t.test('a node that is connected costs what waits for it', async (t) => {
+t.test('a new connection costs lookups only for the messages that wait for that node', async (t) => {
   const world = openWorld(t)
   world.members.push(world.node('member').id)
   world.node('mirror').isHeard = true
@@ -123,7 +125,7 @@ t.test('a node that is connected costs what waits for it', async (t) => {
   world.register('carried', ['mirror'])
   await world.take(relayed('carried', 'one'))
   await world.advance(0)
-  /** Before anything else has its time. */
+  /** Connects a node, and counts the lookups that this causes before any timer fires. */
   const lookupsFor = async (label: string) => {
     const before = world.lookups
     world.connect(label)
@@ -141,7 +143,7 @@ t.test('a node that is connected costs what waits for it', async (t) => {
   t.strictSame(had, [2, 1, 500])
 })
 
-t.test('of many recipients at one home each has its turn', async (t) => {
+t.test('recipients at the same home node are served in turn', async (t) => {
   const world = openWorld(t)
   const home = world.node('home')
   world.register('many', ['home'])
@@ -155,7 +157,7 @@ t.test('of many recipients at one home each has its turn', async (t) => {
   t.ok(last < 30, `the last of few was number ${last}`)
 })
 
-t.test('a home that cannot be reached from here is reached by a member that can', async (t) => {
+t.test('reaches an unreachable home node through another member as proxy', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['mirror'])
   const member = world.node('member')
@@ -174,7 +176,7 @@ t.test('a home that cannot be reached from here is reached by a member that can'
   t.notOk(member.brought[0]?.message.carried)
 })
 
-t.test('what others bring is for a mailbox here, or carried once', async (t) => {
+t.test('a message from another node is stored locally or proxied at most once', async (t) => {
   const world = openWorld(t)
   const bring = async (message: ReturnType<typeof relayed>, from = 'mirror') => {
     const outcome = world.relay.takeFromNode(nodeIdOf(from), message)
@@ -212,7 +214,7 @@ t.test('what others bring is for a mailbox here, or carried once', async (t) => 
   t.equal(world.relay.counts().queued, 0, 'nothing of it is kept')
 })
 
-t.test('a fault of the database stops it', async (t) => {
+t.test('a database fault stops the relay', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   await world.take(relayed('alice', 'kept'))
@@ -231,9 +233,12 @@ t.test('a fault of the database stops it', async (t) => {
   t.equal(stateOf(world, 'alice', 'kept'), 'stored')
 })
 
-// ---------------------------------------------------------------- any schedule
+// ---------------------------------------------------------------- random schedules
 
-/** Days of losses, refusals, homes that come and go or change, and crashes; then a calm one. */
+/**
+ * Simulates days of losses, refusals, crashes, and home nodes that disconnect or change, followed by a day without
+ * faults.
+ */
 async function runSchedule(t: Test, seed: number): Promise<void> {
   const world = openWorld(t, seed)
   const { chance } = world
@@ -249,7 +254,7 @@ async function runSchedule(t: Test, seed: number): Promise<void> {
     const home = world.node(chance.pick(homes.slice(0, 4)))
     if (act < 6) {
       const taking = world.take(relayed(recipient, label))
-      // Between the taking and the disk, or behind it.
+      // Crashes after the message is accepted, either before or after it reaches the disk.
       if (chance.happens(0.1)) world.crash()
       await taking.then(
         () => taken.set(label, { recipient, label }),
@@ -280,6 +285,6 @@ async function runSchedule(t: Test, seed: number): Promise<void> {
   }
 }
 
-t.test('under any schedule every message that was taken is stored by a home', async (t) => {
+t.test('under any schedule, every accepted message is stored by a home node', async (t) => {
   for (let seed = 1; seed <= 8; seed++) await runSchedule(t, seed)
 })

@@ -1,4 +1,6 @@
-/** The relay with simulated time and nodes: nothing that was taken is lost, whoever is away, lies or crashes. */
+/**
+ * Tests the relay with simulated time and nodes: no accepted message is lost, even if nodes are offline, lie or crash.
+ */
 import t from 'tap'
 import { toWholeHours } from '../../node/mailboxes/message-traces.js'
 import { backoffMs, backoffMsMax } from '../../node/relay/backoff.js'
@@ -21,7 +23,7 @@ import {
   stateOf,
 } from './support/relay-world.js'
 
-t.test('how long is waited', async (t) => {
+t.test('backs off exponentially, with jitter and an upper limit', async (t) => {
   const table = [
     [1, 0, 1_000],
     [1, 0.5, 750],
@@ -33,7 +35,7 @@ t.test('how long is waited', async (t) => {
   for (const [failures, random, ms] of table) t.equal(backoffMs(failures, random), ms)
 })
 
-t.test('a message is queued, brought, and remembered without its envelope', async (t) => {
+t.test('a message is queued, delivered, and then recorded without its envelope', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   const message = relayed('alice', 'one')
@@ -66,7 +68,7 @@ t.test('a message is queued, brought, and remembered without its envelope', asyn
   t.equal(stateOf(world, 'alice', 'one'), 'unknown', 'and forgotten when its time is over')
 })
 
-t.test('what is not taken says why', async (t) => {
+t.test('refuses undeliverable messages with a specific code', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   world.register('homeless', [])
@@ -86,7 +88,7 @@ t.test('what is not taken says why', async (t) => {
   t.strictSame(await world.take(early), { untilMs: testTimeMs + retentionMs }, 'by a clock ahead')
 })
 
-t.test('a home that is away for an hour loses nothing, a restart in between neither', async (t) => {
+t.test('loses nothing while a home node is offline for an hour, even across a restart', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   const messages = Array.from({ length: 50 }, (_, i) => relayed('alice', `during ${i}`))
@@ -107,7 +109,7 @@ t.test('a home that is away for an hour loses nothing, a restart in between neit
   )
 })
 
-t.test('the first home that takes it is used, in the order of the owner', async (t) => {
+t.test("uses the first home node that accepts the message, in the owner's order", async (t) => {
   const world = openWorld(t)
   world.register('alice', ['first', 'second', 'third'])
   const [first, second, third] = ['first', 'second', 'third'].map(world.node)
@@ -139,7 +141,7 @@ t.test('the first home that takes it is used, in the order of the owner', async 
 const idOf = (label: string) => labelBytes(label, 16).join()
 
 t.test(
-  'a full mailbox is asked ever less often, and has the message when it has room',
+  'retries a full mailbox with increasing delays, and delivers once it has space',
   async (t) => {
     const world = openWorld(t)
     world.register('alice', ['home'])
@@ -158,7 +160,7 @@ t.test(
   },
 )
 
-t.test('a clock that was put back makes nobody wait for what it said', async (t) => {
+t.test('setting the clock back does not prolong a retry delay', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   world.connect('home')
@@ -174,7 +176,7 @@ t.test('a clock that was put back makes nobody wait for what it said', async (t)
   t.ok(tookMs <= backoffMsMax, `${tookMs} ms`)
 })
 
-t.test('what one message is refused for does not hold up those behind it', async (t) => {
+t.test('a refused message does not block those behind it', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   const home = world.node('home')
@@ -188,7 +190,7 @@ t.test('what one message is refused for does not hold up those behind it', async
   t.equal(home.has.size, 2)
 })
 
-t.test('what a home has another message for is given up, and holds up nothing', async (t) => {
+t.test('drops a message whose id conflicts at the home node, without blocking others', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   const home = world.node('home')
@@ -206,7 +208,7 @@ t.test('what a home has another message for is given up, and holds up nothing', 
   t.equal(stateOf(world, 'alice', 'even'), 'stored')
 })
 
-t.test('an id that another message has is refused, not answered for it', async (t) => {
+t.test('refuses a different message that reuses an id', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['away'])
   const message = relayed('alice', 'one')
@@ -215,7 +217,7 @@ t.test('an id that another message has is refused, not answered for it', async (
   await t.rejects(world.take(other), { name: 'RefusedError', code: 'malformed' })
 })
 
-t.test('what waits for a name that is not known any more waits until it is', async (t) => {
+t.test('keeps messages for a name that is temporarily unknown until it is known again', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['home'])
   await world.take(relayed('alice', 'early'))
@@ -229,7 +231,7 @@ t.test('what waits for a name that is not known any more waits until it is', asy
   t.equal(stateOf(world, 'alice', 'early'), 'stored')
 })
 
-t.test('many names that nobody takes messages for leave room for others', async (t) => {
+t.test('many undeliverable recipients leave outbox space for others', async (t) => {
   const limits = { ...defaultOutboxLimits, messagesMax: 4_096, recipientMessagesMax: 400 }
   const world = openWorld(t, 1, limits)
   for (let i = 0; i < 12; i++) {
@@ -243,7 +245,7 @@ t.test('many names that nobody takes messages for leave room for others', async 
   t.ok(await world.take(relayed('alice', 'one')))
 })
 
-t.test('more than can be written is refused', async (t) => {
+t.test('refuses messages beyond the write queue limit', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['away'])
   const work = Array.from({ length: 700 }, (_, i) =>
@@ -256,7 +258,7 @@ t.test('more than can be written is refused', async (t) => {
   t.ok(codes.includes('taken'))
 })
 
-t.test('a registration that makes this node a home', async (t) => {
+t.test('delivers locally when a new registration makes this node a home node', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['away'])
   const message = relayed('alice', 'moves')
@@ -268,7 +270,7 @@ t.test('a registration that makes this node a home', async (t) => {
   t.strictSame([...world.here.has.values()], [message])
 })
 
-t.test('what nobody takes expires, and is known to have', async (t) => {
+t.test('an undelivered message expires, and is reported as expired', async (t) => {
   const world = openWorld(t)
   world.register('alice', ['away'])
   world.register('bob', ['away'])
@@ -293,7 +295,7 @@ t.test('what nobody takes expires, and is known to have', async (t) => {
   t.equal(stateOf(world, 'alice', 'in vain'), 'unknown')
 })
 
-t.test('the outbox is bounded, for each recipient too', async (t) => {
+t.test('the outbox is bounded in total and per recipient', async (t) => {
   const limits = {
     messagesMax: 8,
     bytesMax: 10_000,

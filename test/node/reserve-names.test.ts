@@ -1,4 +1,4 @@
-/** Names that a node registers for its community. How members decide is simulated. */
+/** Tests the names that a node reserves for its community. Consensus is mocked. */
 import t from 'tap'
 import type { Answer, Driver } from '../../cluster/ports.js'
 import { type ReservingParts, reserveNames } from '../../node/invitations/reserve-names.js'
@@ -7,7 +7,7 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import { labelBytes, testFederation, testSigner, testTimeMs } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 
-t.test('a name is ours, too, by the claim of a command that was interrupted', async (t) => {
+t.test('a name counts as reserved if the claim of an earlier, interrupted command won it', async (t) => {
   const { chain, federationId } = testFederation(1)
   const current = chain[0].manifest
   const busy = new RefusedError('busy', 'Too many claims are being decided here.')

@@ -1,4 +1,7 @@
-/** Sleeping pages: rung by one node when something comes at another, through a push service on this machine. */
+/**
+ * Tests push notifications for sleeping browsers. When a message arrives at the home node, another node sends the push
+ * through a local mock push service.
+ */
 import { createHash, randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -17,7 +20,7 @@ import { foundSeveral } from './support/several.js'
 
 const bytes = (length: number) => new Uint8Array(randomBytes(length))
 
-/** Of a test: a ring comes as soon as the node has looked whether somebody is there. */
+/** Settings that send a push as soon as the node has checked whether the device is online. */
 const soon: RingSettings = {
   ...defaultRingSettings,
   delayMsMin: 20,
@@ -27,7 +30,7 @@ const soon: RingSettings = {
   ofNumber: { perSecond: 100, burst: 100 },
 }
 
-/** Three nodes: ada is at home at the first, and the last rings pages. */
+/** Starts three nodes. The first is Ada's home node, and the last is the push relay. */
 async function world(t: CleanUp, settings: Partial<RingSettings> = {}) {
   const service = await pushServiceHere(t)
   const several = foundSeveral(t, 3)
@@ -63,7 +66,7 @@ async function world(t: CleanUp, settings: Partial<RingSettings> = {}) {
     secret,
     address,
     place,
-    /** The page turns it on. */
+    /** Enables push notifications, as the page does. */
     async beRung() {
       const left = await anybody.ask({ kind: 'leave-push-address', secret, address })
       const { untilMs = 0 } = expectKind(left, 'leave-push-address')
@@ -86,7 +89,7 @@ async function writeTo(node: RunningNode, recipient = 'ada'): Promise<Uint8Array
   return messageId
 }
 
-t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
+t.test('sends an empty push notification to a sleeping browser', async (t) => {
   const { service, several, home, other, ringing, ada, phone, ...page } = await world(t, {
     delayMsMin: 300,
     delayMsMax: 300,
@@ -99,7 +102,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
   const untilMs = await beRung()
   t.ok(untilMs > Date.now() + 89 * 86_400_000 && untilMs < Date.now() + 92 * 86_400_000)
 
-  await t.test('when something comes, by whatever node', async (t) => {
+  await t.test('when a message arrives through any node', async (t) => {
     const messageIds = [await writeTo(other)]
     await rung(1)
     matches(t, service.pushes, [
@@ -118,14 +121,14 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
     expectKind(await phone.ask({ kind: 'acknowledge', messageIds }), 'acknowledge')
   })
 
-  await t.test('and not while it takes what comes', async (t) => {
+  await t.test('but not while the device is fetching its messages', async (t) => {
     const messageIds = [await writeTo(home)]
     expectKind(await phone.ask({ kind: 'acknowledge', messageIds }), 'acknowledge')
     await new Promise((resolve) => setTimeout(resolve, 450))
     t.equal(service.pushes.length, 1)
   })
 
-  await t.test('the disk of the node that rings does not tell where', async (t) => {
+  await t.test('the disk of the push relay reveals neither the address nor the token', async (t) => {
     const directory = several.directories[2] ?? ''
     const files = readdirSync(directory).filter((name) => name.startsWith('rings.sqlite'))
     t.ok(files.length > 0)
@@ -135,7 +138,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
   })
 
   await t.test(
-    'a redirect is not followed, and a maker that is ill is no reason to forget',
+    'does not follow redirects, and keeps the address if the push service fails',
     async (t) => {
       service.status = 302
       await writeTo(home)
@@ -146,7 +149,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
     },
   )
 
-  await t.test('an address that is gone is forgotten', async () => {
+  await t.test('deletes an address that the push service reports as gone', async () => {
     service.status = 410
     await writeTo(home)
     await rung(3)
@@ -154,7 +157,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
     service.status = 201
   })
 
-  await t.test('whoever takes the address back, or the number, is not rung', async (t) => {
+  await t.test('a device can withdraw its push address and its push token', async (t) => {
     await beRung()
     const back = await anybody.ask({ kind: 'leave-push-address', secret })
     t.strictSame(back, { kind: 'leave-push-address', untilMs: undefined })
@@ -163,7 +166,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
     t.equal(home.status().rings.devices, 0)
   })
 
-  await t.test('who may leave what, and where', async (t) => {
+  await t.test('refuses push registrations that are unauthorised, invalid or sent to the wrong node', async (t) => {
     const at = async (caller: Caller, body: RequestBody) => refusal(await caller.ask(body)).code
     const leave = { kind: 'leave-push-address', secret, address } as const
     const plain = new Caller(home, Date.now)
@@ -178,7 +181,7 @@ t.test('a page that sleeps is rung, and the ring says nothing', async (t) => {
   })
 })
 
-t.test('a ring is due also after the node was off', async (t) => {
+t.test('a pending push is sent after the node restarts', async (t) => {
   const { service, start, home, beRung } = await world(t, {
     delayMsMin: 60_000,
     delayMsMax: 60_000,

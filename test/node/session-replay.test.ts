@@ -3,7 +3,7 @@ import t from 'tap'
 import { adaAtHome } from './support/ada.js'
 import { Caller, expectKind, refusal } from './support/node.js'
 
-t.test('a login that a later logout has overtaken starts no session', async (t) => {
+t.test('a login whose challenge is older than a logout starts no session', async (t) => {
   const { clock, node, phone, loggedIn } = await adaAtHome(t)
   await loggedIn(phone)
   const caller = new Caller(node, clock)

@@ -11,7 +11,7 @@ async function sessionSeconds(caller: Caller): Promise<number> {
   return expectKind(await caller.ask({ kind: 'ping' }), 'ping').sessionSeconds
 }
 
-t.test('a listed device logs in, and its session ends by itself', async (t) => {
+t.test('a listed device logs in, and its session expires', async (t) => {
   const { clock, node, phone } = await adaAtHome(t, hourly)
   const caller = new Caller(node, clock)
   t.equal(await sessionSeconds(caller), 0)
@@ -22,7 +22,7 @@ t.test('a listed device logs in, and its session ends by itself', async (t) => {
   t.equal(await sessionSeconds(caller), 0)
 })
 
-t.test('who may not log in', async (t) => {
+t.test('refuses logins with unlisted keys or for unknown names', async (t) => {
   const { clock, node, owner, phone } = await adaAtHome(t, hourly)
   const caller = new Caller(node, clock)
   const code = async (name: string, device: Signer) =>
@@ -66,7 +66,7 @@ t.test('a second login of a device replaces the first', async (t) => {
   t.equal(node.status().sessions, 2)
 })
 
-t.test('a challenge is taken once, and only in order', async (t) => {
+t.test('a challenge can be used once, and not after a newer one', async (t) => {
   const { clock, node, phone } = await adaAtHome(t, hourly)
   const caller = new Caller(node, clock)
   const older = await caller.challenge('login')
@@ -78,7 +78,7 @@ t.test('a challenge is taken once, and only in order', async (t) => {
 })
 
 t.test(
-  'a logout ends the session wherever it is bound, and an earlier challenge starts no new one',
+  'a logout from any sender ends the session, and an earlier challenge starts no new one',
   async (t) => {
     const { clock, node, phone } = await adaAtHome(t, hourly)
     const there = new Caller(node, clock)
@@ -92,7 +92,7 @@ t.test(
   },
 )
 
-t.test('challenges of another sender, purpose or time', async (t) => {
+t.test('refuses a challenge that has expired or is for another sender or purpose', async (t) => {
   const { clock, node, phone } = await adaAtHome(t, hourly)
   const caller = new Caller(node, clock)
   const code = async (challenge: Uint8Array) =>
@@ -126,7 +126,7 @@ t.test('retiring a name ends all its sessions', async (t) => {
   t.equal(refusal(await caller.session('login', 'ada', phone)).code, 'unknown-name')
 })
 
-t.test('a full table refuses for now', async (t) => {
+t.test('refuses a login as retryable when the session table is full', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock, settings: { routesMax: 1 } })
   const [ada, bob] = [newOwner(), newOwner()]

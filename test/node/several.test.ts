@@ -1,4 +1,4 @@
-/** Several members in one process: founded, started, deciding names together. */
+/** Tests founding and starting several members in one process, and deciding names together. */
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
@@ -19,7 +19,7 @@ import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, refusal } from './support/node.js'
 import { foundSeveral, freePolicy } from './support/several.js'
 
-t.test('a federation is founded once', async (t) => {
+t.test('founding a federation again reuses the existing genesis', async (t) => {
   const root = temporaryDirectory(t)
   const directories = [0, 1, 2, 3].map((i) => join(root, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_000 + i}`])
@@ -57,7 +57,7 @@ t.test('a federation is founded once', async (t) => {
   )
 })
 
-t.test('a genesis file is read back, or refused', async (t) => {
+t.test('a genesis file survives a round trip, and an invalid one is refused', async (t) => {
   const { founded, root } = foundSeveral(t, 3)
   const path = join(root, 'genesis.json')
   writeGenesisFile(path, [founded.genesis])
@@ -115,7 +115,7 @@ t.test('four members certify a name, and a mirror has it too', async (t) => {
   })
 })
 
-t.test('clients hear of a node once it can be asked', async (t) => {
+t.test('advertises a node to clients only once it is reachable', async (t) => {
   const several = foundSeveral(t, 3)
   const [first, second] = several.directories
   if (first === undefined || second === undefined) throw new RangeError('three members')
@@ -137,7 +137,7 @@ t.test('clients hear of a node once it can be asked', async (t) => {
   t.equal(await nodes(), 2)
 })
 
-t.test('a member that has lost its voting key serves, and says why it does not vote', async (t) => {
+t.test('a member that has lost its voting key serves, and reports why it does not vote', async (t) => {
   const several = foundSeveral(t, 4)
   const [first, ...others] = several.directories
   if (first === undefined) throw new RangeError('four nodes')
@@ -156,7 +156,7 @@ t.test('a member that has lost its voting key serves, and says why it does not v
   await t.rejects(several.start(first), { name: 'KeyFileError' })
 })
 
-t.test('an address that is taken is told in a line', async (t) => {
+t.test('reports a listen address that is in use with a one-line error', async (t) => {
   const other = createServer().listen(0, '127.0.0.1')
   t.teardown(() => other.close())
   await once(other, 'listening')

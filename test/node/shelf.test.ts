@@ -1,4 +1,4 @@
-/** Files on a shelf: what is kept, for how long, and what does not fit. */
+/** Tests the blob store: which files it keeps, for how long, and its quotas. */
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -42,7 +42,7 @@ function openTestShelf(
   }
 }
 
-t.test('pieces come in any order, once, and are there for whoever knows the id', async (t) => {
+t.test('stores chunks in any order, once each, and serves them by file id', async (t) => {
   const { shelf, put } = openTestShelf(t)
   t.equal(shelf.state(fileId, startMs), undefined)
   const last = bytesOf(300, 9)
@@ -61,7 +61,7 @@ t.test('pieces come in any order, once, and are there for whoever knows the id',
   matches(t, shelf.counts(), { files: 1, bytes: 1_300 })
 })
 
-t.test('the first piece of a number stays', async (t) => {
+t.test('keeps the first chunk stored under an index, and refuses conflicting ones', async (t) => {
   const { shelf, put } = openTestShelf(t)
   const untilMs = await put()
   t.equal(await put(), untilMs, 'the same again')
@@ -75,7 +75,7 @@ t.test('the first piece of a number stays', async (t) => {
   matches(t, shelf.counts(), { files: 1, bytes: 1_000 })
 })
 
-t.test('a file has 12 MiB and no byte more', async (t) => {
+t.test('limits a file to exactly 12 MiB', async (t) => {
   const { shelf, put } = openTestShelf(t)
   const pieces = Math.ceil(fileBytesMax / 65_000)
   const rest = fileBytesMax - (pieces - 1) * 65_000
@@ -88,7 +88,7 @@ t.test('a file has 12 MiB and no byte more', async (t) => {
   t.equal(shelf.counts().bytes, fileBytesMax)
 })
 
-t.test('a full name keeps nobody else out, and gets room when files expire', async (t) => {
+t.test("a name's full quota does not affect others, and is freed when files expire", async (t) => {
   const bytesPerName = 2 * (1_000 + pieceRowBytes)
   const { shelf, put, sweepAll, rows } = openTestShelf(t, { bytesPerName })
   const untilMs = await put()
@@ -133,18 +133,18 @@ t.test('strangers share half of the quota, until their files expire', async (t) 
   t.equal(await codeOf(put(stranger('four'), untilMs)), 'mailbox-full')
 })
 
-t.test('of a new file all pieces need room, so that no upload ends half-way', async (t) => {
+t.test('accepts a new file only if all of its chunks fit, so that no upload fails halfway', async (t) => {
   const { put, shelf } = openTestShelf(t, { bytesPerName: 4 * (1_000 + pieceRowBytes) })
   t.equal(await codeOf(put({ pieces: 5 })), 'mailbox-full')
   t.equal(shelf.counts().files, 0)
   for (let number = 0; number < 4; number++) await put({ number, pieces: 4 })
 })
 
-t.test('the last quarter of the room is for names that have little', async (t) => {
+t.test('reserves the last quarter of the store for names that use little', async (t) => {
   const ofOne = 1_000 + pieceRowBytes
   const bytesMax = 4_096 * ofOne
   const { put, shelf } = openTestShelf(t, { bytesMax, bytesPerName: bytesMax })
-  // Of many pieces, since each file is asked whether all of it fits.
+  // Uses files with many chunks, because the check for space applies to each file as a whole.
   const files = Array.from({ length: 3 }, (_, i) => labelBytes(`file ${i}`))
   for (const one of files) {
     const all = Array.from({ length: 1_024 }, (_, number) =>
@@ -168,11 +168,11 @@ t.test('the last quarter of the room is for names that have little', async (t) =
   t.equal(await codeOf(beyond), 'mailbox-full', 'then it is full for everybody')
 })
 
-t.test('what was answered is on disk when the node is killed between two pieces', async (t) => {
+t.test('confirmed chunks survive a kill in the middle of an upload', async (t) => {
   const { path, put, shelf } = openTestShelf(t)
   const untilMs = await put({ number: 0, pieces: 3 })
   await put({ number: 2, pieces: 3, piece: bytesOf(40_000, 3) })
-  // What a process leaves that never closes its database.
+  // Copies the files as a process that never closed its database would leave them.
   const left = join(temporaryDirectory(t), 'shelf.sqlite')
   for (const end of ['', '-wal']) copyFileSync(`${path}${end}`, `${left}${end}`)
   const after = openTestShelf(t, {}, left)
@@ -192,7 +192,7 @@ t.test('a large file is removed in steps', async (t) => {
   t.ok(Number(database.sql.pragma('page_count', { simple: true })) < 100, 'the disk has it back')
 })
 
-t.test('the disk tells neither names nor ids', async (t) => {
+t.test('the disk reveals neither names nor file ids', async (t) => {
   const { path, put } = openTestShelf(t)
   const name = 'somebody-with-a-long-name'
   await put({ name, piece: Buffer.from('a piece as it was encrypted') })

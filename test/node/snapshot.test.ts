@@ -22,19 +22,19 @@ async function* chunks(whole: Uint8Array, length: number) {
 const verify = (whole: Uint8Array, federationId?: Uint8Array) =>
   verifySnapshot(chunks(whole, 100), nodeSignatures, federationId)
 
-t.test('a snapshot verifies, in whatever pieces it comes', async (t) => {
+t.test('a snapshot verifies, however it is chunked', async (t) => {
   for (const length of [1, 7, 100, bytes.length]) {
     const facts = await verifySnapshot(chunks(bytes, length), nodeSignatures, first.federationId)
     matches(t, facts, { certificates: 3, epoch: 1, federationId: first.federationId })
   }
 })
 
-t.test('a snapshot without names', async (t) => {
+t.test('a snapshot without names verifies', async (t) => {
   const empty = Buffer.concat([...writeSnapshot({ ...source, certificates: () => [].values() })])
   matches(t, await verify(empty), { certificates: 0 })
 })
 
-t.test('any change is found', async (t) => {
+t.test('detects any corruption or truncation', async (t) => {
   for (let at = 0; at < bytes.length; at += 13) {
     const changed = Buffer.from(bytes)
     changed[at] = (changed[at] ?? 0) ^ 0x20
@@ -48,7 +48,7 @@ t.test('any change is found', async (t) => {
   await t.rejects(verify(bytes, new Uint8Array(32)), { message: /another federation/ })
 })
 
-t.test('a chain that does not hold is blamed on the manifests', async (t) => {
+t.test('reports an invalid manifest chain as such', async (t) => {
   const other = extendFederation(testFederation(1, undefined, 'other'))
   const manifests = () => [first.chain[0], ...other.chain.slice(1)]
   for (const certificates of [source.certificates, () => [].values()]) {
@@ -57,7 +57,7 @@ t.test('a chain that does not hold is blamed on the manifests', async (t) => {
   }
 })
 
-t.test('a forged certificate is found although the hash is right', async (t) => {
+t.test("detects a forged certificate even if the snapshot's hash is right", async (t) => {
   const other = testFederation(1, undefined, 'other')
   const forged = encodeCertificate(certify(other, claimName(other, 'ada')))
   const whole = Buffer.concat([

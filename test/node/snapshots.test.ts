@@ -1,4 +1,4 @@
-/** A store that is checked again, and a snapshot that is taken in. */
+/** Tests verifying a store and importing a snapshot. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -22,7 +22,7 @@ async function* pieces(bytes: Uint8Array) {
   for (let at = 0; at < bytes.length; at += 1_000) yield bytes.subarray(at, at + 1_000)
 }
 
-/** A node that has certified names, one of them updated. */
+/** Starts a node with certified names, one of which has been updated. */
 async function nodeWithNames(t: CleanUp, names: number) {
   const node = await startTestNode(t, { clock: Date.now })
   const caller = new Caller(node, Date.now)
@@ -49,7 +49,7 @@ function looking<Result>(path: string, look: (store: Store) => Result): Result {
   }
 }
 
-t.test('a store is verified while its node runs, and what is wrong is found', async (t) => {
+t.test('verifies a store while its node runs, and detects corruption', async (t) => {
   const { node } = await nodeWithNames(t, 5)
   const { directory, store: path } = node.paths
   const told: unknown[] = []
@@ -80,7 +80,7 @@ t.test('a store is verified while its node runs, and what is wrong is found', as
   matches(t, JSON.parse(told2.stdout), { faultsCount: 2, gaps: 1 })
 })
 
-t.test('a mirror begins with a snapshot', async (t) => {
+t.test('a mirror starts from a snapshot', async (t) => {
   const { node, snapshot } = await nodeWithNames(t, 20)
   const directory = temporaryDirectory(t)
   const file = join(directory, 'names')
@@ -112,7 +112,7 @@ t.test('a mirror begins with a snapshot', async (t) => {
   t.strictSame(new Uint8Array(taken), snapshot, 'the same names to the byte')
 })
 
-t.test('a snapshot of which anything is wrong changes nothing', async (t) => {
+t.test('importing an invalid snapshot changes nothing', async (t) => {
   const { node, snapshot } = await nodeWithNames(t, 3)
   const [genesis] = looking(node.paths.store, (store) => store.manifests())
   if (genesis === undefined) throw new Error('a genesis')
@@ -150,7 +150,7 @@ t.test('a snapshot of which anything is wrong changes nothing', async (t) => {
   matches(t, await take(snapshot, true), { certificatesAdded: 5 })
 })
 
-t.test('a member does not skip the end of an epoch by a snapshot', async (t) => {
+t.test('a member cannot skip closing an epoch by importing a snapshot', async (t) => {
   const several = foundSeveral(t, 1)
   const [directory = ''] = several.directories
   const chain = openGenesis(

@@ -2,7 +2,7 @@ import { isAbsolute, join } from 'node:path'
 import t from 'tap'
 import { usableSocketPath } from '../../node/operator/protocol.js'
 
-t.test('a socket is named by whatever way the system has room for', async (t) => {
+t.test('uses a relative socket path when the absolute one is too long', async (t) => {
   t.equal(usableSocketPath('/data/operator.sock'), '/data/operator.sock')
   const here = process.cwd()
   const rest = 'd'.repeat(88)

@@ -1,6 +1,6 @@
 /**
- * A node that was off, and a clock that is set wrong, cost nobody a message: each waits as long as it should, and dates
- * are right whenever the clock is.
+ * Tests that downtime or a wrong system clock loses no message. Each message is kept for its full retention time, and
+ * dates are right whenever the clock is.
  */
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -66,15 +66,15 @@ function presenceOf(node: Signer, issuedAtMs: number): Presence {
   )
 }
 
-/** A machine whose clock can be set, and the messages of a node on it. */
+/** Simulates a machine with an adjustable clock, which runs a node's message service. */
 function openMachine(t: Test) {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   const time = createVirtualTime(Number.MAX_SAFE_INTEGER)
   const faults: unknown[] = []
   let setMs = 0
-  /** It was asleep for so long: the date went on. */
+  /** The total time spent suspended, during which only the wall clock advanced. */
   let sleptMs = 0
-  /** Whether three other members are there, with the right time. */
+  /** Whether three other members with correct clocks are present. */
   let hasCompany = false
   const dateMs = () => startMs + time.nowMs + sleptMs
   const presences = new Presences({
@@ -92,7 +92,7 @@ function openMachine(t: Test) {
 
   function start() {
     const database = openMailboxDatabase(path)
-    // No power is cut here.
+    // These tests simulate no power loss, so syncing is not needed.
     database.sql.pragma('synchronous = OFF')
     const bootedMs = time.nowMs
     const messages = createMessageService({
@@ -143,7 +143,7 @@ function openMachine(t: Test) {
     set(ms: number) {
       setMs = ms
     },
-    /** In long steps, each with one sweep; the last ones are hours. */
+    /** Advances time in long steps with one sweep each. The last steps are only hours long. */
     async advance(ms: number) {
       for (let left = ms, step = 0; left > 0; left -= step) {
         step = left > dayMs ? dayMs / 2 : Math.min(3 * hourMs, left)
@@ -155,7 +155,7 @@ function openMachine(t: Test) {
       await stop()
       time.runUntil(time.nowMs + awayMs)
       run = start()
-      // First is looked at what was certified meanwhile.
+      // The first sweep only checks the names that were certified in the meantime.
       await machine.advance(1)
       await machine.advance(sweptMs)
     },
@@ -163,7 +163,10 @@ function openMachine(t: Test) {
       sleptMs += ms
       await machine.advance(sweptMs)
     },
-    /** @param sentAtMs by another node, at this date; else by a client */
+    /**
+     * Submits a message.
+     * @param sentAtMs If given, another node relays the message with this send time. Otherwise a client sends it.
+     */
     async take(sentAtMs?: number) {
       const message = messageTo('ada', { sentAtMs: sentAtMs ?? run.messages.now() })
       let untilMs: number | undefined
@@ -212,7 +215,7 @@ const pass =
     advance(ms)
 const restart: Step = (machine) => machine.restart()
 
-/** What happens to a machine. In the end its clock is right, unless the name says that it stays wrong. */
+/** The scenarios for a machine. Its clock ends up correct, unless the scenario's name says that it stays wrong. */
 const cases: readonly (readonly [string, ...Step[]])[] = [
   ['nothing happens'],
   ['off for 3 days', off(3)],
@@ -242,7 +245,10 @@ const cases: readonly (readonly [string, ...Step[]])[] = [
   ['behind for good', set(-60), pass(4 * dayMs)],
 ]
 
-/** Of two weeks a message may lose a day, and be kept for a day longer. A restart may cost as long as between two marks. */
+/**
+ * The tolerance on two weeks of retention: a message may expire a day early or a day late. A restart can add up to the
+ * interval at which the clock is saved.
+ */
 const looseMs = dayMs + 2 * hourMs
 
 for (const [name, ...steps] of cases) {
@@ -278,7 +284,7 @@ for (const [name, ...steps] of cases) {
   })
 }
 
-t.test('what has its time behind it expires while the clock is doubted', async (t) => {
+t.test('messages still expire on time while the clock is distrusted', async (t) => {
   const machine = openMachine(t)
   const { state } = await machine.take()
   await machine.advance(retentionMs - hourMs)
@@ -287,7 +293,7 @@ t.test('what has its time behind it expires while the clock is doubted', async (
   t.equal(state(), 'expired')
 })
 
-t.test('a clock that jumps is doubted for a while, also over a restart', async (t) => {
+t.test('distrusts a clock that jumps for a while, even across a restart', async (t) => {
   for (const [days, patienceMs] of [
     [60, aheadBelievedMs],
     [-60, behindBelievedMs],
@@ -311,7 +317,7 @@ t.test('a clock that jumps is doubted for a while, also over a restart', async (
   }
 })
 
-t.test('members who have the same time end the doubt', async (t) => {
+t.test('trusts the clock again when other members report the same time', async (t) => {
   const machine = openMachine(t)
   machine.meet()
   await machine.advance(2 * hourMs)
@@ -324,7 +330,7 @@ t.test('members who have the same time end the doubt', async (t) => {
   t.equal(machine.messages.date(), machine.dateMs)
 })
 
-t.test('key packages have dates of their own', async (t) => {
+t.test('key packages expire by their own dates, and a wrong clock removes none', async (t) => {
   const machine = openMachine(t)
   const [device = new Uint8Array()] = loginKeys(certificate.registration)
   const body = { lifetimeSeconds: (30 * dayMs) / 1_000, replace: false }
@@ -354,14 +360,14 @@ t.test('the age of a message from another node counts while clocks agree', async
   t.equal(fresh.state(), 'stored', 'our clock was wrong')
 })
 
-t.test('what a clock drifts in the time between two marks adds up to no doubt', async (t) => {
+t.test('clock drift between saves does not accumulate into distrust', async (t) => {
   const database = openMailboxDatabase(join(temporaryDirectory(t), 'messages.sqlite'))
   t.teardown(() => database.close())
   let [wall, elapsed] = [startMs, 0.25]
   const clock = openSteadyClock({ database, wallMs: () => wall, elapsedMs: () => elapsed })
   for (let day = 0; day < 30; day++) {
     await clock.keepMark()
-    // Asleep at night.
+    // The machine is suspended at night.
     wall += dayMs
     elapsed += 16 * hourMs
     t.equal(clock.doubt(), undefined)
@@ -372,7 +378,7 @@ t.test('what a clock drifts in the time between two marks adds up to no doubt', 
   t.ok(Number.isInteger(clock.now()), 'whole milliseconds, as the database takes them')
 })
 
-t.test('other nodes are told when a message was sent by the better of two clocks', async (t) => {
+t.test("reports a message's send time to other nodes by the more reliable of two clocks", async (t) => {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   let [wall, elapsed] = [startMs, 0]
   const open = () => {

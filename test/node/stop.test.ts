@@ -1,4 +1,4 @@
-/** How a node stops, and what makes it stop. */
+/** Tests how a node shuts down, and which faults make it stop. */
 
 import Database from 'better-sqlite3'
 import t from 'tap'
@@ -42,7 +42,7 @@ t.test('a stopping node answers what it accepted and refuses the rest', async (t
   store.close()
 })
 
-t.test('it does not wait for ever', async (t) => {
+t.test('shutdown times out when the mixnet is unreachable', async (t) => {
   const clock = testClock()
   const network = createMemoryNetwork({ waitMsMax: 60_000 })
   const node = await startTestNode(t, { clock, network, settings: { stopMs: 50 } })
@@ -53,7 +53,7 @@ t.test('it does not wait for ever', async (t) => {
   await t.resolves(node.close(), 'closed while the network was out of reach')
 })
 
-t.test('a start that fails leaves nothing behind', async (t) => {
+t.test('a failed start releases all resources', async (t) => {
   const node = await startTestNode(t)
   await node.close()
   const { directory } = node.paths
@@ -65,11 +65,11 @@ t.test('a start that fails leaves nothing behind', async (t) => {
   await again.close()
 })
 
-t.test('a store that fails stops the node', async (t) => {
+t.test('a store failure stops the node', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
-  // What no node does to itself: its table goes away under it.
+  // Provokes a store fault by dropping a table from outside.
   const database = new Database(node.paths.store)
   database.exec('DROP TABLE certificates')
   database.close()
@@ -77,7 +77,7 @@ t.test('a store that fails stops the node', async (t) => {
   matches(t, await node.faulted, { name: 'StoreFault' })
 })
 
-t.test('so do mailboxes that fail', async (t) => {
+t.test('a mailbox database failure stops the node', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
@@ -96,7 +96,7 @@ t.test('so do mailboxes that fail', async (t) => {
   matches(t, await node.faulted, { name: 'StoreFault' })
 })
 
-t.test('a fault that the operator meets stops the door and the deciding too', async (t) => {
+t.test('a fault during an operator request also stops request handling and consensus', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
@@ -108,7 +108,7 @@ t.test('a fault that the operator meets stops the door and the deciding too', as
   matches(t, refusal(await caller.ask({ kind: 'ping' })), { code: 'stopping-down' })
 })
 
-t.test('a fault that a reading request meets fails the claims that wait', async (t) => {
+t.test('a fault during a read request fails the pending claims', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
   const caller = new Caller(node, clock)
@@ -133,7 +133,7 @@ t.test('a fault that a reading request meets fails the claims that wait', async 
   )
 })
 
-t.test('what comes before the node can answer waits, within bounds', async (t) => {
+t.test('buffers a bounded number of requests that arrive during startup', async (t) => {
   const first = await startTestNode(t)
   await first.close()
   const tables = [
@@ -154,7 +154,7 @@ t.test('what comes before the node can answer waits, within bounds', async (t) =
   }
 })
 
-t.test('a carrier that gives up stops the node', async (t) => {
+t.test('a permanent transport failure stops the node', async (t) => {
   const network = createMemoryNetwork()
   let giveUp = () => {}
   const node = await startTestNode(t, { network })

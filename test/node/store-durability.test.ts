@@ -1,4 +1,7 @@
-/** When the store has its log put on disk: a crash of the whole machine cannot be had in a test, its calls can. */
+/**
+ * Tests when the store flushes its write-ahead log. A test cannot crash the machine, so it watches the `fdatasync`
+ * calls.
+ */
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
@@ -9,7 +12,7 @@ import { noWrites } from '../cluster/store-conformance.js'
 import { federation, ownNodeKey, richSlot } from '../cluster/store-samples.js'
 import { temporaryDirectory } from './support/directory.js'
 
-/** The files that are flushed from now on, by inode. */
+/** Returns a live list of the inodes of the files that are flushed after this call. */
 function watchFlushes(t: Test, before: () => void = () => undefined): number[] {
   const original = fs.fdatasyncSync
   const flushed: number[] = []
@@ -26,7 +29,7 @@ function watchFlushes(t: Test, before: () => void = () => undefined): number[] {
   return flushed
 }
 
-t.test('what is durable was flushed before anyone is told', async (t) => {
+t.test('flushes durable writes before confirming them', async (t) => {
   const flushed = watchFlushes(t)
   const real = join(temporaryDirectory(t), 'names.sqlite')
   openStore(real).close()
@@ -57,7 +60,7 @@ t.test('what is durable was flushed before anyone is told', async (t) => {
   }
 })
 
-t.test('a log that cannot be flushed is a fault, and nobody is told', async (t) => {
+t.test('a failed flush is a fault, and the write is not confirmed', async (t) => {
   let isBroken = false
   watchFlushes(t, () => {
     if (isBroken) throw new Error('EIO: i/o error, fdatasync')

@@ -1,4 +1,4 @@
-/** Somebody else reads a node's databases: a back-up, or an operator with `sqlite3`. */
+/** Tests a node's databases while another process reads them, such as a backup or an operator with `sqlite3`. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
@@ -13,7 +13,10 @@ import { deviceKey, messageTo, openTestMailboxes } from './support/mailboxes.js'
 
 const program = fileURLToPath(new URL('support/reading-process.js', import.meta.url))
 
-/** @returns ends it */
+/**
+ * Starts a process that holds a read transaction open.
+ * @returns A function that ends the process.
+ */
 async function startReader(t: Test, path: string): Promise<() => Promise<unknown>> {
   const reader = spawn(process.execPath, [program, path], { stdio: ['pipe', 'pipe', 'inherit'] })
   t.teardown(() => reader.kill('SIGKILL'))
@@ -25,7 +28,7 @@ async function startReader(t: Test, path: string): Promise<() => Promise<unknown
   }
 }
 
-/** Writes so many MiB. */
+/** Writes this many MiB to the database. */
 function fill(path: string, mebibytes: number): void {
   const writer = new Database(path)
   writer.exec('CREATE TABLE much (bytes BLOB)')
@@ -36,7 +39,7 @@ function fill(path: string, mebibytes: number): void {
 
 const logBytes = (path: string) => statSync(`${path}-wal`).size
 
-t.test('mailboxes are tidied without waiting for a reader, and afterwards', async (t) => {
+t.test('a mailbox sweep does not wait for a reader, and empties the log after it has left', async (t) => {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   const { database, mailboxes, store, sweepAll } = openTestMailboxes(t, { path })
   await sweepAll()
@@ -44,7 +47,7 @@ t.test('mailboxes are tidied without waiting for a reader, and afterwards', asyn
   const message = messageTo('ada')
   await store(message)
   const leave = await startReader(t, path)
-  // Whoever waited for the reader would wait for it as long as this test may take.
+  // With this timeout, any wait for the reader would hang the test.
   database.sql.pragma('busy_timeout = 2000000000')
   await mailboxes.acknowledge('ada', deviceKey(1), [message.messageId])
   await sweepAll()
@@ -55,7 +58,7 @@ t.test('mailboxes are tidied without waiting for a reader, and afterwards', asyn
   t.equal(database.sql.pragma('busy_timeout', { simple: true }), 2_000_000_000)
 })
 
-t.test('a log that has grown large is moved while others work', async (t) => {
+t.test('a large write-ahead log is checkpointed in the background', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   const store = openStore(path)
   t.teardown(() => store.close())
@@ -64,12 +67,12 @@ t.test('a log that has grown large is moved while others work', async (t) => {
   store.shrinkLog()
   t.ok(logBytes(path) > 40 * 2 ** 20)
   await leave()
-  // Nobody asks for it, and no commit comes that could do it.
+  // The log must empty without another call or commit.
   await until(() => logBytes(path) === 0, 'the log is empty')
   t.strictSame(store.counts(), { names: 0, certificates: 0 })
 })
 
-t.test('the log of names gets shorter again when its reader has left', async (t) => {
+t.test('the write-ahead log of the name store shrinks after its reader has left', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   const store = openStore(path)
   t.teardown(() => store.close())

@@ -31,7 +31,7 @@ import { type CleanUp, temporaryDirectory } from './support/directory.js'
 const federation = testFederation(1)
 const genesis: CertifiedManifest = newestOf(federation.chain)
 
-/** Certificates of one name: a claim and its updates. */
+/** Builds the certificates of one name: a claim and its updates. */
 function lineage(name: string, length: number): Certificate[] {
   const owner = testOwner(`owner of ${name}`)
   const certificates: Certificate[] = []
@@ -99,7 +99,7 @@ storeConformance(t, 'SQLite', (nodeKey) => {
   }
 })
 
-t.test('what is committed is there, now and after a restart', async (t) => {
+t.test('committed data is readable immediately and after a restart', async (t) => {
   const { store, reopen } = newStore(t)
   store.addManifest(genesis)
   const [claim, update, second] = lineage('ada', 3)
@@ -123,7 +123,7 @@ t.test('what is committed is there, now and after a restart', async (t) => {
   check(reopen())
 })
 
-t.test('counts and root follow what is committed', async (t) => {
+t.test('the counts and the names root track commits', async (t) => {
   const { store, reopen } = newStore(t)
   const empty = store.namesRoot()
   t.strictSame(empty, emptySummary.digest)
@@ -135,7 +135,7 @@ t.test('counts and root follow what is committed', async (t) => {
   t.strictSame(reopen().namesRoot(), root, 'of what is stored, not of its history')
 })
 
-t.test('a root is worked on in parts, and is the same without that', async (t) => {
+t.test('computing the names root incrementally gives the same result', async (t) => {
   const names = ['ada', 'bob', 'cleo', 'dan'].flatMap((name) => lineage(name, 1))
   const one = newStore(t).store
   const other = newStore(t).store
@@ -152,7 +152,7 @@ t.test('a root is worked on in parts, and is the same without that', async (t) =
 })
 
 t.test(
-  'digests of ranges are written now and then, and a crash in between costs none',
+  'range digests are written periodically, and a crash in between loses none',
   async (t) => {
     const path = join(temporaryDirectory(t), 'names.sqlite')
     const open = () => {
@@ -169,7 +169,7 @@ t.test(
     for (let i = 0; i < certificates.length; i++) {
       commit(writer, 1 + i, certificates.slice(Math.max(0, i - 1), i + 1))
       if (i % 5 > 0) continue
-      // Nothing was closed: what is found is what was durable.
+      // The writer is still open, so the reader sees only what a crash would leave.
       const reader = openStore(path, { readonly: true })
       const expected = rangeSetOf(registrations.slice(0, i + 1))
       t.strictSame(reader.namesRoot(), expected.summary('').digest)
@@ -190,7 +190,7 @@ t.test(
 )
 
 t.test(
-  'a store that closes leaves the digests of its buckets, unless a commit has failed',
+  'closing saves the bucket digests, unless a commit has failed',
   async (t) => {
     const path = join(temporaryDirectory(t), 'names.sqlite')
     const open = () => openStore(path, { bucketNamesMax: 1e-4, freshSlotsMax: 8 })
@@ -203,7 +203,7 @@ t.test(
     t.teardown(() => database.close())
     t.ok(Number(database.prepare('SELECT count(*) FROM bucket_digests').pluck().get()) > 0)
 
-    // It fails when the digests in memory have the names already.
+    // This trigger fails the commit after the in-memory digests have been updated.
     database.exec(
       `CREATE TRIGGER fails BEFORE DELETE ON fresh_slots BEGIN SELECT RAISE(ABORT, 'full'); END`,
     )
@@ -227,7 +227,7 @@ t.test(
   },
 )
 
-t.test('slots that crowd one bucket are told apart', async (t) => {
+t.test('distinguishes many slots that share one bucket', async (t) => {
   const { store } = newStore(t)
   const [one] = lineage('ada', 1)
   if (one === undefined) throw new Error('a certificate')
@@ -242,7 +242,7 @@ t.test('slots that crowd one bucket are told apart', async (t) => {
   }
 })
 
-t.test('a decision is stored as a whole or not at all', async (t) => {
+t.test('a commit is atomic', async (t) => {
   const { store, reopen } = newStore(t)
   const [ada] = lineage('ada', 1)
   const [bob] = lineage('bob', 1)
@@ -256,7 +256,7 @@ t.test('a decision is stored as a whole or not at all', async (t) => {
   t.equal(again.batchNumber(0, 0)?.number, 1)
 })
 
-t.test('a damaged record is a fault, not a refusal', async (t) => {
+t.test('a corrupt record is a fault, not a refusal', async (t) => {
   const { path, store, reopen } = newStore(t)
   commit(store, 1, lineage('ada', 1))
   const database = new Database(path)
@@ -265,7 +265,7 @@ t.test('a damaged record is a fault, not a refusal', async (t) => {
   t.throws(() => reopen().newest('ada'), { name: 'StoreFault' })
 })
 
-t.test('what is no store of ours, or of a newer program, is left alone', async (t) => {
+t.test('refuses a foreign database or one of a newer version without modifying it', async (t) => {
   const directory = temporaryDirectory(t)
   const text = join(directory, 'text')
   writeFileSync(
@@ -292,7 +292,7 @@ t.test('what is no store of ours, or of a newer program, is left alone', async (
   t.notOk(existsSync(join(directory, 'missing')))
 })
 
-t.test('migrations are taken once, in order, and as a whole', async (t) => {
+t.test('migrations run once, in order, and atomically', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   openStore(path).close()
   const database = new Database(path)
@@ -325,7 +325,7 @@ t.test('a store that is being written can be read through another connection', a
   t.equal([...certificates].length, 1, 'as it stood when the reading began')
 })
 
-t.test('the lock keeps others off, and is gone with its holder', async (t) => {
+t.test('the lock file is exclusive until its holder releases it', async (t) => {
   const path = join(temporaryDirectory(t), 'lock')
   const lock = takeLock(path)
   t.throws(() => takeLock(path), { name: 'LockedError', message: /another process/ })
@@ -333,7 +333,7 @@ t.test('the lock keeps others off, and is gone with its holder', async (t) => {
   takeLock(path).release()
 })
 
-/** The schema of the first release, as it stands in databases of that version. */
+/** The schema of the first release, exactly as its databases contain it. */
 const firstSchema = `
   CREATE TABLE manifests (epoch INTEGER PRIMARY KEY, bytes BLOB NOT NULL) STRICT;
   CREATE TABLE certificates (
@@ -345,7 +345,7 @@ const firstSchema = `
   PRAGMA user_version = 1;
   PRAGMA application_id = 0x526f6f6b;`
 
-t.test('a store of the first version keeps names, manifests and batch number', async (t) => {
+t.test('migrating a store of the first version keeps its names, manifests and batch number', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   const [ada] = lineage('ada', 1)
   if (!ada) throw new Error('a certificate')
@@ -379,7 +379,7 @@ t.test('a store of the first version keeps names, manifests and batch number', a
   t.equal(store.settled(), 0)
 })
 
-t.test('evidence is kept once for a kind, a member and an epoch', async (t) => {
+t.test('evidence is stored once per kind, member and epoch', async (t) => {
   const { store, reopen } = newStore(t)
   const all = Object.values(evidences)
   write(store, { evidence: all })
@@ -393,7 +393,7 @@ t.test('evidence is kept once for a kind, a member and an epoch', async (t) => {
   )
 })
 
-t.test('the newest is the highest sequence, in whatever order certificates come', async (t) => {
+t.test('the newest certificate is that with the highest sequence, regardless of arrival order', async (t) => {
   const { store } = newStore(t)
   const [claim, update, second] = lineage('ada', 3)
   if (!claim || !update || !second) throw new Error('three certificates')
@@ -402,7 +402,7 @@ t.test('the newest is the highest sequence, in whatever order certificates come'
   t.strictSame(store.newest('ada')?.certificate, second)
   commit(store, 2, [claim])
   t.strictSame(store.newest('ada')?.certificate, second)
-  // Only two names stay in memory.
+  // The cache holds only two names, so these evict the first one.
   for (const name of ['bob', 'cleo', 'dan']) commit(store, 3, lineage(name, 1))
   for (const name of ['bob', 'cleo', 'dan']) store.newest(name)
   commit(store, 4, [update])
@@ -422,7 +422,7 @@ t.test(
   },
 )
 
-t.test('a damaged slot is a fault', async (t) => {
+t.test('a corrupt slot is a fault', async (t) => {
   const path = join(temporaryDirectory(t), 'names.sqlite')
   const store = openStore(path, { nodeKey: ownNodeKey })
   t.teardown(() => store.close())

@@ -41,7 +41,7 @@ t.test('a client that has only the invite registers, and verifies what it looks 
   t.equal(absent.outcome, 'absent')
 })
 
-t.test('the same over the in-memory mixnet', async (t) => {
+t.test('a client reaches the node by its invite over the in-memory mixnet', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network })
   const { addresses } = parseInvite(node.invite)
@@ -58,7 +58,7 @@ t.test('the same over the in-memory mixnet', async (t) => {
   t.equal((await answered).kind, 'ping')
 })
 
-t.test('a session that is about to end is announced to its device', async (t) => {
+t.test('notifies a device before its session expires', async (t) => {
   const clock = testClock()
   const network = createMemoryNetwork()
   const settings = { sweepMs: 5, sessionSeconds: 3_600 }

@@ -1,4 +1,4 @@
-/** What a member's door says of names that are not decided yet. docs/protocol/names.md, "Asking a quorum". */
+/** Tests a member's responses about names that are not decided yet. See docs/protocol/names.md, "Asking a quorum". */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
@@ -46,7 +46,10 @@ function neverAsked(): never {
   throw new Error('nobody asks for it here')
 }
 
-/** The door of one member of four who hears nobody; time passes when the test says so. */
+/**
+ * Creates the request handler of one member of four that receives nothing from its peers. Timers fire only when the
+ * test triggers them.
+ */
 function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefined, settings = {}) {
   const store = openStore(join(temporaryDirectory(t), 'names.sqlite'), { nodeKey: ownNodeKey })
   t.teardown(() => store.close())
@@ -160,7 +163,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
     faults,
     turn,
     replyBlocks,
-    /** Asks, and lets the driver take the claim. */
+    /** Sends a register request, and runs the driver's turn that accepts the claim. */
     async register(registration: Registration, owner: string, tag = newTag()) {
       const asked = expectKind(
         await ask({ kind: 'challenge', purpose: 'register' }, tag),
@@ -174,7 +177,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
       turn()
       return { answer }
     },
-    /** Everyone who waits for a decision has waited long enough. */
+    /** Fires the timeouts of all requests that wait for a decision. */
     passPendingMs() {
       for (const one of [...waiting]) {
         if (one.ms !== all.pendingMs) continue
@@ -192,7 +195,7 @@ function hear(driver: Driver, registration: Registration): void {
 
 const ada = claimName(federation, 'ada')
 
-t.test('a claim that is not decided in time is pending, and its owner is told later', async (t) => {
+t.test('answers an undecided claim as pending, and pushes the decision later', async (t) => {
   const { register, driver, undecided, pushed, passPendingMs, turn } = memberDoor(t)
   const tag = newTag()
   const { answer } = await register(ada, 'owner of ada', tag)
@@ -216,7 +219,7 @@ t.test('a claim that is not decided in time is pending, and its owner is told la
   t.equal(expectKind(await again.answer, 'register').outcome, 'certified')
 })
 
-t.test('nobody is told by reply blocks that have ended meanwhile', async (t) => {
+t.test('does not push a decision into expired reply blocks', async (t) => {
   const { register, driver, pushed, passPendingMs, turn, replyBlocks } = memberDoor(t)
   replyBlocks.liveMs = 0
   const { answer } = await register(ada, 'owner of ada')
@@ -228,7 +231,7 @@ t.test('nobody is told by reply blocks that have ended meanwhile', async (t) => 
 })
 
 t.test(
-  'whoever asks again waits with the others, and one who waits is not also told',
+  'a repeated request waits with the others, and gets no push in addition to its response',
   async (t) => {
     const { register, driver, undecided, pushed, passPendingMs, turn } = memberDoor(t)
     const tag = newTag()
@@ -247,7 +250,7 @@ t.test(
   },
 )
 
-t.test('a rival is told who won, at once or later', async (t) => {
+t.test('a rival learns who won, in the response or by a later push', async (t) => {
   const { register, driver, pushed, passPendingMs, turn } = memberDoor(t)
   const rivals = ['bob', 'cleo'].map((owner) => {
     const content = claimContent(federation, 'ada', { ownerKey: testOwner(owner).publicKey })
@@ -270,7 +273,7 @@ t.test('a rival is told who won, at once or later', async (t) => {
   )
 })
 
-t.test('more undecided claims than there is room for are busy', async (t) => {
+t.test('refuses claims as busy when the slot table is full', async (t) => {
   const settings = { deciding: { ...unhurried.deciding, slotsMax: 1 } }
   const { register, undecided } = memberDoor(t, undefined, settings)
   await register(ada, 'owner of ada')
@@ -279,7 +282,7 @@ t.test('more undecided claims than there is room for are busy', async (t) => {
   t.equal(undecided.size, 1)
 })
 
-t.test('who stops waiting is told the same, and no later than now', async (t) => {
+t.test('stopWaiting answers all waiting requests as pending at once', async (t) => {
   const { register, undecided, passPendingMs, pushed, driver, turn } = memberDoor(t)
   const waiting = await Promise.all([1, 2].map(() => register(ada, 'owner of ada')))
   undecided.stopWaiting()
@@ -292,7 +295,7 @@ t.test('who stops waiting is told the same, and no later than now', async (t) =>
   t.equal(pushed.length, 2)
 })
 
-t.test('a refusal and a fault reach whoever waits', async (t) => {
+t.test('a driver fault fails the waiting requests', async (t) => {
   const { register, driver, undecided } = memberDoor(t)
   const { answer } = await register(ada, 'owner of ada')
   const fault = new Error('the disk is gone')
@@ -301,7 +304,7 @@ t.test('a refusal and a fault reach whoever waits', async (t) => {
   t.equal(undecided.size, 0)
 })
 
-t.test('lookups: absent, found, pending, and nothing from who has not settled', async (t) => {
+t.test('lookups answer absent, found or pending, and are refused until the member has settled', async (t) => {
   const lookup = (door: ReturnType<typeof memberDoor>, name: string) =>
     door.ask({ kind: 'lookup', name })
   const settled = memberDoor(t, (store) =>
@@ -344,7 +347,7 @@ t.test('lookups: absent, found, pending, and nothing from who has not settled', 
   matches(t, mixed, { outcome: 'found', more: undefined }, 'a refusal ends the row')
 })
 
-/** Nobody knows of a later vote of ours. */
+/** Completes the restart check: no peer knows of a later vote by this member. */
 function hearNumbers(driver: Driver): void {
   for (const [i, { node }] of federation.members.entries()) {
     if (i === ownMember) continue

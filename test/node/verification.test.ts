@@ -1,4 +1,4 @@
-/** Certificates opened on worker threads. */
+/** Tests the verification of certificates on worker threads. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -48,7 +48,7 @@ function withWorker(t: Tap, program: string): ClosableVerification {
 
 type Tap = { teardown(run: () => unknown): unknown }
 
-t.test('many are opened by a worker, each for itself', async (t) => {
+t.test('a worker verifies a large batch, with a separate result for each certificate', async (t) => {
   const verification = createVerification({ threads: 2 })
   t.teardown(() => verification.close())
   const [first, second] = good as [EncodedCertificate, EncodedCertificate]
@@ -66,7 +66,7 @@ t.test('many are opened by a worker, each for itself', async (t) => {
   t.equal(verification.running, 2)
 })
 
-t.test('they are opened under the chain that is given', async (t) => {
+t.test('verifies against the given manifest chain', async (t) => {
   const verification = createVerification({ threads: 1 })
   t.teardown(() => verification.close())
   const other = testFederation(4, undefined, 'another')
@@ -76,7 +76,7 @@ t.test('they are opened under the chain that is given', async (t) => {
   t.strictSame(new Set(await open(verification, good, longer)), new Set([true]))
 })
 
-t.test('few are left to the main thread, and no worker is started', async (t) => {
+t.test('leaves a small batch to the main thread without starting a worker', async (t) => {
   const verification = createVerification()
   t.teardown(() => verification.close())
   let isWithin = true
@@ -91,7 +91,7 @@ t.test('few are left to the main thread, and no worker is started', async (t) =>
   t.equal(verification.running, 0)
 })
 
-t.test('workers end when there is nothing to do, and start again', async (t) => {
+t.test('workers exit when idle, and restart on demand', async (t) => {
   const verification = createVerification({ threads: 1, idleMs: 1 })
   t.teardown(() => verification.close())
   for (let i = 0; i < 2; i++) {
@@ -108,12 +108,12 @@ t.test('a worker that fails leaves its work to the main thread', async (t) => {
   }
 })
 
-t.test('a worker that is behind is given no more, and closing answers everyone', async (t) => {
+t.test('a backlogged worker gets no more work, and closing answers all pending calls', async (t) => {
   const silent =
     "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => {})"
   const verification = withWorker(t, silent)
   const answers = Array.from({ length: 40 }, () => open(verification, good))
-  // Two workers hold sixteen each; the rest is answered at once.
+  // Each of the two workers holds sixteen jobs. The rest are answered at once.
   t.strictSame(await Promise.all(answers.slice(32)), Array(8).fill(undefined))
   await verification.close()
   t.strictSame(await Promise.all(answers), Array(40).fill(undefined))

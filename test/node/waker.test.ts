@@ -1,4 +1,7 @@
-/** When a home node has a device rung. Time and the node that rings are simulated; the database is real. */
+/**
+ * Tests when a home node requests a push notification for a device. Time and the push relay are simulated; the database
+ * is real.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import { openRingDatabase } from '../../node/push/database.js'
@@ -12,7 +15,7 @@ import { startMs } from './support/mailboxes.js'
 
 const hourMs = 3_600_000
 
-t.test('something comes while the last ring is on its way', async (t) => {
+t.test('a message that arrives while a push is in flight keeps another push due', async (t) => {
   const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
   const numbers = new RingNumbers(database, defaultRingSettings.keepMs)

@@ -1,4 +1,4 @@
-/** What an operator is told to look at, and when a node counts as healthy. */
+/** Tests the warnings that a node shows its operator, and when it counts as healthy. */
 import t from 'tap'
 import type { FormerAddressStatus } from '../../node/addresses/former-status.js'
 import { type HealthFacts, healthOf } from '../../node/status/health.js'
@@ -79,7 +79,7 @@ const withoutKey = (index: number): Manifest =>
     }),
   )
 
-t.test('warnings', async (t) => {
+t.test("warns about each condition that needs the operator's attention", async (t) => {
   t.strictSame(warningsOf(good), [])
   const [{ manifest: two }] = testFederation(2).chain
   const [{ manifest: one }] = testFederation(1).chain
@@ -162,7 +162,7 @@ t.test('warnings', async (t) => {
   t.strictSame(warningsOf({ ...good, manifest: one, peers: [], hasOverlay: false }), [], 'alone')
 })
 
-t.test('health', async (t) => {
+t.test('reports whether the node is healthy, and if not, why', async (t) => {
   const well: HealthFacts = {
     nowMs: 1_000_000,
     state: 'serving',

@@ -19,7 +19,7 @@ const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
   (file) => file.endsWith('.ts') && !/^(generated|nym-api)\//.test(file),
 )
 
-/** All of proto as one script that leaves its exports in the global `proto`. */
+/** Bundles all of proto/ into one script that puts its exports into the global `proto`. */
 async function bundle(): Promise<string> {
   const result = await build({
     stdin: {
@@ -52,7 +52,10 @@ const facts = JSON.stringify({
   genesis: bytesToHex(encodeCertifiedManifest(federation.chain[0])),
   certificate: bytesToHex(encodeCertificate(certificate)),
 })
-/** What a page does with an answer: opens it offline and names whose it is; also shows that lies fail. */
+/**
+ * A script that verifies a certificate offline, as a page would, and reports its name. It also checks that a tampered
+ * copy fails.
+ */
 const script = `(({ federationId, genesis, certificate }) => {
   const { hexToBytes, portableSignatures: signatures } = proto
   const manifest = proto.decodeCertifiedManifest(hexToBytes(genesis))
@@ -66,7 +69,7 @@ const script = `(({ federationId, genesis, certificate }) => {
   }
 })(${facts})`
 
-/** A message of nymCHAT there and back. */
+/** A script that encrypts and decrypts a nymCHAT message. */
 const nymchatScript = `(() => {
   const [alice, bob] = [1, 2].map((digit) => new Uint8Array(32).fill(digit))
   const [sender, recipient] = [alice, bob].map(proto.p256Signer)
@@ -78,7 +81,7 @@ const nymchatScript = `(() => {
 })()`
 
 t.test(
-  'proto bundles for browsers and touches nothing but the language and text coding',
+  'proto bundles for browsers and needs only the language, TextEncoder and TextDecoder',
   async (t) => {
     const text = await bundle()
     const required = [...text.matchAll(/(?:require\(|from |import\()\s*["']([^"']+)["']/g)]
@@ -86,7 +89,7 @@ t.test(
       builtinModules.includes(name.replace(/^node:/, '')),
     )
     t.strictSame(builtin, [])
-    // A context with the language and text coding alone: no process, Buffer, crypto, timers, sockets.
+    // This context has only the language and text encoding: no process, Buffer, crypto, timers or sockets.
     const context = vm.createContext({ TextDecoder, TextEncoder })
     vm.runInContext(text, context)
     t.equal(vm.runInContext(script, context), 'alice bad-signature')
@@ -94,7 +97,7 @@ t.test(
   },
 )
 
-t.test('a page opens a certificate', { skip }, async (t) => {
+t.test('a real browser verifies a certificate', { skip }, async (t) => {
   const text = await bundle()
   const server = createServer((_request, response) => {
     response.setHeader('content-type', 'text/html; charset=utf-8')

@@ -1,4 +1,4 @@
-/** Bytes compared and written as text: short ones and long ones take different ways. */
+/** Tests comparing bytes and encoding them as text. Short and long inputs take different code paths. */
 import t from 'tap'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 
@@ -6,14 +6,14 @@ function numbered(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, i) => (i * 167 + length) & 0xff)
 }
 
-/** The same bytes at an odd place of a larger buffer. */
+/** Copies the bytes to an unaligned offset in a larger buffer. */
 function moved(bytes: Uint8Array): Uint8Array {
   const room = new Uint8Array(bytes.length + 7).fill(0xee)
   room.set(bytes, 3)
   return room.subarray(3, 3 + bytes.length)
 }
 
-t.test('bytes are equal, or differ wherever one of them does', async (t) => {
+t.test('equalBytes detects a difference at any position', async (t) => {
   for (const length of [0, 1, 32, 255, 256, 257, 258, 259, 260, 1_131]) {
     const bytes = numbered(length)
     t.ok(equalBytes(bytes, moved(bytes)), `${length}`)
@@ -28,7 +28,7 @@ t.test('bytes are equal, or differ wherever one of them does', async (t) => {
   }
 })
 
-t.test('hex is what Buffer writes, for every length and byte', async (t) => {
+t.test('bytesToHex matches Buffer for every length and byte', async (t) => {
   for (let length = 0; length <= 130; length++) {
     const bytes = moved(numbered(length))
     t.equal(bytesToHex(bytes), Buffer.from(bytes).toString('hex'))

@@ -26,7 +26,7 @@ const alice = claimName(four, 'alice')
 const certificate = certify(four, alice)
 const vote = certifiedVote(certificate)
 
-t.test('a certificate that travelled is opened offline', async (t) => {
+t.test('a certificate survives a round trip and verifies offline', async (t) => {
   for (const federation of [one, four]) {
     for (const siblings of [0, 1, 63]) {
       const made = certify(federation, claimName(federation, 'alice'), { siblings, round: 2 })
@@ -40,7 +40,7 @@ t.test('a certificate that travelled is opened offline', async (t) => {
   }
 })
 
-t.test('certificates of closed epochs stay valid; those of unknown epochs wait', async (t) => {
+t.test('certificates of closed epochs stay valid, and those of unknown epochs are refused as such', async (t) => {
   const later = extendFederation(four)
   t.ok(openCertificate(certificate, later.chain, nodeSignatures))
   const second = certify(later, claimName(later, 'bob'))
@@ -134,7 +134,7 @@ const wrong: [string, Partial<Certificate>, string][] = [
   ],
 ]
 for (const [name, change, code] of wrong) {
-  t.test(`refused: ${name}`, async (t) => {
+  t.test(`refuses a certificate: ${name}`, async (t) => {
     const changed = { ...certificate, ...change }
     t.throws(() => openCertificate(changed, four.chain, nodeSignatures), { code })
   })

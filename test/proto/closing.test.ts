@@ -43,7 +43,7 @@ const content = { federationId: four.federationId, epoch: 0, member: 1 }
 const signer = (four.members[1] as TestMember).voting(0)
 const closing = signClosing({ ...content, ...coverSummary(cover) }, signer)
 
-t.test('a closing and what it covers travel and verify', async (t) => {
+t.test('a CLOSE and its content survive a round trip and verify', async (t) => {
   const again = decodeClosing(encodeClosing(closing))
   t.strictSame(again, closing)
   const part = decodeClosingPart(encodeClosingPart(cover))
@@ -62,7 +62,7 @@ t.test('a closing and what it covers travel and verify', async (t) => {
   t.ok(verifyCover(known, whole, four.chain, nodeSignatures))
 })
 
-t.test('a closing is signed by its member with the voting key of its epoch', async (t) => {
+t.test('a CLOSE must be signed by its member with the voting key of its epoch', async (t) => {
   const summary = coverSummary(cover)
   const node = (four.members[1] as TestMember).node
   const later = (four.members[1] as TestMember).voting(1)
@@ -78,7 +78,7 @@ t.test('a closing is signed by its member with the voting key of its epoch', asy
   t.throws(() => verifyClosing(future, four.chain, nodeSignatures), { code: 'unknown-epoch' })
 })
 
-t.test('a cover that is not the signed one, or not sound, is refused', async (t) => {
+t.test('refuses CLOSE content that is invalid or does not match the signed roots', async (t) => {
   const known = verifyClosing(closing, four.chain, nodeSignatures)
   const [first, ...rest] = locks as [Lock, ...Lock[]]
   const others: [string, ClosingCover][] = [
@@ -125,14 +125,14 @@ t.test('a cover that is not the signed one, or not sound, is refused', async (t)
   )
 })
 
-t.test('an empty closing, of a member that knows nothing, holds', async (t) => {
+t.test('an empty CLOSE is valid', async (t) => {
   const nothing = { certified: [], locks: [] }
   const made = signClosing({ ...content, ...coverSummary(nothing) }, signer)
   const known = verifyClosing(decodeClosing(encodeClosing(made)), four.chain, nodeSignatures)
   t.ok(verifyCover(known, nothing, four.chain, nodeSignatures))
 })
 
-t.test('a lock taken over from an earlier epoch verifies against that epoch', async (t) => {
+t.test('a lock adopted from an earlier epoch verifies against that epoch', async (t) => {
   const later = extendFederation(four)
   const [old] = locks as [Lock]
   t.ok(verifyLock(old, later.chain, nodeSignatures))

@@ -93,7 +93,7 @@ function refused(t: Tap, evidence: Evidence, code: string, what: string): void {
   t.throws(() => verifyEvidence(evidence, four.chain, nodeSignatures), { code }, what)
 }
 
-t.test('two votes of one turn expose their member', async (t) => {
+t.test('two different votes in the same round and phase expose their member', async (t) => {
   const first = proven()
   exposes(t, { kind: 'votes', first, second: proven({ value: bob.id }) })
   exposes(t, { kind: 'votes', first, second: proven({ value: undefined }, 2, 9) })
@@ -122,7 +122,7 @@ t.test('two votes of one turn expose their member', async (t) => {
   refused(t, { kind: 'votes', ...future }, 'unknown-epoch', 'of an unknown epoch')
 })
 
-t.test('two proposals of one turn expose their member', async (t) => {
+t.test('two different proposals in the same round expose their member', async (t) => {
   const content = {
     federationId: four.federationId,
     epoch: 0,
@@ -154,7 +154,7 @@ t.test('two proposals of one turn expose their member', async (t) => {
   refused(t, { kind: 'proposals', first, second: forged }, 'bad-signature', 'forged')
 })
 
-t.test('two closings of one epoch expose their member', async (t) => {
+t.test('two different CLOSEs of one epoch expose their member', async (t) => {
   const empty = close({ certified: [], locks: [] })
   const full = close({ certified: certifiedOf(names), locks: [] })
   exposes(t, { kind: 'closings', first: empty, second: full })
@@ -167,7 +167,7 @@ t.test('two closings of one epoch expose their member', async (t) => {
   refused(t, { kind: 'closings', first: empty, second: next }, 'malformed', 'of another epoch')
 })
 
-t.test('a closing that hides a lock exposes its member, wherever the slot belongs', async (t) => {
+t.test('a CLOSE that hides a lock exposes its member, wherever the slot sorts', async (t) => {
   for (const [i, hidden] of names.entries()) {
     const others = names.filter((_, other) => other !== i)
     const vote = proven({ slot: hidden.slot, value: hidden.id })
@@ -185,7 +185,7 @@ t.test('a closing that hides a lock exposes its member, wherever the slot belong
   }
 })
 
-t.test('no honest closing is evidence', async (t) => {
+t.test('an honest CLOSE can never be used as evidence', async (t) => {
   const [first, second, ...rest] = names as [Registration, Registration, ...Registration[]]
   const vote = proven({ slot: first.slot, value: first.id })
   const honest: [string, ClosingCover][] = [
@@ -248,12 +248,12 @@ t.test('no honest closing is evidence', async (t) => {
   )
 })
 
-/** None, each alone, each two in both orders. */
+/** Returns the empty selection, every single item, and every ordered pair. */
 function choices<Item>(items: readonly Item[]): Item[][] {
   return [[], ...items.map((item) => [item]), ...items.flatMap((a) => items.map((b) => [a, b]))]
 }
 
-t.test('neighbours that are none prove nothing', async (t) => {
+t.test('entries that are not adjacent do not prove that a lock is missing', async (t) => {
   const hidden = names[4] as Registration
   const others = names.filter((one) => one !== hidden)
   const cover = { certified: certifiedOf(others), locks: [] }

@@ -22,7 +22,7 @@ const request = (one: wire.Request.$Properties) =>
 const response = (one: wire.Response.$Properties) =>
   concatBytes(Uint8Array.of(1), encode(wire.Response, { requestId: id, ...one }))
 
-t.test('requests about files, at their limits and beyond', async (t) => {
+t.test('accepts file requests at their limits, and refuses them beyond', async (t) => {
   const long = new Uint8Array(limits.pieceBytesMax + 1)
   const right: [string, wire.Request.$Properties][] = [
     ['the last of 1,024 pieces', { shelve: { ...shelve, number: 1_023, pieces: 1_024 } }],
@@ -49,7 +49,7 @@ t.test('requests about files, at their limits and beyond', async (t) => {
   }
 })
 
-t.test('answers about files that are malformed', async (t) => {
+t.test('refuses malformed file responses', async (t) => {
   const isThere = Uint8Array.of(0b11)
   t.ok(decodeResponse(response({ shelfState: { pieces: 2, isThere, untilMs: 5 } })))
   const wrong: [string, wire.Response.$Properties, string][] = [
@@ -66,7 +66,7 @@ t.test('answers about files that are malformed', async (t) => {
   }
 })
 
-t.test('the first piece is the lowest bit', async (t) => {
+t.test('the first chunk is the lowest bit of the bitmap', async (t) => {
   const isThere = Array.from({ length: 10 }, (_, i) => i === 0 || i === 9)
   const bytes = encodeResponse({
     requestId: id,
@@ -76,7 +76,7 @@ t.test('the first piece is the lowest bit', async (t) => {
   t.strictSame([...(shelfState?.isThere ?? [])], [0b1, 0b10])
 })
 
-t.test('the largest piece fits a request, and its answer the reply blocks of one', async (t) => {
+t.test('the largest chunk fits into a request, and its response into the reply blocks of one request', async (t) => {
   const largest = new Uint8Array(limits.pieceBytesMax)
   const name = 'n'.repeat(limits.nameLengthLimit)
   const pieces = limits.filePiecesMax

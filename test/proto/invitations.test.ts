@@ -1,4 +1,4 @@
-/** Names by invitation, as far as everybody can check it offline: the policy's mark, vouchers, codes and links. */
+/** Tests the parts of names by invitation that can be verified offline: the policy flag, vouchers, codes and links. */
 
 import t from 'tap'
 import { dayOf } from '../../proto/basics/days.js'
@@ -24,7 +24,7 @@ const policy: Policy = {
 }
 
 t.test(
-  'a policy says that names are by invitation in a number that every version takes',
+  'the invitation flag is encoded in an existing policy field that older versions accept',
   async (t) => {
     const closed: Policy = { ...policy, isByInvitation: true }
     t.strictSame(readPolicy(policyToWire(policy)), policy)
@@ -50,7 +50,7 @@ t.test(
   },
 )
 
-t.test('a voucher is read as it was signed, and holds for nothing else', async (t) => {
+t.test('a voucher survives a round trip, and fails verification if altered', async (t) => {
   const read = decodeVoucher(encodeVoucher(voucher))
   t.strictSame(read, voucher)
   verifyVoucher(read, portableSignatures)
@@ -63,7 +63,7 @@ const secret = labelBytes('secret', 16)
 const nodeKey = labelBytes('node key')
 const code = formatInvitationCode(secret, nodeKey)
 
-t.test('a code is read as people type it, and a slip is found', async (t) => {
+t.test('parses a code as people type it, and detects typos', async (t) => {
   const expected = { secret, node: nodeKey.subarray(0, 6) }
   t.match(code, /^[A-Z2-7]{40}$/)
   const spaced = code.match(/.{5}/g)?.join(' ') ?? ''
@@ -93,7 +93,7 @@ const links = [formatInvite(invite), formatShortInvite(invite) ?? ''].map((one) 
   withInvitationCode(one, code),
 )
 
-t.test('a link brings its code, however it was pasted', async (t) => {
+t.test('extracts the code from a link, however it was pasted', async (t) => {
   const lines = (one: string, width: number) =>
     one.match(new RegExp(`.{1,${width}}`, 'g'))?.join('\n') ?? ''
   for (const link of links) {
@@ -115,7 +115,7 @@ t.test('a link brings its code, however it was pasted', async (t) => {
 })
 
 t.test(
-  'a link that a messenger has cut off says so, and lets nobody in without a name',
+  'reports a truncated link as cut off, instead of accepting it without its code',
   async (t) => {
     for (const link of links) {
       const begins = link.length - code.length

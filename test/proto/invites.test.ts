@@ -1,4 +1,4 @@
-/** Invites as people pass them on: pasted out of anything, typed, cut off. */
+/** Tests parsing invites as people share them: pasted from other programs, typed, or truncated. */
 import t from 'tap'
 import { formatInvite, type Invite, parseInvite } from '../../proto/invites/invite.js'
 import { mixnetAddressOf, mixnetKeysOf, pastedAddress } from '../../proto/invites/mixnet-address.js'
@@ -6,13 +6,13 @@ import { formatShortInvite } from '../../proto/invites/short-invite.js'
 
 const federationId = Uint8Array.from({ length: 32 }, (_, i) => i * 7 + 1)
 const keyOf = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (first + i * 37) % 256)
-/** The keys of the first have 44 characters, the others 43. */
+/** The keys of the first address have 44 characters, and those of the others 43. */
 const addresses = [250, 9, 0].map((first) => {
   return mixnetAddressOf([keyOf(first), keyOf(first + 1), keyOf(first)])
 })
 const invites = [1, 2, 3].map((count) => ({ federationId, addresses: addresses.slice(0, count) }))
 
-/** In lines, as mail programs and terminals break them. */
+/** Wraps text into lines, as mail clients and terminals do. */
 const inLines = (text: string, width: number, between = '\n') =>
   text.match(new RegExp(`.{1,${width}}`, 'g'))?.join(between) ?? ''
 
@@ -54,7 +54,7 @@ const pastes: readonly (readonly [how: string, paste: (invite: string) => string
   ],
 ]
 
-t.test('an invite is found in whatever it was pasted with, long or short', async (t) => {
+t.test('finds a long or short invite in any pasted text', async (t) => {
   for (const invite of invites) {
     const short = formatShortInvite(invite) ?? ''
     for (const text of [formatInvite(invite), short, short.toLowerCase()]) {
@@ -65,11 +65,11 @@ t.test('an invite is found in whatever it was pasted with, long or short', async
   }
 })
 
-t.test('the short one: for a QR code of capital letters, and with a slip told', async (t) => {
+t.test('the short form uses only capitals and digits for QR codes, and detects typos', async (t) => {
   const [invite = { federationId, addresses }] = invites
   const short = formatShortInvite(invite) ?? ''
   t.match(short, /^ROOKERY:[A-Z2-7]{212}$/)
-  // Computed apart from this code, with Python's base64 and hashlib.
+  // Computed independently with Python's base64 and hashlib.
   t.equal(short.slice(0, 40), 'ROOKERY:AEAQQDYWDUSCWMRZIBDU4VK4MNVHC6D7')
   for (let at = 'ROOKERY:'.length; at < short.length; at++) {
     const slip = short.slice(0, at) + (short[at] === 'A' ? 'B' : 'A') + short.slice(at + 1)
@@ -81,11 +81,11 @@ t.test('the short one: for a QR code of capital letters, and with a slip told', 
   t.equal(formatShortInvite({ federationId, addresses: ['a.b@c'] }), undefined)
 })
 
-t.test('one that is cut off says so, wherever it ends', async (t) => {
+t.test('reports a truncated invite as cut off, wherever it ends', async (t) => {
   const [one, two] = invites.map(formatInvite) as [string, string]
   const told = /cut off|shortened/
   for (const text of [one, formatShortInvite(invites[0] as Invite) ?? '']) {
-    // The last character of a key may be missing without a trace in the long form.
+    // In the long form, a missing last character of a key may be undetectable.
     const lastTold = text === one ? text.length - 1 : text.length
     for (let length = 12; length < lastTold; length++) {
       if (length - 'rookery:'.length >= 64 && text === one && length < 105) continue
@@ -100,14 +100,14 @@ t.test('one that is cut off says so, wherever it ends', async (t) => {
   t.throws(() => parseInvite('rookery: a place for names'), { code: 'malformed' })
 })
 
-t.test('text that goes on and on is not looked at for long', async (t) => {
+t.test('refuses very long input quickly, with a short error message', async (t) => {
   for (const text of ['rookery:'.repeat(50_000), `rookery:${'a '.repeat(500_000)}`]) {
     t.throws(() => parseInvite(text), { code: 'malformed', message: /^.{1,300}$/s })
   }
   t.throws(() => parseInvite(`rookery:${' '.repeat(1_000_000)}`), { code: 'malformed' })
 })
 
-t.test('mixnet addresses as they are typed', async (t) => {
+t.test('parses typed and pasted mixnet addresses', async (t) => {
   for (const address of addresses) {
     const keys = mixnetKeysOf(address)
     t.equal(keys && mixnetAddressOf(keys), address)

@@ -30,7 +30,7 @@ const signature = labelBytes('signature', 64)
 const many = <Item>(count: number, make: (i: number) => Item) =>
   Array.from({ length: count }, (_, i) => make(i))
 
-/** The largest registration: a rotation with eight devices and three homes. */
+/** Builds the largest registration: a rotation with eight devices and three home nodes. */
 function largestRegistration(nameLength: number, numbers: number): Registration {
   return signRegistration(
     {
@@ -79,7 +79,7 @@ function within(t: Tap, what: string, bytes: Uint8Array, bytesMax: number, slack
 }
 type Tap = Pick<typeof t, 'ok'>
 
-t.test('the largest of everything fits its limit, and the limit is near it', async (t) => {
+t.test('the largest value of each type fits its size limit, and the limit is tight', async (t) => {
   within(t, 'registration', registration.bytes, limits.registrationBytesMax)
   within(t, 'signed', encodeSignedRegistration(registration), limits.signedRegistrationBytesMax)
   within(t, 'certificate', encodeCertificate(certificate), limits.certificateBytesMax)
@@ -301,9 +301,9 @@ t.test('64 members with eight ordinary addresses each fit a manifest', async (t)
   t.equal(decodeManifest(bytes).members.length, limits.membersMax)
 })
 
-t.test('a lookup at n = 4 is answered in one reply packet', async (t) => {
-  // A rotation with eight devices, three homes and a name of 32 characters; three precommits from full
-  // batches; a million epochs, registrations, rounds, and 2^40 batches of each member.
+t.test('a lookup response with four members fits into one reply packet', async (t) => {
+  // The worst case: a rotation with eight devices, three home nodes and a name of 32 characters; three precommits from
+  // full batches; a million epochs, registrations and rounds; and 2^40 batches per member.
   const many20 = 2 ** 20
   const largest = largestRegistration(32, many20)
   const precommits = [1, 2, 3].map((member) => largestProof(member, 2 ** 40))
@@ -324,7 +324,7 @@ t.test('a lookup at n = 4 is answered in one reply packet', async (t) => {
   t.comment(`a largest lookup answer at n = 4: ${answer.length} bytes`)
 })
 
-/** A path, a signature, and numbers. */
+/** The size of a vote proof: its Merkle path, a signature and its numeric fields. */
 const proofBytes = limits.batchPathLengthMax * 34 + 66 + 32
 
 t.test('messages between nodes fit their frames', async (t) => {

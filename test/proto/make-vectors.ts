@@ -1,4 +1,4 @@
-/** Writes test/vectors/proto.json and polls.json. Run it only when the protocol is meant to change. */
+/** Writes test/vectors/proto.json and polls.json. Run it only after an intentional change of the protocol. */
 import { writeFileSync } from 'node:fs'
 import { repositoryFile } from '../support/vectors.js'
 import { makePollVectors } from './poll-vectors.js'

@@ -35,7 +35,7 @@ const { federationId, chain, members } = four
 const genesis = chain[0]
 const fifth = testMember('fifth')
 
-t.test('a genesis is pinned by its hash and signed by all', async (t) => {
+t.test('a genesis is pinned by its hash and must be signed by all members', async (t) => {
   const again = decodeCertifiedManifest(encodeCertifiedManifest(genesis))
   t.strictSame(again, genesis)
   t.strictSame(openGenesis(again, federationId, nodeSignatures), chain)
@@ -68,7 +68,7 @@ t.test('a genesis is pinned by its hash and signed by all', async (t) => {
   t.throws(() => openGenesis(later, federationId, nodeSignatures), { code: 'wrong-federation' })
 })
 
-t.test('a chain grows by members that come, go and change policy', async (t) => {
+t.test('a chain can be extended by adding and removing members and changing the policy', async (t) => {
   let federation = four
   for (const next of [[...members, fifth], [...members.slice(1), fifth], members]) {
     federation = extendFederation(federation, next)
@@ -85,7 +85,7 @@ t.test('a chain grows by members that come, go and change policy', async (t) => 
   t.equal(newestOf(longer).manifest.policy.admissionBits, 20)
 })
 
-t.test('a member without a voting key counts and cannot vote', async (t) => {
+t.test('a member without a voting key counts towards n but cannot vote', async (t) => {
   const [first, ...rest] = members as [TestMember, ...TestMember[]]
   const listed = [first, ...rest].map((member) => ({
     nodeKey: member.node.publicKey,
@@ -110,7 +110,7 @@ t.test('a member without a voting key counts and cannot vote', async (t) => {
   t.ok(extendChain(longer, { ...late, precommits }, nodeSignatures))
 })
 
-t.test('what does not follow is refused', async (t) => {
+t.test('refuses a manifest that is not a valid successor', async (t) => {
   const next = nextManifest(four, members)
   const two = extendFederation(four)
   const refused: [string, CertifiedManifest, string][] = [
@@ -200,7 +200,7 @@ function precommits(change: Partial<Vote>) {
   return testProofs(vote, members, [0, 1, 2])
 }
 
-/** The members with fresh voting keys, but for the first. */
+/** Lists the members with fresh voting keys, except that the first reuses its key of `epoch`. */
 function reused(epoch: number) {
   return members.map((member, i) => ({
     nodeKey: member.node.publicKey,
@@ -209,7 +209,7 @@ function reused(epoch: number) {
   }))
 }
 
-t.test('shapes that no manifest has', async (t) => {
+t.test('refuses malformed manifests', async (t) => {
   const content: ManifestContent = { ...genesis.manifest, federationId: undefined }
   const [first, second] = content.members as [M, M]
   type M = ManifestContent['members'][number]
@@ -259,7 +259,7 @@ t.test('shapes that no manifest has', async (t) => {
   t.throws(() => decodeManifest(new Uint8Array()), { code: 'malformed' })
 })
 
-t.test('policies that are impossible', async (t) => {
+t.test('refuses invalid policies', async (t) => {
   const { names } = testPolicy
   const policies: [Partial<Policy>, RegExp | undefined][] = [
     [{}, undefined],
@@ -287,7 +287,7 @@ t.test('policies that are impossible', async (t) => {
   }
 })
 
-t.test('the slot of a manifest is of its federation and epoch', async (t) => {
+t.test('the slot of a manifest depends on its federation and epoch', async (t) => {
   const slots = [
     manifestSlot(federationId, 1),
     manifestSlot(federationId, 2),

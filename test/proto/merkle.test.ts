@@ -21,7 +21,7 @@ const sha256 = (...parts: Uint8Array[]) =>
       .digest(),
   )
 
-/** The leaves of the tests of Certificate Transparency's own log server, and its roots of sizes 1 to 8. */
+/** The test leaves of Certificate Transparency's own log server. `ctRoots` has its roots for sizes 1 to 8. */
 const ctLeaves = [
   ...['', '00', '10', '2021', '3031', '40414243', '5051525354555657'],
   '606162636465666768696a6b6c6d6e6f',
@@ -37,14 +37,14 @@ const ctRoots = [
   '5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328',
 ]
 
-t.test('roots are those of RFC 6962', async (t) => {
+t.test('roots match RFC 6962', async (t) => {
   t.strictSame(merkleRoot([]), sha256(new Uint8Array()))
   for (const [i, root] of ctRoots.entries()) {
     t.strictSame(merkleRoot(ctLeaves.slice(0, i + 1)), hexToBytes(root), `${i + 1} leaves`)
   }
 })
 
-t.test('every path of every size leads to the root, and to nothing else', async (t) => {
+t.test('every path in trees of 1 to 64 leaves verifies, and no altered path does', async (t) => {
   for (let count = 1; count <= 64; count++) {
     const leaves = Array.from({ length: count }, (_, i) => labelBytes(`leaf ${i}`))
     const { root, paths } = merkleTree(leaves)
@@ -63,7 +63,7 @@ t.test('every path of every size leads to the root, and to nothing else', async 
   }
 })
 
-t.test('a tree that grows leaf by leaf has the same root', async (t) => {
+t.test('an incrementally built tree has the same root', async (t) => {
   const tree = new GrowingTree()
   const leaves: Uint8Array[] = []
   t.strictSame(tree.root, merkleRoot([]))
@@ -74,7 +74,7 @@ t.test('a tree that grows leaf by leaf has the same root', async (t) => {
   }
 })
 
-t.test('impossible places', async (t) => {
+t.test('rejects impossible leaf indexes and counts', async (t) => {
   const leaf = labelBytes('leaf')
   for (const [index, count] of [
     [0, 0],
@@ -91,7 +91,7 @@ t.test('impossible places', async (t) => {
   t.throws(() => merklePath([], 0), RangeError)
 })
 
-t.test('a leaf is bound to its domain and is never a node', async (t) => {
+t.test('a leaf hash is bound to its domain and distinct from an inner node', async (t) => {
   const leaf = asciiBytes('leaf')
   t.strictSame(
     leafHash('vote-leaf', leaf),
@@ -100,7 +100,7 @@ t.test('a leaf is bound to its domain and is never a node', async (t) => {
   t.notSame(leafHash('vote-leaf', leaf), leafHash('lock-leaf', leaf))
 })
 
-t.test('a sorted tree shows what it holds and what it does not', async (t) => {
+t.test('a sorted tree proves inclusion and absence', async (t) => {
   const leafOf = ({ slot }: { slot: Uint8Array }) => leafHash('certified-leaf', slot)
   for (let count = 0; count <= 9; count++) {
     const entries = Array.from({ length: count }, (_, i) => ({ slot: Uint8Array.of(2 * i + 1) }))
@@ -114,7 +114,7 @@ t.test('a sorted tree shows what it holds and what it does not', async (t) => {
       const [only] = places
       if (held && !(only && places.length === 1 && provesEntry(tree, only, leafOf))) faults++
       if (!held || only === undefined) continue
-      // No choice of entries shows the absence of one that is there.
+      // No choice of entries may prove the absence of a slot that is present.
       const all = entries.flatMap((entry) => placesOf(entry.slot, entries, leafOf))
       for (const a of all) {
         if (provesAbsence(tree, [a], slot, leafOf)) faults++

@@ -18,7 +18,7 @@ const request = (one: wire.Request.$Properties) =>
 const response = (one: wire.Response.$Properties) =>
   concatBytes(Uint8Array.of(1), encode(wire.Response, { requestId: id, ...one }))
 
-t.test('requests about messages that are malformed', async (t) => {
+t.test('refuses malformed message requests', async (t) => {
   const package_ = new Uint8Array(400).fill(8)
   const many = (count: number) => Array.from({ length: count }, (_, i) => labelBytes(`${i}`, 16))
   const publish = { packages: [package_], lifetimeSeconds: 60 }
@@ -69,7 +69,7 @@ t.test('requests about messages that are malformed', async (t) => {
   }
 })
 
-t.test('answers about messages that are malformed', async (t) => {
+t.test('refuses malformed message responses', async (t) => {
   const waiting = { place: 1, messageId, envelope, storedAtMs: 5 }
   const device = labelBytes('device', 33)
   const wrong: [string, wire.Response.$Properties][] = [
@@ -94,7 +94,7 @@ t.test('answers about messages that are malformed', async (t) => {
   }
 })
 
-t.test('only what carries an envelope or key packages may be large', async (t) => {
+t.test('only requests with an envelope or key packages may be large', async (t) => {
   const name = 'n'.repeat(limits.nameLengthLimit)
   const largest = encodeRequest({
     id,
@@ -123,7 +123,7 @@ t.test('only what carries an envelope or key packages may be large', async (t) =
   t.throws(() => decodeRequest(login), { code: 'oversized' })
 })
 
-t.test('relay frames', async (t) => {
+t.test('relay frames survive a round trip, and malformed ones are refused', async (t) => {
   const federation = labelBytes('federation')
   const message = { ...send, sentAtMs: 7 }
   const largest = {

@@ -9,7 +9,7 @@ import {
   typedName,
 } from '../../proto/names/names.js'
 
-t.test('the default grammar', async (t) => {
+t.test('the default grammar accepts and rejects the expected names', async (t) => {
   const inside = [
     'ab',
     'a1',
@@ -44,7 +44,7 @@ t.test('the default grammar', async (t) => {
   }
 })
 
-t.test('a grammar is policy', async (t) => {
+t.test('the policy can make the grammar stricter or wider', async (t) => {
   const strict: NameGrammar = { lengthMin: 4, lengthMax: 6, separators: '' }
   t.equal(nameFault('abcd', strict), undefined)
   t.match(nameFault('abc', strict), /at least 4/)
@@ -57,10 +57,10 @@ t.test('a grammar is policy', async (t) => {
   t.match(nameFault('a-b', wide), /not "-"/)
 })
 
-t.test('normalisation is ASCII lower-case, for ever', async (t) => {
+t.test('normalisation only lower-cases ASCII, independent of Unicode versions', async (t) => {
   t.equal(normaliseName('AlIcE-9_Z.'), 'alice-9_z.')
   t.equal(normaliseName(''), '')
-  // Each of these is a letter or turns into one by Unicode's rules: none of them here.
+  // Unicode rules treat each of these as a letter or map it to one. Names accept none of them.
   for (const text of [
     '\u0130',
     '\u212a',
@@ -77,7 +77,7 @@ t.test('normalisation is ASCII lower-case, for ever', async (t) => {
   }
 })
 
-t.test('a name as people type and paste it', async (t) => {
+t.test('parses names as people type and paste them', async (t) => {
   const bob = [
     'bob',
     'Bob',
@@ -99,7 +99,7 @@ t.test('a name as people type and paste it', async (t) => {
   }
 })
 
-t.test('only the normal form travels', async (t) => {
+t.test('only normalised names are accepted on the wire', async (t) => {
   for (const name of ['a', 'a'.repeat(64), '-.-', '~!']) t.equal(expectNormalName(name), name)
   for (const name of ['', 'A', 'a'.repeat(65), 'a b', '\u00e4']) {
     t.throws(() => expectNormalName(name), { code: 'invalid-name' }, name)

@@ -1,4 +1,4 @@
-/** Links of polls, and result files: what is damaged in them is found. */
+/** Tests poll links and result files, including the detection of corruption. */
 import t from 'tap'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
 import { formatPollLink, parsePollLink } from '../../proto/invites/poll-link.js'
@@ -12,7 +12,7 @@ const federationId = labelBytes('federation')
 const fileHash = labelBytes('poll')
 const link = formatPollLink(federationId, fileHash)
 
-t.test('a link is found in whatever was pasted', async (t) => {
+t.test('finds a poll link in any pasted text', async (t) => {
   t.equal(
     link,
     'rookery-poll:5f7tzqzduuujb3kpr7xtz7vgwhbdt3xcge3eaoznlpxavipx4gij2v5him',
@@ -29,7 +29,7 @@ t.test('a link is found in whatever was pasted', async (t) => {
   }
 })
 
-t.test('a damaged link, or one of elsewhere, is refused with the reason', async (t) => {
+t.test('refuses a corrupt link or one of another federation, with the reason', async (t) => {
   for (let end = 13; end < link.length; end++) {
     t.throws(() => parsePollLink(federationId, link.slice(0, end)), /cut off/)
   }
@@ -55,7 +55,7 @@ const resultOf = (ballots: readonly Ballot[], held: readonly (readonly Ballot[])
 const all = [ann, bob, cat]
 const whole = resultOf(all, [all, all, [ann, bob]])
 
-t.test('what is written is read, and counted', async (t) => {
+t.test('a result file survives a round trip and is counted', async (t) => {
   t.equal(writePollResult(readPollResult(whole)), whole)
   matches(t, await countResultFiles([whole]), {
     count: { votes: [1, 2], late: 0, double: 0 },
@@ -63,7 +63,7 @@ t.test('what is written is read, and counted', async (t) => {
   })
 })
 
-t.test('results of several who have counted are put together', async (t) => {
+t.test('merges the result files of several counters', async (t) => {
   const late = [ann, bob]
   const less = resultOf(all, [all, late, late])
   matches(t, await countResultFiles([less]), { count: { votes: [1, 1], late: 1 } })
@@ -76,7 +76,7 @@ t.test('results of several who have counted are put together', async (t) => {
   await t.rejects(countResultFiles([]), { code: 'invalid-input' })
 })
 
-t.test('damage is found in each part', async (t) => {
+t.test('detects corruption in each part of a result file', async (t) => {
   const written = JSON.parse(whole)
   const damaged = (text: string) => {
     const at = Math.floor(text.length / 2)

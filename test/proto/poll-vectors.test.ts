@@ -1,4 +1,4 @@
-/** The vectors of polls and passes are what today's programs write, and they hold. */
+/** Tests that the vectors of polls and passes match the current output and verify. */
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
@@ -10,11 +10,11 @@ const kept: ReturnType<typeof makePollVectors> = JSON.parse(
   readFileSync(repositoryFile('test/vectors/polls.json'), 'utf8'),
 )
 
-t.test('a changed link, result, service or pass is a changed protocol', async (t) => {
+t.test('links, results, services and passes match the test vectors', async (t) => {
   t.strictSame(makePollVectors(), kept)
 })
 
-t.test('the result is counted, and the pass is good on its day', async (t) => {
+t.test('the result in the vectors is counted, and the pass is valid on its day', async (t) => {
   t.strictSame((await countResultFiles([JSON.stringify(kept.result)])).count.votes, kept.votes)
   const nowMs = (kept.passDay + 0.5) * 86_400_000
   t.match(await verifyPass(JSON.stringify(kept.service), kept.pass, { nowMs }), /^2026-12-13-/)

@@ -1,4 +1,7 @@
-/** What people hand each other about polls and passes, for other implementations: test/vectors/polls.json. */
+/**
+ * Builds test/vectors/polls.json for other implementations: the links and files of polls and passes that users
+ * exchange.
+ */
 import { formatServiceFile } from '../../client/library/polls/service-file.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatPollLink } from '../../proto/invites/poll-link.js'

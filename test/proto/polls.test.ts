@@ -1,4 +1,4 @@
-/** Polls, as far as everybody can check them offline: keys, tickets, ballots and how they are counted. */
+/** Tests the parts of polls that can be verified offline: keys, tickets, ballots and counting. */
 import { sha512 } from '@noble/hashes/sha2.js'
 import t from 'tap'
 import { asciiBytes, bytesToHex, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
@@ -30,12 +30,12 @@ const { file, quorum } = poll
 
 const group = BigInt('0x73eda753299d7d483339d80809a1d80553bda402fffe5bfeffffffff00000001')
 
-/** The seed whose secret is this number. */
+/** Returns the seed from which a blind signer derives this secret. */
 function seedOf(secret: bigint): Uint8Array {
   return hexToBytes((secret - 1n).toString(16).padStart(96, '0'))
 }
 
-t.test('the sum of blind signatures is the known signature', async (t) => {
+t.test('blind signatures aggregate to a known signature', async (t) => {
   const secrets = [0, 1, 3].map((i) => {
     return BigInt(`0x${bytesToHex(sha512(asciiBytes(`member ${i}`)))}`) % group
   })
@@ -62,7 +62,7 @@ t.test('the sum of blind signatures is the known signature', async (t) => {
   t.notOk(isSignedBy(keys, asciiBytes('another'), signature))
 })
 
-t.test('a key needs its proof, and a point its group', async (t) => {
+t.test('a key needs its proof of possession, and a point must be in the subgroup', async (t) => {
   const signer = blindSigner(labelBytes('signer', 48))
   const context = asciiBytes('here')
   const proof = proveKey(signer, context, labelBytes('random', 48))
@@ -71,7 +71,8 @@ t.test('a key needs its proof, and a point its group', async (t) => {
   t.notOk(isKeyProven(blindSigner(labelBytes('other', 48)).publicKey, context, proof))
   t.notOk(isKeyProven(signer.publicKey, context, proof.with(79, (proof[79] ?? 0) ^ 1)))
 
-  // Zero, no point, and a point of the curve outside the group (RFC 9380 would clear its cofactor).
+  // The point at infinity, invalid encodings, and a curve point outside the subgroup (RFC 9380 would clear its
+  // cofactor).
   const zero = new Uint8Array(96)
   zero[0] = 0xc0
   const outside = new Uint8Array(96)
@@ -83,7 +84,7 @@ t.test('a key needs its proof, and a point its group', async (t) => {
   }
 })
 
-t.test('a lying member is found by its answer', async (t) => {
+t.test('identifies a lying member by its invalid blind signature', async (t) => {
   const [honest, liar] = ['honest', 'liar'].map((name) => blindSigner(labelBytes(name, 48)))
   if (!honest || !liar) return
   const { point } = blind(asciiBytes('ticket'), labelBytes('blind', 48))
@@ -91,7 +92,7 @@ t.test('a lying member is found by its answer', async (t) => {
   t.notOk(isAnswerOf(honest.publicKey, point, signBlinded(liar, point)))
 })
 
-t.test('a poll file is read as it was written, and holds for its federation', async (t) => {
+t.test('a poll file survives a round trip, and verifies only for its federation', async (t) => {
   const manifest = manifestOf(four)
   const read = decodePollFile(file.bytes)
   t.strictSame(read, file)
@@ -109,7 +110,7 @@ t.test('a poll file is read as it was written, and holds for its federation', as
   t.throws(() => verifyPollFile(forged, manifest, portableSignatures), { code: 'bad-signature' })
 })
 
-t.test('what a poll cannot be', async (t) => {
+t.test('refuses invalid poll heads', async (t) => {
   const { bytes: _, id: __, ...head } = file.head
   for (const wrong of [
     { question: ' ' },
@@ -123,7 +124,7 @@ t.test('what a poll cannot be', async (t) => {
     { kind: 'pass' as const },
     { kind: 'pass' as const, choices: [], lastDay: head.firstDay + 31 },
     { organiser: 'Not A Name' },
-    // Days that no calendar has: a node that showed one would stop.
+    // These days are beyond the range of dates, and displaying one would crash a node.
     { firstDay: 4_000_000_000, lastDay: 4_000_000_001 },
     { ageDays: 36_501 },
   ]) {
@@ -146,7 +147,7 @@ t.test('a ballot needs a quorum, its own key and its own poll', async (t) => {
   t.equal(encodeBallot(ballot).length < 320, true)
 })
 
-t.test('members sign what a quorum has noted', async (t) => {
+t.test('members sign only a ticket request that a quorum has acknowledged', async (t) => {
   const { members, quorum } = manifestOf(four)
   const draw = { pollId: file.head.id, day: 0, name: 'alice', blinded: new Uint8Array(96).fill(1) }
   const note = (member: number, of: Draw = draw) => {
@@ -165,7 +166,7 @@ t.test('members sign what a quorum has noted', async (t) => {
   }
 })
 
-t.test('a pass is good for its day', async (t) => {
+t.test('a pass is valid only for its day', async (t) => {
   const passes = testPoll(four, { kind: 'pass', choices: [], question: 'Wifi' })
   const ticket = testTicket(passes, 'alice', undefined, 2)
   t.ok(isTicketOf(passes.file, ticket, quorum))
@@ -174,7 +175,7 @@ t.test('a pass is good for its day', async (t) => {
   t.strictSame(ticketMessage(passes.file, ticket).length > 64, true)
 })
 
-t.test('what counts', async (t) => {
+t.test("counts ballots by the members' lists, excluding late and double ones", async (t) => {
   const [ann, bob, cat, dan] = ['ann', 'bob', 'cat', 'dan'].map((one) => testBallot(poll, one, 0))
   if (!ann || !bob || !cat || !dan) return
   const again = testBallot(poll, 'dan', 1)

@@ -17,7 +17,7 @@ import { absence, presence } from './samples.js'
 
 const thief = testSigner('thief')
 
-t.test('presence and absence are signed by the node that they name', async (t) => {
+t.test('presences and absences must be signed by the node that they name', async (t) => {
   for (const signatures of [portableSignatures, nodeSignatures]) {
     t.ok(verifyPresence(decodePresence(encodePresence(presence)), signatures))
     t.ok(verifyAbsence(absence, signatures))
@@ -32,7 +32,7 @@ t.test('presence and absence are signed by the node that they name', async (t) =
   }
 })
 
-t.test('shapes that no presence has', async (t) => {
+t.test('refuses malformed presences', async (t) => {
   const fields = wire.Presence.decode(presence.bytes)
   const wrong: [string, wire.Presence.$Properties][] = [
     ['no role', { ...fields, role: 0 }],
@@ -64,7 +64,7 @@ t.test('shapes that no presence has', async (t) => {
   t.throws(() => readPresence({ presence: new Uint8Array(4_097) }), { code: 'oversized' })
 })
 
-t.test('shapes that no absence has', async (t) => {
+t.test('refuses malformed absences', async (t) => {
   const fields = wire.Absence.decode(absence.bytes)
   const wrong: [string, wire.Absence.$Properties, string][] = [
     ['an upper-case name', { ...fields, name: 'Zoe' }, 'invalid-name'],

@@ -1,6 +1,6 @@
 /**
- * What holds for every decoder: it throws nothing but RefusedError, takes one encoding of one value, and
- * is done in time. Seeds are fixed; a failure prints its counterexample.
+ * Property tests for every decoder: it throws only RefusedError, accepts exactly one encoding per value, and finishes
+ * in time. Seeds are fixed, and a failure prints its counterexample.
  */
 import fc from 'fast-check'
 import t from 'tap'
@@ -15,7 +15,7 @@ import { type Codec, codecs, federation } from './samples.js'
 
 const seed = 20_260_201
 
-/** True when the bytes are refused, or decode to something whose one encoding they are. */
+/** Checks that the bytes are either refused or the canonical encoding of the decoded value. */
 function holds({ decode, encode }: Codec, bytes: Uint8Array): boolean {
   const before = Uint8Array.from(bytes)
   let value: unknown
@@ -28,7 +28,7 @@ function holds({ decode, encode }: Codec, bytes: Uint8Array): boolean {
   return equalBytes(encode(value), before) && equalBytes(bytes, before)
 }
 
-/** Changes that protobuf decoders are known to be lenient about, and plain damage. */
+/** Mutations that protobuf decoders are known to tolerate, and plain corruption. */
 const mutation = fc.oneof(
   fc.record({
     kind: fc.constant('flip' as const),
@@ -82,7 +82,7 @@ function mutate(bytes: Uint8Array, change: Mutation): Uint8Array {
 for (const [name, codec] of Object.entries(codecs)) {
   const samples = Object.values(codec.values).map((value) => codec.encode(value))
 
-  t.test(`${name}: random bytes`, async (t) => {
+  t.test(`${name}: handles random bytes`, async (t) => {
     t.doesNotThrow(() =>
       fc.assert(
         fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => holds(codec, bytes)),
@@ -91,7 +91,7 @@ for (const [name, codec] of Object.entries(codecs)) {
     )
   })
 
-  t.test(`${name}: random bytes that look like protobuf`, async (t) => {
+  t.test(`${name}: handles random bytes that look like protobuf`, async (t) => {
     const field = fc.tuple(
       fc.integer({ min: 1, max: 18 }),
       fc.constantFrom(0, 1, 2, 3, 4, 5),
@@ -123,7 +123,7 @@ for (const [name, codec] of Object.entries(codecs)) {
     )
   })
 
-  t.test(`${name}: damaged samples`, async (t) => {
+  t.test(`${name}: handles corrupted samples`, async (t) => {
     const damaged = fc.tuple(fc.nat(), fc.array(mutation, { minLength: 1, maxLength: 3 }))
     fc.assert(
       fc.property(damaged, ([which, changes]) => {
@@ -151,7 +151,7 @@ for (const [name, codec] of Object.entries(codecs)) {
     }
   })
 
-  t.test(`${name}: deep nesting and endless groups`, async (t) => {
+  t.test(`${name}: handles deep nesting and unterminated groups`, async (t) => {
     const failures: string[] = []
     for (let field = 1; field <= 15; field++) {
       let nested: Uint8Array = new Uint8Array()
@@ -173,7 +173,7 @@ for (const [name, codec] of Object.entries(codecs)) {
     t.strictSame(failures, [])
   })
 
-  t.test(`${name}: as many empty parts as a message can have`, async (t) => {
+  t.test(`${name}: handles the maximum number of empty fields`, async (t) => {
     const failures: string[] = []
     for (let field = 1; field <= 18; field++) {
       const tag = field < 16 ? [(field << 3) | 2] : [((field << 3) & 0x7f) | 0x82, field >> 4]
@@ -188,13 +188,13 @@ for (const [name, codec] of Object.entries(codecs)) {
     t.strictSame(failures, [])
   })
 
-  t.test(`${name}: what is too long is refused unread`, async (t) => {
+  t.test(`${name}: refuses oversized input without parsing it`, async (t) => {
     const huge = new Uint8Array(40_000_000)
     t.throws(() => codec.decode(huge), { name: 'RefusedError' })
   })
 }
 
-t.test('every registration that can be signed comes back', async (t) => {
+t.test('every registration that can be signed survives a round trip', async (t) => {
   const key = fc.uint8Array({ minLength: 32, maxLength: 32 })
   const names = fc.stringMatching(/^[a-z0-9]{1,20}$/)
   const content = fc.record({
@@ -227,7 +227,7 @@ t.test('every registration that can be signed comes back', async (t) => {
   )
 })
 
-t.test('text from users is refused or taken, never anything else', async (t) => {
+t.test('parsers of user input either succeed or throw a RefusedError', async (t) => {
   t.doesNotThrow(() =>
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 120 }), fc.nat(130), (text, at) => {

@@ -56,7 +56,7 @@ const prevotes = testProofs(
   [0, 1, 3],
 )
 
-t.test('proposals travel with or without claim and valid round', async (t) => {
+t.test('proposals survive a round trip, with or without a claim and a valid round', async (t) => {
   for (const offer of [
     { proposal: plain, prevotes: [], claim },
     { proposal: plain, prevotes: [], claim: undefined },
@@ -68,7 +68,7 @@ t.test('proposals travel with or without claim and valid round', async (t) => {
   }
 })
 
-t.test('a valid round of an earlier epoch is proved by its members', async (t) => {
+t.test('a valid round of an earlier epoch is proved by the members of that epoch', async (t) => {
   const proposal = signProposal(
     { ...content, epoch: 1, round: 1, validRound: { epoch: 0, round: 1 } },
     3,
@@ -77,7 +77,7 @@ t.test('a valid round of an earlier epoch is proved by its members', async (t) =
   t.ok(verifyProposalOffer({ proposal, prevotes }, later.chain, nodeSignatures))
 })
 
-t.test('what a proposal may not be', async (t) => {
+t.test('refuses malformed proposals', async (t) => {
   const shapes: Partial<ProposalContent>[] = [
     { round: 0 },
     { validRound: { epoch: 0, round: 2 } },
@@ -107,7 +107,7 @@ t.test('what a proposal may not be', async (t) => {
   })
 })
 
-t.test('a proposal is signed with the voting key, its prevotes are a quorum', async (t) => {
+t.test('a proposal must be signed with the voting key, and its prevotes must form a quorum', async (t) => {
   const refused: [string, ReturnType<typeof signProposal>, string][] = [
     ['node key', signProposal(content, 3, member.node), 'bad-signature'],
     ['key of another epoch', signProposal(content, 3, member.voting(1)), 'bad-signature'],
@@ -135,7 +135,7 @@ t.test('a proposal is signed with the voting key, its prevotes are a quorum', as
   })
 })
 
-t.test('claims of both kinds travel, verify and name their slot', async (t) => {
+t.test('claims of both kinds survive a round trip, verify and yield their slot', async (t) => {
   const next = nextManifest(four, four.members)
   const approved: Claim = { kind: 'manifest', manifest: next.manifest, approvals: next.approvals }
   for (const one of [claim, approved]) {

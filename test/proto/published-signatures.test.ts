@@ -1,4 +1,4 @@
-/** Blind signatures against vectors that others have published: whoever has a BLS library can check our tickets. */
+/** Tests blind signatures against published vectors, to show that any BLS library can verify tickets. */
 import { readFileSync } from 'node:fs'
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
@@ -39,7 +39,7 @@ const { hashes, signatures } = JSON.parse(
   readFileSync(new URL('../../../test/vectors/bls.json', import.meta.url), 'utf8'),
 ) as Vectors
 
-t.test('messages become the points of RFC 9380', async (t) => {
+t.test('messages hash to the curve points of RFC 9380', async (t) => {
   t.equal(hashes.cases.length, 5)
   for (const { message, x, y } of hashes.cases) {
     const hashed = bls.G2.hashToCurve(new TextEncoder().encode(message), { DST: hashes.domain })
@@ -50,9 +50,9 @@ t.test('messages become the points of RFC 9380', async (t) => {
   }
 })
 
-t.test('unblinded, answers of signers are the signatures that others make', async (t) => {
+t.test('unblinded signatures match the published ones', async (t) => {
   const signers = signatures.signers.map(({ secret, publicKey }) => {
-    // Our secrets begin with 1, and seeds with 0.
+    // A seed is the secret minus 1, because secrets start at 1 and seeds at 0.
     const seed = (BigInt(`0x${secret}`) - 1n).toString(16).padStart(2 * scalarSeedBytes, '0')
     const signer = blindSigner(hexToBytes(seed))
     t.strictSame(signer.publicKey, hexToBytes(publicKey))
@@ -78,7 +78,7 @@ t.test('unblinded, answers of signers are the signatures that others make', asyn
   }
 })
 
-t.test('what is no point is none here either', async (t) => {
+t.test('refuses the published invalid point', async (t) => {
   const noPoint = hexToBytes(signatures.noPoint)
   t.equal(noPoint.length, 96)
   t.throws(() => expectBlinded(noPoint), { code: 'malformed' })

@@ -39,7 +39,7 @@ function sign(change: Partial<RegistrationContent>, previousOwner = false): Regi
   return signRegistration(content, owner, 3, previousOwner ? testOwner('old') : undefined)
 }
 
-t.test('every valid shape travels and verifies', async (t) => {
+t.test('every valid kind of registration survives a round trip and verifies', async (t) => {
   const valid: [string, Registration][] = [
     ['first claim', alice],
     ['claim after a retirement', sign(later)],
@@ -56,7 +56,7 @@ t.test('every valid shape travels and verifies', async (t) => {
   }
 })
 
-t.test('shapes that no registration has', async (t) => {
+t.test('refuses malformed registrations', async (t) => {
   const shapes: [string, Partial<RegistrationContent>, boolean, RegExp][] = [
     ['nine devices', { devices: keys(9) }, false, /At most 8 devices/],
     ['a short device key', { devices: [labelBytes('x', 32)] }, false, /device key has 33/],
@@ -104,7 +104,7 @@ t.test('shapes that no registration has', async (t) => {
   }
 })
 
-t.test('what travels beside the signed bytes', async (t) => {
+t.test('refuses malformed fields outside the signed bytes', async (t) => {
   const whole = registrationToWire(alice)
   const beside: [string, wire.SignedRegistration.$Properties][] = [
     ['a signature as bytes', { ...whole, registration: alice.signature }],
@@ -137,7 +137,7 @@ t.test('what travels beside the signed bytes', async (t) => {
   t.throws(() => readRegistration(padding), { code: 'oversized' })
 })
 
-t.test('the id is of the bytes alone; the slot of federation, name and sequence', async (t) => {
+t.test('the id depends only on the signed bytes, and the slot on federation, name and sequence', async (t) => {
   const again = signRegistration(
     claimContent(federation, 'alice'),
     nodeP256Signer(testOwnerKey('owner of alice')),
@@ -165,14 +165,14 @@ t.test('a nymCHAT client signs 32 hex digits that commit to the bytes', async (t
   t.throws(() => verifyRegistration(native, nodeSignatures), { code: 'bad-signature' })
 })
 
-t.test('signatures of others and over other bytes are refused', async (t) => {
+t.test('refuses signatures by other keys or over other bytes', async (t) => {
   const thief = signRegistration(claimContent(federation, 'alice'), testOwner('thief'), 0)
   t.throws(() => verifyRegistration(thief, nodeSignatures), { code: 'bad-signature' })
   const moved = { ...sign({ issuedAtMs: 1 }), signature: alice.signature }
   t.throws(() => verifyRegistration(moved, nodeSignatures), { code: 'bad-signature' })
 })
 
-t.test('who may log in', async (t) => {
+t.test('the listed devices can log in, or the owner key if there are none', async (t) => {
   t.strictSame(loginKeys(alice), [alice.ownerKey])
   t.strictSame(loginKeys(sign({ devices: keys(2) })), keys(2))
 })

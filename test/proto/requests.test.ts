@@ -21,7 +21,7 @@ const response = (one: wire.Response.$Properties) =>
   concatBytes(Uint8Array.of(1), encode(wire.Response, { requestId: id, ...one }))
 
 for (const [name, { decode, encode: write, values }] of Object.entries(codecs)) {
-  t.test(`every ${name} comes back as it went`, async (t) => {
+  t.test(`every ${name} survives a round trip`, async (t) => {
     for (const [which, value] of Object.entries(values)) {
       const bytes = write(value)
       t.strictSame(decode(bytes), value, which)
@@ -47,7 +47,7 @@ t.test('the first byte is the version', async (t) => {
   t.throws(() => decodeResponse(new Uint8Array(responseBytesMax + 1)), { code: 'oversized' })
 })
 
-t.test('requests that ask for nothing that is known', async (t) => {
+t.test('refuses malformed and unknown requests', async (t) => {
   const device = { device: labelBytes('x', 33), challenge: id, signature: labelBytes('x', 64) }
   const wrong: [string, Uint8Array, string][] = [
     ['nothing', request({}), 'malformed'],
@@ -104,7 +104,7 @@ t.test('requests that ask for nothing that is known', async (t) => {
   }
 })
 
-t.test('answers that say nothing that is known', async (t) => {
+t.test('refuses malformed and unknown responses', async (t) => {
   const refusal = { code: wire.RefusalCode.BUSY, sentence: 'Busy.' }
   t.ok(decodeResponse(response({ refusal })))
   const pending = { id: labelBytes('x', 32) }
@@ -147,7 +147,7 @@ t.test('answers that say nothing that is known', async (t) => {
   }
 })
 
-t.test('the id of a request that is wrong otherwise', async (t) => {
+t.test('extracts the id from an otherwise malformed request', async (t) => {
   t.strictSame(requestIdOf(request({})), id)
   t.strictSame(requestIdOf(request({ lookup: { names: ['Alice'] } })), id)
   t.equal(requestIdOf(request({ id: labelBytes('x', 15), ping: {} })), undefined)
@@ -156,7 +156,7 @@ t.test('the id of a request that is wrong otherwise', async (t) => {
   t.equal(requestIdOf(Uint8Array.from('{"action":"query"}', (c) => c.charCodeAt(0))), undefined)
 })
 
-t.test('what is signed for a challenge has one reading', async (t) => {
+t.test('the bytes signed for a challenge are unambiguous', async (t) => {
   const key = labelBytes('node')
   const federation = labelBytes('federation')
   const base = { name: 'ab', device: labelBytes('device', 33), challenge: labelBytes('c', 48) }

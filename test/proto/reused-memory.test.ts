@@ -1,4 +1,7 @@
-/** Encoding and hashing use memory again: what was in it before, or went wrong in it, does not show. */
+/**
+ * Encoding and hashing reuse buffers. These tests check that earlier content and earlier failures never leak into a
+ * result.
+ */
 import { createHash } from 'node:crypto'
 import t from 'tap'
 import { concatBytes, plainBytes } from '../../proto/basics/bytes.js'
@@ -6,11 +9,11 @@ import { decodeExact, encode } from '../../proto/codec.js'
 import { sha256, sha256OfParts } from '../../proto/signatures/sha256.js'
 import * as wire from '../../proto/wire.js'
 
-/** So long that a length before it takes one byte, two, and more than a writer keeps. */
+/** Lengths whose prefix takes one byte or two, and one that exceeds the size of a reused writer. */
 const lengths = [0, 1, 100, 200, 3_000, 100_000, 200, 0]
 const pathOf = (length: number) => [new Uint8Array(32).fill(7), new Uint8Array(length).fill(9)]
 
-t.test('an encoding is its own, whatever was encoded before and after it', async (t) => {
+t.test('an encoding is unaffected by earlier and later ones', async (t) => {
   const encoded = lengths.map((length) => encode(wire.VoteProof, { path: pathOf(length) }))
   for (const [i, bytes] of encoded.entries()) {
     t.strictSame(bytes, wire.VoteProof.encode({ path: pathOf(lengths[i] ?? 0) }).finish())
@@ -18,7 +21,7 @@ t.test('an encoding is its own, whatever was encoded before and after it', async
   }
 })
 
-t.test('what cannot be encoded leaves nothing behind', async (t) => {
+t.test('a failed encoding does not affect the next', async (t) => {
   const proof = { leafCount: 3, path: pathOf(40) }
   const expected = encode(wire.VoteProof, proof)
   const registration = {
@@ -33,7 +36,7 @@ t.test('what cannot be encoded leaves nothing behind', async (t) => {
   t.strictSame(decodeExact(wire.VoteProof, expected, 100, 'Proof').path, proof.path)
 })
 
-t.test('an encoding within another: each is whole', async (t) => {
+t.test('an encoding nested within another corrupts neither', async (t) => {
   const inner = { leafCount: 5, path: pathOf(300) }
   const outer = {
     leafCount: 9,
@@ -47,7 +50,7 @@ t.test('an encoding within another: each is whole', async (t) => {
   t.strictSame(encode(wire.VoteProof, outer), expected)
 })
 
-t.test('the hash of parts is the hash of what they make together', async (t) => {
+t.test('the hash of several parts equals the hash of their concatenation', async (t) => {
   const parts = (length: number) => [
     Uint8Array.of(1),
     new Uint8Array(length).fill(length & 0xff),

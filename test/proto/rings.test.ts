@@ -14,7 +14,7 @@ const request = (one: wire.Request.$Properties) =>
 const response = (one: wire.Response.$Properties) =>
   concatBytes(Uint8Array.of(1), encode(wire.Response, { requestId: id, ...one }))
 
-t.test('requests about rings, at their limits and beyond', async (t) => {
+t.test('accepts push requests at their limits, and refuses them beyond', async (t) => {
   const address = `https://push.example/${'a'.repeat(limits.pushAddressLengthMax - 21)}`
   t.ok(decodeRequest(request({ leavePushAddress: { secret, address } })), 'a longest address')
   const wrong: [string, wire.Request.$Properties][] = [
@@ -31,7 +31,7 @@ t.test('requests about rings, at their limits and beyond', async (t) => {
   }
 })
 
-t.test('answers about rings, and rings, that are malformed', async (t) => {
+t.test('refuses malformed push responses and push frames', async (t) => {
   const short = response({ ringKey: { key: new Uint8Array(33).fill(2) } })
   t.throws(() => decodeResponse(short), { code: 'malformed' }, 'a compressed key')
   const never = response({ leavePushAddress: { untilMs: 8.64e15 + 1 } })

@@ -1,4 +1,6 @@
-/** One of every statement and message, deterministic: what vectors and property tests start from. */
+/**
+ * Deterministic samples of every signed statement and message. The test vectors and property tests are built from them.
+ */
 
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
@@ -531,7 +533,7 @@ const relayFrames: Record<string, RelayFrame> = {
   },
 }
 
-/** A codec with the values it is tried on. */
+/** A codec with the sample values that it is tested on. */
 export interface Codec<Value = unknown> {
   readonly decode: (bytes: Uint8Array) => Value
   readonly encode: (value: Value) => Uint8Array

@@ -1,4 +1,4 @@
-/** The messages as the chat page reads and writes them, by tables, against what the generated code makes of them. */
+/** Tests the table-driven protobuf codecs of the chat page against the generated ones. */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import t from 'tap'
@@ -16,7 +16,7 @@ interface Vectors {
 }
 const vectors = loadVectors('proto') as Vectors
 
-/** The codecs of all messages, built as the page is. */
+/** Returns the codecs of all messages, bundled in the same way as the page. */
 async function pageCodecs(): Promise<typeof generatedCodecs> {
   const root = fileURLToPath(repositoryFile('.'))
   const { shortMessages } = await import(String(repositoryFile('tools/short-messages.mjs')))
@@ -41,7 +41,7 @@ async function pageCodecs(): Promise<typeof generatedCodecs> {
 const hex = (bytes: Uint8Array | undefined) => Buffer.from(bytes ?? []).toString('hex')
 const bytesOf = (text: string) => Uint8Array.from(Buffer.from(text, 'hex'))
 
-t.test('the page reads and writes every message as nodes do', async (t) => {
+t.test('the page encodes and decodes every message as nodes do', async (t) => {
   const codecs = await pageCodecs()
   t.strictSame(Object.keys(codecs), Object.keys(vectors.messages))
   for (const [kind, messages] of Object.entries(vectors.messages)) {
@@ -58,7 +58,7 @@ t.test('the page reads and writes every message as nodes do', async (t) => {
   }
 })
 
-/** What becomes of bytes: the bytes that are written again, or why they are refused. */
+/** Returns the re-encoded bytes in hex, or the code with which they are refused. */
 function outcomeOf(codec: (typeof generatedCodecs)[string] | undefined, bytes: Uint8Array): string {
   try {
     return hex(codec?.encode(codec.decode(bytes)))
@@ -67,7 +67,7 @@ function outcomeOf(codec: (typeof generatedCodecs)[string] | undefined, bytes: U
   }
 }
 
-t.test('the page takes what nodes take, and refuses what they refuse', async (t) => {
+t.test('the page accepts and refuses the same input as nodes', async (t) => {
   const codecs = await pageCodecs()
   for (const [kind, messages] of Object.entries(vectors.messages)) {
     const others: string[] = []

@@ -1,6 +1,6 @@
 /**
- * The odd keys and signatures on which verifiers are known to differ ("Taming the many EdDSAs", Chalkias,
- * Garillot, Nikolaenko 2020, and Wycheproof show most kinds), derived here from the curves themselves.
+ * Edge-case keys and signatures on which verifiers are known to differ, derived here from the curves. Most kinds appear
+ * in "Taming the many EdDSAs" (Chalkias, Garillot, Nikolaenko 2020) and in Wycheproof.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { p256 } from '@noble/curves/nist.js'
@@ -39,7 +39,7 @@ function fromBigEndian(bytes: Uint8Array): bigint {
   return bytes.reduce((value, byte) => (value << 8n) | BigInt(byte), 0n)
 }
 
-/** The eight points whose order divides 8: multiples of one of order 8. */
+/** Returns the eight points whose order divides 8, as the multiples of a point of order 8. */
 export function torsionPoints(): EdwardsPoint[] {
   for (let y = 2n; ; y++) {
     let point: EdwardsPoint
@@ -55,7 +55,7 @@ export function torsionPoints(): EdwardsPoint[] {
   }
 }
 
-/** h = SHA-512(R || A || M), before and after reduction by L. RFC 8032 section 5.1.7. */
+/** Computes h = SHA-512(R || A || M), before and after reduction by L. See RFC 8032 section 5.1.7. */
 function hashOf(encodedR: Uint8Array, publicKey: Uint8Array, message: Uint8Array) {
   const whole = fromLittleEndian(sha512(concatBytes(encodedR, publicKey, message)))
   return { whole, reduced: whole % order }
@@ -72,7 +72,7 @@ interface Forged {
   readonly secretR: bigint
 }
 
-/** Signs with whatever encodings are given; looks for a message whose h passes `wanted`. */
+/** Signs with the given encodings, valid or not, after searching for a message whose h satisfies `wanted`. */
 function forge(
   { key, secret, encodedR, secretR }: Forged,
   wanted: (hash: { whole: bigint; reduced: bigint }) => boolean = () => true,
@@ -144,7 +144,7 @@ function ed25519Scalars(): SignatureCase[] {
   }))
 }
 
-/** Every encoding, canonical or not, of the points of small order. */
+/** Returns every encoding, canonical or not, of the points of small order. */
 function smallOrderEncodings(): [string, bigint, EdwardsPoint][] {
   return torsionPoints().flatMap((point, i) => {
     const canonical = fromLittleEndian(point.toBytes())
@@ -167,7 +167,9 @@ function smallOrderEncodings(): [string, bigint, EdwardsPoint][] {
   })
 }
 
-/** With such a key anyone's equation can be made to hold: R = [r]B - [h]A with s = r. */
+/**
+ * Builds cases with a key of small order, for which a forger can satisfy the equation with R = [r]B - [h]A and s = r.
+ */
 function ed25519SmallOrderKeys(): SignatureCase[] {
   return smallOrderEncodings().map(([name, encoding, point]) => {
     const key = littleEndian(encoding)
@@ -181,7 +183,10 @@ function ed25519SmallOrderKeys(): SignatureCase[] {
   })
 }
 
-/** A = [a]B + T: holds without the cofactor only when [h mod L]T is the identity or R makes up for it. */
+/**
+ * Builds cases with a key A = [a]B + T of mixed order. The cofactorless equation holds only if [h mod L]T is the
+ * identity, or if R compensates for it.
+ */
 function ed25519MixedOrder(): SignatureCase[] {
   const cases: SignatureCase[] = []
   for (const [i, torsion] of torsionPoints().entries()) {
@@ -223,7 +228,7 @@ function ed25519MixedOrder(): SignatureCase[] {
   return cases
 }
 
-/** R of small order, of mixed order, and R = identity, which a signer with r = 0 makes. */
+/** Builds cases where R has small order, has mixed order, or is the identity, which results from r = 0. */
 function ed25519OddR(): SignatureCase[] {
   const key = ordinaryKey.toBytes()
   const cases: SignatureCase[] = smallOrderEncodings().map(([name, encoding]) => ({
@@ -300,7 +305,7 @@ function ecdsaBytes(rValue: bigint, s: bigint): Uint8Array {
   return concatBytes(bigEndian(rValue), bigEndian(s))
 }
 
-/** r and s of an ordinary signature with nonce k. */
+/** Computes r and s of an ordinary signature with nonce k. */
 function ecdsa(secret: bigint, k: bigint) {
   const rValue = Weierstrass.BASE.multiply(k).toAffine().x % n
   return { rValue, s: Fn.mul(Fn.inv(k), Fn.create(h + rValue * secret)) }
@@ -369,7 +374,7 @@ function isWeierstrassX(x: bigint): boolean {
   }
 }
 
-/** The smallest x from `start` on that is (or is not) on the curve. */
+/** Finds the smallest x from `start` on that is on the curve, or off it if `onCurve` is false. */
 function findX(start: bigint, onCurve: boolean): bigint {
   for (let x = start; ; x++) if (isWeierstrassX(x) === onCurve) return x
 }
@@ -410,9 +415,9 @@ function p256Keys(): SignatureCase[] {
   return cases
 }
 
-/** Signatures whose sum u1 G + u2 Q is a special one. */
+/** Builds signatures for which the sum u1 G + u2 Q is a special case. */
 function p256OddSums(): SignatureCase[] {
-  // R.x in [n, p): r wraps round. Q = (s R - h G) / r recovers a key that accepts it.
+  // R.x is in [n, p), so r wraps around. Q = (s R - h G) / r recovers a key that accepts the signature.
   const wrapped = findX(n, true)
   const point = Weierstrass.fromBytes(compressed(2, wrapped))
   const rWrapped = wrapped - n === 0n ? 0n : wrapped - n

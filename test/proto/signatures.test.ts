@@ -20,34 +20,34 @@ const keyBytes = (label: string) => sha256(asciiBytes(label))
 const scalarOf = (label: string) => p256PrivateKey(sha512(asciiBytes(label)).subarray(0, 48))
 
 for (const [name, signatures] of implementations) {
-  t.test(`${name}: every odd case of Ed25519`, async (t) => {
+  t.test(`${name}: gives the expected verdict for every Ed25519 edge case`, async (t) => {
     for (const one of ed25519Cases()) {
       const valid = signatures.verifyEd25519(one.publicKey, one.message, one.signature)
       t.equal(valid, one.valid, one.name)
     }
   })
 
-  t.test(`${name}: every odd case of P-256`, async (t) => {
+  t.test(`${name}: gives the expected verdict for every P-256 edge case`, async (t) => {
     for (const one of p256Cases()) {
       const valid = signatures.verifyP256(one.publicKey, one.message, one.signature)
       t.equal(valid, one.valid, one.name)
     }
   })
 
-  t.test(`${name}: RFC 8032 section 7.1`, async (t) => {
+  t.test(`${name}: verifies the vectors of RFC 8032 section 7.1`, async (t) => {
     for (const { key, message, signature } of rfc8032) {
       const bytes = hexToBytes(signature)
       t.ok(signatures.verifyEd25519(hexToBytes(key), hexToBytes(message), bytes))
     }
   })
 
-  t.test(`${name}: RFC 6979 section A.2.5, of which one has a high s`, async (t) => {
+  t.test(`${name}: verifies the vectors of RFC 6979 section A.2.5, one of which has a high s`, async (t) => {
     for (const { message, signature } of rfc6979) {
       t.ok(signatures.verifyP256(rfc6979Key, asciiBytes(message), hexToBytes(signature)))
     }
   })
 
-  t.test(`${name}: takes views into larger buffers, and Buffers`, async (t) => {
+  t.test(`${name}: accepts Buffers and views into larger buffers`, async (t) => {
     const signer = ed25519Signer(keyBytes('view'))
     const owner = p256Signer(scalarOf('owner'))
     const message = asciiBytes('view')
@@ -70,7 +70,7 @@ for (const [name, signatures] of implementations) {
   })
 }
 
-t.test('each signs what the other verifies, under the same public key', async (t) => {
+t.test("both implementations derive the same public keys and verify each other's signatures", async (t) => {
   const message = asciiBytes('message')
   for (let i = 0; i < 8; i++) {
     const seed = keyBytes(`seed ${i}`)
@@ -89,7 +89,7 @@ t.test('each signs what the other verifies, under the same public key', async (t
   }
 })
 
-t.test('signers refuse what is no private key', async (t) => {
+t.test('signers refuse invalid private keys', async (t) => {
   const order = 'ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551'
   for (const bad of [new Uint8Array(31), new Uint8Array(33)]) {
     t.throws(() => nodeEd25519Signer(bad), RangeError)
@@ -99,7 +99,7 @@ t.test('signers refuse what is no private key', async (t) => {
   t.throws(() => nodeP256Signer(hexToBytes(order)), RangeError)
 })
 
-t.test('the node cache forgets old keys and still verifies with them', async (t) => {
+t.test('the Node.js key cache evicts old keys and still verifies with them', async (t) => {
   const signer = ed25519Signer(keyBytes('first'))
   const message = asciiBytes('message')
   const signature = signer.sign(message)
@@ -112,7 +112,7 @@ t.test('the node cache forgets old keys and still verifies with them', async (t)
   t.ok(nodeSignatures.verifyEd25519(signer.publicKey, message, signature))
 })
 
-t.test('both agree on random mutations of keys, messages and signatures', async (t) => {
+t.test('both implementations agree on random mutations of keys, messages and signatures', async (t) => {
   const seeds = Array.from({ length: 4 }, (_, i) => keyBytes(`pool ${i}`))
   const edwards = seeds.map(ed25519Signer)
   const weierstrass = [0, 1, 2, 3].map((i) => p256Signer(scalarOf(`pool ${i}`)))

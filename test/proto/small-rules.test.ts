@@ -12,7 +12,7 @@ import { domainBytes, domainHash } from '../../proto/signatures/signing.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes, testOwner } from '../support/federation.js'
 
-t.test('quorums', async (t) => {
+t.test('computes the tolerated faults and the quorum for each federation size', async (t) => {
   const table: [number, number, number][] = [
     ...([
       [1, 0, 1],
@@ -46,7 +46,7 @@ t.test('rounds are ordered by epoch, then round', async (t) => {
   t.equal(compareRounds({ epoch: 1, round: 2 }, { epoch: 1, round: 2 }), 0)
 })
 
-t.test('retry delays double up to the longest', async (t) => {
+t.test('retry delays double up to a maximum', async (t) => {
   const table: [doublings: number, firstMs: number, longestMs: number, delayMs: number][] = [
     [0, 200, 30_000, 200],
     [1, 200, 30_000, 400],
@@ -62,7 +62,7 @@ t.test('retry delays double up to the longest', async (t) => {
   }
 })
 
-t.test('refusal codes are those of the schema', async (t) => {
+t.test('refusal codes match the protobuf schema', async (t) => {
   const names = Object.entries(wire.RefusalCode as unknown as Record<string, number | string>)
     .filter((entry): entry is [string, number] => typeof entry[1] === 'number' && entry[1] > 0)
     .map(([name, number]): [string, number] => [name.toLowerCase().replaceAll('_', '-'), number])
@@ -73,7 +73,7 @@ t.test('refusal codes are those of the schema', async (t) => {
   t.equal(refusalCode(names.length + 1), undefined)
 })
 
-t.test('a refusal answers with its code and never with half a character', async (t) => {
+t.test('a refusal carries its code, and truncating its message never splits a character', async (t) => {
   const refused = new RefusedError('quarantined', 'Later.', 5_000)
   t.strictSame(refusalOf(refused), {
     code: 'quarantined',
@@ -91,7 +91,7 @@ t.test('a refusal answers with its code and never with half a character', async 
 
 const id = labelBytes('federation')
 const hex = bytesToHex(id)
-t.test('invites', async (t) => {
+t.test('invites survive a round trip, and malformed ones are refused', async (t) => {
   const address = 'DguTj1r8.9f2K@Gateway1'
   for (const addresses of [
     [address],
@@ -150,7 +150,7 @@ function zeroBits(hash: string): number {
   return bits.join('').indexOf('1')
 }
 
-t.test('work is counted as the text says, also for counters above 2^32', async (t) => {
+t.test('proof of work follows the specification, also for counters above 2^32', async (t) => {
   for (const counter of [
     0,
     1,
@@ -166,7 +166,7 @@ t.test('work is counted as the text says, also for counters above 2^32', async (
   }
 })
 
-t.test('work is found in slices, from any counter on', async (t) => {
+t.test('proof of work is searched in slices, from any starting counter', async (t) => {
   for (const first of [0, 2 ** 32 - 100, 2 ** 32 + 5]) {
     const search = findWork(worked, 9, 16, first)
     let slices = 0
@@ -182,7 +182,7 @@ t.test('work is found in slices, from any counter on', async (t) => {
   t.strictSame(findWork(worked, 0).next(), { done: true, value: 0 })
 })
 
-t.test('domains keep statements apart', async (t) => {
+t.test('signature domains separate different kinds of statement', async (t) => {
   t.strictSame(
     domainBytes('vote-batch', Uint8Array.of(7)).slice(0, 11),
     Uint8Array.from([0xff, ...Buffer.from('rookery/1/')]),

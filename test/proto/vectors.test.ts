@@ -22,7 +22,7 @@ interface OddSignature {
 }
 const vectors = loadVectors('proto') as Vectors
 
-t.test('what is made today is byte for byte what was written down', async (t) => {
+t.test('the current output matches the test vectors byte for byte', async (t) => {
   const made = JSON.parse(JSON.stringify(makeVectors())) as Vectors
   t.strictSame(made.statements, vectors.statements)
   t.strictSame(made.messages, vectors.messages)
@@ -30,7 +30,7 @@ t.test('what is made today is byte for byte what was written down', async (t) =>
   t.strictSame(made, vectors)
 })
 
-t.test('messages that were written down are still read', async (t) => {
+t.test('the messages in the test vectors decode and re-encode unchanged', async (t) => {
   for (const [kind, messages] of Object.entries(vectors.messages)) {
     for (const [which, bytes] of Object.entries(messages)) {
       const codec = codecs[kind]
@@ -43,7 +43,7 @@ t.test('messages that were written down are still read', async (t) => {
   }
 })
 
-t.test('messages that were refused still are, by the same code', async (t) => {
+t.test('the invalid messages in the test vectors are refused with the recorded code', async (t) => {
   for (const { kind, why, bytes, code } of vectors.refused) {
     t.throws(
       () => codecs[kind]?.decode(hexToBytes(bytes)),
@@ -53,7 +53,7 @@ t.test('messages that were refused still are, by the same code', async (t) => {
   }
 })
 
-t.test('odd signatures are judged as written down', async (t) => {
+t.test('edge-case signatures get the verdicts in the test vectors', async (t) => {
   for (const signatures of [portableSignatures, nodeSignatures]) {
     for (const [verify, cases] of [
       ['verifyEd25519', vectors.ed25519],

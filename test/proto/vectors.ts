@@ -1,6 +1,6 @@
 /**
- * What test/vectors/proto.json holds: inputs in hex, and the bytes, ids, hashes and signatures that every
- * version and every other implementation must make of them, with messages that must be refused.
+ * Builds the content of test/vectors/proto.json: inputs in hex, the bytes, ids, hashes and signatures that every
+ * version and implementation must derive from them, and messages that must be refused.
  */
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { certifiedLeaf, lockEntry, lockLeaf } from '../../proto/decisions/closing.js'
@@ -97,7 +97,7 @@ function messages(): Record<string, Record<string, string | null>> {
   )
 }
 
-/** The same damage for each kind of message: none of these may be taken. */
+/** Applies the same corruptions to each kind of message. All of the results must be refused. */
 function refusedMessages(): { kind: string; why: string; bytes: string | null; code: string }[] {
   return Object.entries(codecs).flatMap(([kind, { decode, encode, values }]) => {
     const [value] = Object.values(values)

@@ -30,7 +30,7 @@ const vote = (i: number, change: Partial<Vote> = {}): Vote => ({
   ...change,
 })
 
-t.test('batches of every size travel, verify and fall into standing votes', async (t) => {
+t.test('batches of every size survive a round trip, verify, and split into individually provable votes', async (t) => {
   for (const count of [1, 2, 3, 5, 31, 32, 33, 63, 64]) {
     const votes = Array.from({ length: count }, (_, i) => vote(i))
     const { batch, proofs } = signBatch(votes, 2, 77, voting)
@@ -65,7 +65,7 @@ t.test('a signer batches 1 to 64 votes of one epoch and federation', async (t) =
   t.throws(() => signBatch([vote(1), vote(2, other)], 0, 1, voting), RangeError)
 })
 
-t.test('a bad sibling spoils nothing', async (t) => {
+t.test('an invalid vote does not invalidate the others in its batch', async (t) => {
   const votes = [
     vote(1),
     vote(2, { epoch: 4 }),
@@ -90,7 +90,7 @@ t.test('a bad sibling spoils nothing', async (t) => {
   }
 })
 
-t.test('a batch is bound to all of its header', async (t) => {
+t.test('a batch signature covers every field of its header', async (t) => {
   const { batch } = signBatch([vote(1), vote(2)], 0, 9, voting)
   const changes = [
     { number: 10 },
@@ -111,7 +111,7 @@ t.test('a batch is bound to all of its header', async (t) => {
   t.throws(() => verifyBatch(batch, other, nodeSignatures), { code: 'bad-signature' })
 })
 
-t.test('shapes that no vote, batch or proof has', async (t) => {
+t.test('refuses malformed votes, batches and proofs', async (t) => {
   const fields = wire.Vote.decode(encodeVote(vote(1)))
   const votes: [string, wire.Vote.$Properties][] = [
     ['no phase', { ...fields, phase: 0 }],

@@ -1,4 +1,4 @@
-/** The simulated disk is a member's store like any other, and does what disks do. */
+/** Tests that the simulated disk conforms to `MemberStore`, and models durability, crashes and restores. */
 import t from 'tap'
 import type { Writes } from '../../cluster/ports.js'
 import { chanceOf } from '../../tools/simulator/chance.js'
@@ -60,7 +60,7 @@ const numbered = (number: number): Writes => ({
   batchNumbers: [{ epoch: 0, member: 0, number, vote: undefined }],
 })
 
-t.test('reads see what is not durable yet, and commits become durable one by one', async (t) => {
+t.test('reads see writes that are not durable yet, and commits become durable in order', async (t) => {
   const { time, disk, durable } = slowDisk()
   const told: number[] = []
   disk.commit(numbered(1), () => told.push(1))
@@ -75,7 +75,7 @@ t.test('reads see what is not durable yet, and commits become durable one by one
   t.strictSame(told, [1, 2])
 })
 
-t.test('a crash loses what was not durable, or keeps a part, and calls nobody', async (t) => {
+t.test('a crash loses all or some unsynced commits, and runs none of their callbacks', async (t) => {
   const { time, disk } = slowDisk()
   const told: number[] = []
   for (const number of [1, 2, 3]) disk.commit(numbered(number), () => told.push(number))
@@ -87,7 +87,7 @@ t.test('a crash loses what was not durable, or keeps a part, and calls nobody', 
 })
 
 t.test(
-  'what may be lost is told at once, lost by a crash, and durable with what follows it',
+  'a non-durable commit is confirmed at once, lost in a crash, and durable with the next commit',
   async (t) => {
     const { time, disk, durable } = slowDisk()
     const told: number[] = []
@@ -107,7 +107,7 @@ t.test(
   },
 )
 
-t.test('a restored disk has forgotten what came after the backup', async (t) => {
+t.test('a restored disk loses everything written after the backup', async (t) => {
   const { time, disk } = slowDisk()
   disk.commit(numbered(1), () => {})
   time.runUntil(10)

@@ -42,7 +42,7 @@ for (const planted of plantedFaults) {
   })
 }
 
-t.test('a failing world is shrunk to what its failure needs', async (t) => {
+t.test('shrinks a failing world to the events that cause the failure', async (t) => {
   const planted = 'closes-without-locks'
   const whole = makeScenario(seedOf[planted])
   const { broken } = play(whole, { planted })

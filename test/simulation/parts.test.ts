@@ -1,4 +1,4 @@
-/** The parts of a world that its verdict rests on. */
+/** Tests the simulator components on which the verdict of a world depends. */
 import t from 'tap'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { createCensus } from '../../tools/simulator/census.js'
@@ -11,7 +11,7 @@ import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { createVotingKeyRing } from '../../tools/simulator/voting-keys.js'
 import { testFederation } from '../support/federation.js'
 
-t.test('events run by time, and in their order within one moment', async (t) => {
+t.test('events run in time order, and in scheduling order within one instant', async (t) => {
   const time = createVirtualTime(100)
   const seen: string[] = []
   time.after(5, () => seen.push('late'))
@@ -29,14 +29,14 @@ t.test('events run by time, and in their order within one moment', async (t) => 
   t.strictSame(seen, ['first', 'second', 'deferred', 'late'])
 })
 
-t.test('a world without end is stopped', async (t) => {
+t.test('stops a world that never ends', async (t) => {
   const time = createVirtualTime(100)
   const again = () => time.after(0, again)
   again()
   t.throws(() => time.runUntil(1), /More than 100 events/)
 })
 
-t.test('signatures hold for their key, message and kind only', async (t) => {
+t.test('simulated signatures are valid only for their key, message and algorithm', async (t) => {
   const message = asciiBytes('statement')
   const [node, other, owner] = [nodeSigner('a'), nodeSigner('b'), ownerSigner('a')]
   const signature = node.sign(message)
@@ -64,7 +64,7 @@ t.test('an erased voting key is gone, unless a liar keeps it', async (t) => {
   t.strictSame(liar.held(), [0])
 })
 
-t.test('a cut works in one direction, and what is dropped is what was named', async (t) => {
+t.test('a network cut works in one direction, and a targeted drop affects only the named messages', async (t) => {
   const time = createVirtualTime(1_000)
   const heard: string[] = []
   const network = createNetwork(
@@ -99,7 +99,7 @@ t.test('a cut works in one direction, and what is dropped is what was named', as
   t.strictSame(heard, ['01 ranges'])
 })
 
-t.test('the ledger sees certificates that nobody has put together', async (t) => {
+t.test('the vote ledger detects a quorum that no member has assembled into a certificate', async (t) => {
   const [genesis] = testFederation(4).chain
   const certifiable: string[] = []
   const census = createCensus(genesis, (epoch) => ledger.recount(epoch))

@@ -39,7 +39,7 @@ for (const planted of pollFaults) {
   })
 }
 
-t.test('a poll is its seed', async (t) => {
+t.test('the same seed gives the same poll trace', async (t) => {
   const traceOf = (seed: number) => {
     const lines: string[] = []
     playPoll(makePoll(seed), { trace: (line) => lines.push(line) })

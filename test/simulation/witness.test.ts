@@ -1,4 +1,7 @@
-/** What a world asks of a member that was given two votes of one turn: no more than it still knows of. */
+/**
+ * Tests the simulator's check that a member exposes a double vote. It applies only while the member still holds both
+ * votes.
+ */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Vote } from '../../proto/decisions/votes.js'
@@ -25,8 +28,8 @@ const rival = registrationOf(genesis, name, 'bob')
 const liar = 3
 
 /**
- * Member 0 at a name that is not decided, and what a world asks of it.
- * @param isBusy whether it still has to write what its last turn has found
+ * Starts member 0 with an undecided name, watched by the double-vote checker.
+ * @param isBusy Whether the results of its last turn are still unwritten.
  */
 function watched({ isBusy = false } = {}) {
   const member = startMember(genesis)
@@ -46,7 +49,10 @@ function watched({ isBusy = false } = {}) {
   let number = 0
   member.receive(1, claimMessage(registration))
 
-  /** @param isTaken whether the member looks at it at all */
+  /**
+   * Shows a vote to the checker.
+   * @param isTaken Whether the member receives it too.
+   */
   function hear(from: number, vote: Partial<Vote>, isTaken = true): void {
     number += 1
     const batch = batchOf([voteFor(genesis, registration, vote)], from, number)
@@ -59,7 +65,7 @@ function watched({ isBusy = false } = {}) {
   return { member, witness, hear }
 }
 
-t.test('two votes of the round in which it is expose their voter', async (t) => {
+t.test("two different votes in the member's current round expose their voter", async (t) => {
   const { member, witness, hear } = watched()
   hear(liar, { phase: 'precommit' })
   hear(liar, { phase: 'precommit', value: rival.id })
@@ -67,7 +73,7 @@ t.test('two votes of the round in which it is expose their voter', async (t) => 
   t.equal(witness.unexposed(), undefined)
 })
 
-t.test('whoever has them and exposes nobody is found', async (t) => {
+t.test('reports a member that received a double vote but did not expose the voter', async (t) => {
   const { witness, hear } = watched()
   hear(liar, { phase: 'precommit' })
   hear(liar, { phase: 'precommit', value: rival.id }, false)
@@ -75,7 +81,7 @@ t.test('whoever has them and exposes nobody is found', async (t) => {
 })
 
 t.test(
-  'it may have forgotten the first one two rounds later, which its disk does not show',
+  'a member may drop the first vote two rounds later, even if its disk shows the old round',
   async (t) => {
     const { member, witness, hear } = watched()
     hear(liar, { phase: 'precommit' })
@@ -88,7 +94,7 @@ t.test(
   },
 )
 
-t.test('nothing is asked of a member that has not written what it has found', async (t) => {
+t.test('does not check a member whose last turn is not written yet', async (t) => {
   const { witness, hear } = watched({ isBusy: true })
   hear(liar, { phase: 'precommit' })
   hear(liar, { phase: 'precommit', value: rival.id }, false)

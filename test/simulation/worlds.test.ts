@@ -22,7 +22,8 @@ function expectKept(t: Test, all: readonly Verdict[], { members, family }: Wish)
     return `${broken?.promise}: ${broken?.sentence} ${replay}`
   })
   t.strictSame(failures, [])
-  // Also where names are by invitation: there they count from the last time that a liar used a number twice for the name.
+  // This also holds with names by invitation, where the rounds count from the last time that a liar used a voucher
+  // number twice for the name.
   const afterHealing = Math.max(0, ...all.map((one) => (one.outside ? 0 : one.roundsAfterHealing)))
   t.ok(afterHealing <= 5, `at most 5 rounds after healing: ${afterHealing}`)
 }
@@ -36,7 +37,7 @@ t.test('the promises hold in 1,000 worlds', async (t) => {
   }
 })
 
-t.test('the promises hold in the worlds that failed among a million', async (t) => {
+t.test('the promises hold in the worlds that once failed in a run of a million seeds', async (t) => {
   const worlds = {
     1003809: 'a voucher number is used twice',
     1358004: 'a liar spoils voucher after voucher',
@@ -48,7 +49,7 @@ t.test('the promises hold in the worlds that failed among a million', async (t) 
   }
 })
 
-t.test('three rivals and two liars of seven end within 3 rounds in calm worlds', async (t) => {
+t.test('with three rivals and two liars among seven members, calm worlds decide within 3 rounds', async (t) => {
   const wish = { members: 7, family: 'calm-contest' } as const
   const all = verdicts(from, 150, wish)
   expectKept(t, all, wish)
@@ -57,7 +58,7 @@ t.test('three rivals and two liars of seven end within 3 rounds in calm worlds',
   t.strictSame(uncontested, [1_089], 'only in the world where no rival has an invitation')
 })
 
-t.test('a world is its seed: the same trace twice, and on any thread', async (t) => {
+t.test('the same seed gives the same trace, on any thread', async (t) => {
   const traceOf = (seed: number) => {
     const lines: string[] = []
     play(makeScenario(seed), { trace: (line) => lines.push(line) })
@@ -74,7 +75,7 @@ t.test('a world is its seed: the same trace twice, and on any thread', async (t)
   )
 })
 
-t.test('worlds outside the fault assumption are told apart', async (t) => {
+t.test('worlds outside the fault assumption are counted separately, not as failures', async (t) => {
   const all = verdicts(1, 60, { family: 'outside' })
   const outside = all.filter((one) => one.outside !== undefined)
   t.equal(outside.length, 56)

@@ -15,7 +15,7 @@ interface AdaOptions extends TestNodeOptions {
   readonly mailboxes?: Partial<MailboxSettings>
 }
 
-/** A node that is the home of ada, whose two devices are a phone and a laptop. */
+/** Starts a node that is the home node of `ada`, who has two devices: a phone and a laptop. */
 export async function adaAtHome(t: CleanUp, options: AdaOptions = {}) {
   const clock = testClock()
   const mailboxes = { ...defaultMailboxSettings, ...options.mailboxes }

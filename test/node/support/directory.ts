@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** What of a test can clean up after it. */
+/** The part of a test object that registers cleanup callbacks. */
 export interface CleanUp {
   teardown(run: () => unknown): void
 }
 
-/** With a short path, as a unix socket below it needs. */
+/** Creates a temporary directory that is removed after the test. Its path is short enough to hold a Unix socket. */
 export function temporaryDirectory(t: CleanUp): string {
   const directory = mkdtempSync(join(tmpdir(), 'rookery-node-'))
   t.teardown(() => rmSync(directory, { recursive: true, force: true }))

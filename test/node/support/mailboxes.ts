@@ -1,4 +1,4 @@
-/** Mailboxes on a database of their own, and messages to put into them. */
+/** Helpers that open mailboxes on a temporary database and build test messages. */
 import { createHash, randomBytes } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,7 +14,7 @@ import { type CleanUp, temporaryDirectory } from './directory.js'
 export const startMs = 1_795_228_800_000
 export const retentionMs = 14 * 86_400_000
 
-/** A device's key, as far as mailboxes care: 33 bytes. */
+/** Returns a fake device key. Mailboxes only require that it has 33 bytes. */
 export function deviceKey(number: number): Uint8Array {
   const key = new Uint8Array(33).fill(number)
   key[0] = 2
@@ -30,7 +30,7 @@ export function messageTo(recipient: string, changes: Partial<TestMessage> = {})
   return {
     recipient,
     messageId: new Uint8Array(randomBytes(16)),
-    // Of no version that has fixed sizes.
+    // The first byte is an envelope version that has no fixed sizes.
     envelope: Uint8Array.of(2, ...randomBytes(99)),
     receiptHash: new Uint8Array(createHash('sha256').update(receiptKey).digest()),
     sentAtMs: startMs,
@@ -62,7 +62,7 @@ export function openTestMailboxes(t: CleanUp, options: TestMailboxesOptions = {}
     get database() {
       return database
     },
-    /** As after a restart. */
+    /** Reopens the database, as a restart would. */
     reopen() {
       database.close()
       database = openMailboxDatabase(path)
@@ -74,15 +74,18 @@ export function openTestMailboxes(t: CleanUp, options: TestMailboxesOptions = {}
     },
     fetch: (name: string, device = deviceKey(1), after = 0) =>
       mailboxes.fetch(name, device, after, 1_000_000),
-    /** Sweeps until nothing is left to do. @returns in how many steps */
+    /**
+     * Sweeps until nothing is left to do.
+     * @returns The number of steps.
+     */
     async sweepAll(nowMs = startMs): Promise<number> {
       for (let steps = 1; ; steps++) if (!(await mailboxes.sweep(nowMs))) return steps
     },
     fileBytes: () => statSync(path).size,
-    /** Whether the file or its log has these bytes anywhere. */
+    /** Checks whether the database file or its write-ahead log contains these bytes. */
     holds: (bytes: Uint8Array | string) =>
       [path, `${path}-wal`].some((file) => readFileSync(file).includes(Buffer.from(bytes))),
-    /** How many rows a table has. */
+    /** Returns the number of rows in a table. */
     count: (table: string) =>
       (database.sql.prepare(`SELECT count(*) AS count FROM ${table}`).get() as { count: number })
         .count,

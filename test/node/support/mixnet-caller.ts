@@ -1,4 +1,4 @@
-/** A client of the local mixnet that knows only how to ask, and to ask again. */
+/** A minimal client for the local mixnet that only sends requests and retries them. */
 import { randomBytes } from 'node:crypto'
 import type { Answerer } from '../../../client/mixnet/carrier.js'
 import { openCarrier } from '../../../client/mixnet/open-carrier.js'
@@ -11,8 +11,8 @@ import {
 import type { CleanUp } from './directory.js'
 
 /**
- * A request is repeated, with the same bytes, when no answer to any request has come for this long. While answers come, it is
- * only waiting in a queue, and repeats would lengthen that queue until challenges expire.
+ * The time without a response to any request after which a request is resent unchanged. While responses arrive, the
+ * request is merely queued, and retries would lengthen that queue until challenges expire.
  */
 const silenceMs = 4_000
 
@@ -43,7 +43,10 @@ export class MixnetCaller {
     return new MixnetCaller(carrier, waiting)
   }
 
-  /** Asks until there is an answer, or asking makes no sense any more. @throws what `gone` says */
+  /**
+   * Sends a request and retries it until there is a response or `gone` rejects.
+   * @throws The error with which `gone` rejects.
+   */
   async ask(address: string, body: RequestBody, gone?: Promise<never>): Promise<ResponseBody> {
     const id = randomBytes(16)
     const frame = encodeRequest({ id, body })

@@ -3,7 +3,7 @@ import type { CertifiedNames } from '../../../node/names/name-ages.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { certify, claimName, labelBytes, testFederation } from '../../support/federation.js'
 
-/** `issuedAtMs` is the stored time unless it is given. */
+/** One registration in the history. `issuedAtMs` defaults to `storedAtMs`. */
 type Change = Partial<Registration> & { readonly storedAtMs: number }
 
 export function nameHistory(changes: readonly Change[]): CertifiedNames {

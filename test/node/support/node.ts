@@ -1,4 +1,7 @@
-/** A node in a temporary directory, over the in-memory mixnet, and somebody who asks it by the door. */
+/**
+ * Helpers that start a node in a temporary directory on the in-memory mixnet, and a client that calls its request
+ * handler directly.
+ */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { IdentityStore, SenderTag } from '../../../client/mixnet/carrier.js'
@@ -30,7 +33,7 @@ import { type CleanUp, temporaryDirectory } from './directory.js'
 
 export const silent = createLoggers('silent', { write: () => undefined })
 
-/** The rates of a test that is not about rates. */
+/** Settings with rate limits so high that they never apply, for tests that are not about them. */
 export const unhurried: NodeSettings = {
   ...defaultSettings,
   requestsPerMinute: 60_000_000,
@@ -39,7 +42,7 @@ export const unhurried: NodeSettings = {
   nodeRequestBurst: 1_000_000,
 }
 
-/** A clock that only moves when it is told to. */
+/** Returns a clock that moves only when `advance` is called. */
 export function testClock(startMs = 1_795_228_800_000) {
   let nowMs = startMs
   return Object.assign(() => nowMs, {
@@ -110,7 +113,7 @@ export function newOwner(): Signer {
     try {
       return nodeP256Signer(randomBytes(32))
     } catch {
-      // One in 2^32 numbers of 32 bytes is no P-256 key.
+      // About one in 2^32 random 32-byte values is not a valid P-256 private key, so try again.
     }
   }
 }
@@ -121,7 +124,7 @@ export function newTag(): SenderTag {
   return `tag-${tags}` as SenderTag
 }
 
-/** A client without a mixnet: one sender tag at a node's door. */
+/** A client that bypasses the mixnet and passes requests directly to a node, under one sender tag. */
 export class Caller {
   readonly node: RunningNode
   readonly tag: SenderTag
@@ -147,7 +150,7 @@ export class Caller {
     return expectKind(await this.ask({ kind: 'challenge', purpose }), 'challenge').challenge
   }
 
-  /** The content of a native registration, with defaults for what a test does not care about. */
+  /** Builds the content of a native registration, with defaults for the fields that `changes` omits. */
   content(
     name: string,
     owner: Signer,

@@ -1,8 +1,8 @@
-/** Messages that are the same in every run, by their numbers: for databases that an earlier version has written. */
+/** Deterministic messages, identified by number, for tests of databases that an older version wrote. */
 import { messageTo, type TestMessage } from './mailboxes.js'
 
 export const dayMs = 86_400_000
-/** Whose changes have an order. */
+/** The id of the group whose commits use commit slots. */
 export const orderGroup = new Uint8Array(32).fill(0xc9)
 
 export function numbered(

@@ -1,4 +1,4 @@
-/** Somebody with nymCHAT's client: a carrier of its own, the frames that it says, and what it hears. */
+/** A simulated nymCHAT client with its own transport, which sends frames and records the replies. */
 import { randomBytes } from 'node:crypto'
 import type { Answerer } from '../../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
@@ -29,11 +29,11 @@ export class NymchatUser {
   readonly name: string
   readonly privateKey: Uint8Array
   readonly signer: Signer
-  /** Everything that came since the client was started last, in order. */
+  /** All replies since the client was last started, in order. */
   readonly heard: ReceivedReply[] = []
   readonly #network: MemoryNetwork
   #carrier: Answerer | undefined
-  /** Answers that were looked at. */
+  /** The number of answers that `ask` has consumed. */
   #taken = 0
 
   private constructor(network: MemoryNetwork, name: string) {
@@ -50,7 +50,7 @@ export class NymchatUser {
     return user
   }
 
-  /** With a new address and new tags, as nymCHAT's client starts. */
+  /** Starts the client with a new address and new sender tags, as the real nymCHAT client does. */
   async start(): Promise<void> {
     this.heard.length = 0
     this.#taken = 0
@@ -61,7 +61,7 @@ export class NymchatUser {
     })
   }
 
-  /** Without a word, as it ends. */
+  /** Stops the client without logging out, as the real one does. */
   async stop(): Promise<void> {
     await this.#carrier?.close()
     this.#carrier = undefined
@@ -72,7 +72,10 @@ export class NymchatUser {
     await this.#carrier.send(server, Buffer.from(frame), 10)
   }
 
-  /** @returns the next answer's content; messages are not answers */
+  /**
+   * Sends a frame and waits for the next answer. Pushed messages do not count as answers.
+   * @returns The content of the answer.
+   */
   async ask(server: string, frame: string): Promise<string> {
     await this.say(server, frame)
     const at = this.#taken
@@ -101,7 +104,10 @@ export class NymchatUser {
     return this.ask(server, clientFrames.loginResponse(name, signature))
   }
 
-  /** @returns SEC1 compressed; undefined: the server knows nobody of this name */
+  /**
+   * Looks up a user.
+   * @returns The public key in compressed SEC1 form, or undefined if the server does not know the name.
+   */
   async query(server: string, name: string): Promise<Uint8Array | undefined> {
     const content = await this.ask(server, clientFrames.query(name))
     return content === 'No user found'
@@ -109,7 +115,7 @@ export class NymchatUser {
       : keyOfPem(String(parseJsonObject(content).get('publicKey')))
   }
 
-  /** A `send` of an encrypted text. */
+  /** Builds a `send` frame with an encrypted text. */
   sending(recipient: string, recipientKey: Uint8Array, text: string): string {
     const body = sealBody({ kind: 'chat', text }, this.signer, recipientKey, drawSecrets())
     return this.sendingBody(recipient, body)
@@ -120,7 +126,10 @@ export class NymchatUser {
     return clientFrames.send(content, signText(this.signer, content))
   }
 
-  /** Texts that came, opened with the keys of their senders. @throws for a message of anybody else */
+  /**
+   * Returns the received texts, verified with their senders' keys and decrypted.
+   * @throws If a message is from a sender that is not in `keys`.
+   */
   texts(keys: Readonly<Record<string, Uint8Array>>): string[] {
     return this.messages().map((content) => {
       const fields = parseJsonObject(content)

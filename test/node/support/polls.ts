@@ -1,4 +1,4 @@
-/** Polls of real nodes, as organisers and voters see them: who asks is a caller at their doors. */
+/** Helpers that act as organisers and voters of polls at real nodes, through a `Caller`. */
 
 import { randomBytes } from 'node:crypto'
 import type { RunningNode } from '../../../node/compose.js'
@@ -21,7 +21,7 @@ import type { ResponseBody } from '../../../proto/requests/requests.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import { type Caller, expectKind } from './node.js'
 
-/** Somebody with a name, and the key that it lists first. */
+/** A user with a registered name, and the first key that the name lists. */
 export interface Person {
   readonly name: string
   readonly device: Signer
@@ -51,7 +51,7 @@ export function signedHead(
   return { head, signature: organiser.device.sign(pollSigningBytes(head)) }
 }
 
-/** Asks for a member's keys. */
+/** Requests a member's keys for a poll. */
 export async function keysOfNode(
   caller: Caller,
   { head, signature }: SignedPollHead,
@@ -60,7 +60,10 @@ export async function keysOfNode(
     .keys
 }
 
-/** Makes the file and leaves it with everybody. @param callers one at each member, in the manifest's order */
+/**
+ * Builds the poll file and stores it at every member.
+ * @param callers One for each member, in the order of the manifest.
+ */
 export async function openPoll(
   callers: readonly Caller[],
   signed: SignedPollHead,
@@ -74,7 +77,7 @@ export async function openPoll(
   return file
 }
 
-/** A voter's part: what its device keeps before it asks anybody. */
+/** A voter, with the secrets that its device stores before it contacts any member. */
 export class Voter {
   readonly person: Person
   readonly key = nodeEd25519Signer(randomBytes(32))
@@ -111,7 +114,10 @@ export class Voter {
     return caller.ask({ kind: 'sign-ticket', ...this.#drawOf(), notes, ...absent })
   }
 
-  /** @param callers at the members that note and sign, by their places */
+  /**
+   * Obtains a ticket.
+   * @param callers Callers at the members that acknowledge and sign it, by member index.
+   */
   async ticket(callers: ReadonlyMap<number, Caller>): Promise<Ticket> {
     const answers: Uint8Array[] = []
     const notes: DrawNote[] = []

@@ -1,4 +1,4 @@
-/** The real program, as its users run it: a process of its own. */
+/** Helpers that run the real `rookery-node` program in a separate process, as its users do. */
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
@@ -14,7 +14,10 @@ function spawnProgram(args: readonly string[], environment: Environment) {
   return programs.startProgram('dist/node/main.js', args, env, v8Options)
 }
 
-/** Runs a command to its end. @param onSpawn may do something to the process meanwhile */
+/**
+ * Runs a command until it exits.
+ * @param onSpawn Receives the child process as soon as it has started.
+ */
 export async function runProgram(
   args: readonly string[],
   environment: Environment = {},
@@ -26,7 +29,7 @@ export async function runProgram(
   return { code, stdout: said.stdout, stderr: said.stderr }
 }
 
-/** The same without a process of its own, which takes most of a second: for what is refused at once. */
+/** Runs a command in this process, which saves most of a second. Intended for input that is refused immediately. */
 export async function runHere(
   args: readonly string[],
   environment: Environment = {},
@@ -51,20 +54,26 @@ export async function runHere(
 
 export interface Started {
   readonly child: ChildProcess
-  /** What `start --json` says when it is ready. */
+  /** The output of `start --json` once the node is ready. */
   readonly ready: {
     readonly invite: string
     readonly address: string
     readonly federationId: string
     readonly nodeKey: string
   }
-  /** What it has logged so far. */
+  /** Returns the log so far. */
   log(): string
-  /** Sends a signal and waits for the end. @returns the exit code, null after a kill */
+  /**
+   * Sends a signal and waits for the process to exit.
+   * @returns The exit code, or null if the signal killed it.
+   */
   stop(signal: NodeJS.Signals): Promise<number | null>
 }
 
-/** Starts a node and waits until it is ready. @throws Error with its log when it ends before */
+/**
+ * Starts a node and waits until it is ready.
+ * @throws An error with the node's log if it exits before that.
+ */
 export async function startProgram(
   t: CleanUp,
   args: readonly string[],

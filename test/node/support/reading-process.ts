@@ -1,4 +1,7 @@
-/** A process that reads a database as a back-up does: what it sees stays as it was, from `reading` until stdin ends. */
+/**
+ * A process that holds a read transaction on a database, as a backup does. It prints `reading`, and keeps its snapshot
+ * until stdin ends.
+ */
 import process from 'node:process'
 import { openSqlite } from '../../../client/platform/sqlite/sqlite.js'
 
@@ -8,7 +11,7 @@ database.exec('BEGIN')
 database.prepare('SELECT count(*) FROM sqlite_schema').get()
 process.stdout.write('reading\n')
 process.stdin.resume().once('end', () => {
-  // Named here, it is not collected, and closed, before.
+  // This reference keeps the database from being garbage-collected, and thereby closed, too early.
   database.close()
   process.exit()
 })

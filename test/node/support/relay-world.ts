@@ -1,4 +1,4 @@
-/** A relay in a world of its own: its database is real, its time and the nodes around it are simulated. */
+/** A test world for the relay. Its database is real, and time and the other nodes are simulated. */
 import { join } from 'node:path'
 import { RelayError } from '../../../cluster/overlay/relay-streams.js'
 import type { NodeId, StoredCertificate, Timers } from '../../../cluster/ports.js'
@@ -48,22 +48,22 @@ export function refusalOf(code: Refusal['code'], retryAfterMs = 0): Refusal {
   return { code, sentence: 'No.', retry: true, retryAfterMs }
 }
 
-/** A node that others bring messages to. */
+/** A simulated node that the relay delivers messages to. */
 export interface SimulatedNode {
   readonly id: NodeId
   isConnected: boolean
   isHeard: boolean
-  /** It reads what comes and says nothing. */
+  /** Selects the messages that the node receives but never answers. */
   isSilent: (message: RelayedMessage) => boolean
-  /** Whatever it is brought is lost. */
+  /** Whether every message sent to this node is lost. */
   isBroken: boolean
   refusal: Refusal | undefined
   latencyMs: number
-  /** What it was brought and has not answered. */
+  /** The number of received messages that the node has not answered yet. */
   underWay: number
-  /** Each time that it was brought a message. */
+  /** A log of every delivery to this node. */
   readonly brought: { readonly message: RelayedMessage; readonly atMs: number }[]
-  /** By name: what it has. */
+  /** The messages that the node has stored, keyed by `nameOf` (recipient and message id). */
   readonly has: Map<string, RelayedMessage>
 }
 
@@ -73,27 +73,32 @@ export interface World {
   readonly nowMs: number
   readonly chance: Chance
   readonly faults: unknown[]
-  /** Delivered to a mailbox of this node. */
+  /** Records deliveries to the mailboxes of the relaying node itself. */
   readonly here: SimulatedNode
-  /** Of what is brought, lost on the way there or with its outcome. */
+  /** The probability that a relayed message or its outcome is lost. */
   lossProbability: number
-  /** How often a name was looked up. */
+  /** The number of name lookups so far. */
   lookups: number
   readonly members: NodeId[]
   node(label: string): SimulatedNode
-  /** Certifies who the homes of a name are, by labels; none: it is retired. */
+  /**
+   * Certifies a registration of the name with these home nodes, given by label. The action `retire` retires the name.
+   */
   register(name: string, homes: readonly string[], action?: RegistrationContent['action']): void
   newest(name: string): StoredCertificate | undefined
-  /** Its newest certificate is lost, as with an old copy of the names. */
+  /** Forgets the name's newest certificate, as after restoring an old copy of the name store. */
   forget(name: string): void
   connect(label: string): void
   disconnect(label: string): void
-  /** The clock is set so much ahead, or back. */
+  /** Offsets the wall clock by `ms`, forwards or backwards. */
   setClock(ms: number): void
   advance(ms: number): Promise<void>
-  /** Until it is so, or for so long. @returns how long that took, ms */
+  /**
+   * Advances time until `isSo` holds, for at most `msMax`.
+   * @returns The elapsed milliseconds.
+   */
   advanceUntil(isSo: () => boolean, msMax: number): Promise<number>
-  /** The process ends here and begins anew. */
+  /** Simulates a crash and restart of the process. */
   crash(): void
   take(message: RelayedMessage): Promise<{ readonly untilMs: number }>
 }
@@ -262,7 +267,7 @@ export function openWorld(t: CleanUp, seed = 1, limits?: OutboxLimits): World {
   return world
 }
 
-/** What was begun has gone as far as it can at this moment: turns of the loop, and transactions between them. */
+/** Yields for several turns of the event loop, so that pending work and the transactions between turns can finish. */
 async function quiet(): Promise<void> {
   for (let i = 0; i < 6; i++) await new Promise((resolve) => setImmediate(resolve))
 }

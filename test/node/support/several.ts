@@ -1,4 +1,4 @@
-/** Several nodes of one federation in this process, each on a data directory of its own. */
+/** Helpers that run several nodes of one federation in this process, each with its own data directory. */
 import { join } from 'node:path'
 import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
 import type { ServedPlace } from '../../../client/platform/files/ports.js'
@@ -13,7 +13,7 @@ import { memoryIdentity, nodeOptions } from './node.js'
 
 export const freePolicy = policyOf({ admissionBits: 0, quarantineMs: 0 })
 
-/** Patience of a federation in one process: nothing is lost there, so little has to be said again. */
+/** Timings for a federation in one process, where no message is lost and little needs resending. */
 export const hasty: Partial<NodeSettings> = {
   pendingMs: 60_000,
   deciding: {
@@ -28,9 +28,9 @@ export const hasty: Partial<NodeSettings> = {
 
 interface StartOptions {
   readonly faultInjection?: boolean
-  /** It is not in the mixnet before that. */
+  /** Delays the node's connection to the mixnet until this promise resolves. */
   readonly until?: Promise<void>
-  /** A mixnet of its own, which can fail it alone. */
+  /** A separate mixnet for this node, so that it can fail without affecting the others. */
   readonly network?: MemoryNetwork
   readonly http?: HttpChoice
   readonly nymApi?: ServedPlace
@@ -43,7 +43,7 @@ export interface Several {
   readonly directories: readonly string[]
   readonly founded: Founded
   readonly wire: Wire
-  /** Where clients reach the nodes. */
+  /** The mixnet on which clients reach the nodes. */
   readonly network: MemoryNetwork
   start(directory: string, options?: StartOptions): Promise<RunningNode>
 }

@@ -1,6 +1,6 @@
 /**
- * A process that stores messages, acknowledges every other one, and says of each on stdout when it was answered:
- * `stored ID` or `acknowledged ID`. It goes on until it is killed.
+ * A process that stores messages and acknowledges every second one until it is killed. It prints `stored ID` or
+ * `acknowledged ID` to stdout after each confirmed operation.
  */
 import process from 'node:process'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
