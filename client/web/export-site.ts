@@ -1,4 +1,7 @@
-/** Writes the chat page for any web host: its files, their hashes, and its headers in the forms that hosts read. */
+/**
+ * Exports the chat page for a static web host: its files, their hashes, and its HTTP headers in the formats that hosts
+ * read.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sdkWorkerDefault } from '../mixnet/browser-messages.js'
@@ -9,12 +12,13 @@ import { pageFile, type SiteFiles } from './site-files.js'
 const hashesFile = 'SHA256SUMS'
 
 /**
- * Into a new or empty folder, or one that has the page of before.
- * @throws HomeError `exists`: it holds something else
+ * Writes the site into `folder`, which must be new, empty, or hold an earlier export.
+ * @throws HomeError `exists` if the folder contains other files.
  */
 export function exportSite(files: SiteFiles, folder: string): void {
   const written = new Map<string, Uint8Array | string>([
-    // First: by this file the folder is known again, also when writing was interrupted.
+    // The hash file is written first, because a later export recognises the folder by it, even after an interrupted
+    // export.
     [hashesFile, hashesOf(files)],
     ['_headers', headersForHosts(files)],
     ['nginx.conf', headersForNginx(files)],
@@ -36,7 +40,7 @@ function expectOurs(folder: string, files: ReadonlyMap<string, unknown>): void {
   throw new HomeError('exists', sentence)
 }
 
-/** As `sha256sum --check` reads them. */
+/** Returns the hashes of the files in the format of `sha256sum --check`. */
 function hashesOf(files: SiteFiles): string {
   return [...files]
     .map(([path, { sha256 }]) => `${sha256}  ${path}\n`)
@@ -44,7 +48,10 @@ function hashesOf(files: SiteFiles): string {
     .join('')
 }
 
-/** For Netlify and Cloudflare Pages. They join what several rules say of one header: each policy has a rule of its own. */
+/**
+ * Returns the `_headers` file for Netlify and Cloudflare Pages. These hosts concatenate the values of a header from all
+ * matching rules, so each file's content security policy gets its own rule.
+ */
 function headersForHosts(files: SiteFiles): string {
   const common = Object.entries(commonHeaders).map(([name, value]) => `  ${name}: ${value}`)
   const policies = [...files].flatMap(([path, { policy }]) => {
@@ -58,7 +65,7 @@ function headersForNginx(files: SiteFiles): string {
   const pagePolicy = files.get(pageFile)?.policy ?? "default-src 'none'"
   const locations = [...files].map(([path, { policy, type }]) => {
     const lines = [
-      // A location with headers of its own inherits none.
+      // In nginx, a location that sets any header inherits none, so all of them are repeated.
       ...(policy === pagePolicy ? [] : nginxHeaders(policy)),
       ...['types { }', `default_type "${type}";`, 'gzip on;', 'gzip_types *;'],
     ]

@@ -1,4 +1,4 @@
-/** Opens an address in the browser of whoever runs this. */
+/** Opens a URL in the user's default browser. */
 import { spawn } from 'node:child_process'
 
 const openers: Readonly<Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>>> = {
@@ -6,13 +6,16 @@ const openers: Readonly<Partial<Record<NodeJS.Platform, readonly [string, ...str
   win32: ['cmd', '/c', 'start', ''],
 }
 
-/** @param onFailure there is none, or it does not open */
+/**
+ * Starts the system's URL opener, without waiting for it.
+ * @param onFailure Called if the opener is missing or exits with an error.
+ */
 export function openBrowser(url: string, onFailure: () => void): void {
   const [program, ...words] = openers[process.platform] ?? ['xdg-open']
   const child = spawn(program, [...words, url], {
     stdio: 'ignore',
     windowsHide: true,
-    // Ctrl-C is not meant for the browser.
+    // The child is detached so that Ctrl-C in the terminal does not end the browser.
     detached: process.platform !== 'win32',
   })
   child.once('error', onFailure)

@@ -1,21 +1,25 @@
-/** What a browser lets the chat page and its workers do. Its server says so, and the page itself where a server cannot. */
+/**
+ * The security headers and content security policies of the chat page and its workers. The server sends them, and the
+ * page repeats its policy in a meta tag for hosts that cannot.
+ */
 import { nymApiUrls } from '../mixnet/settings.js'
 
-/** How the page gets into the mixnet. */
+/** Describes how the page connects to the mixnet. */
 export interface SiteMixnet {
-  /** nym: the public network; local: one of one's own. */
+  /** `nym` is the public network, and `local` is a self-hosted mixnet. */
   readonly kind: 'nym' | 'local'
-  /** Of nym-api; those of the public network when absent. */
+  /** The URL or URLs of nym-api. They default to those of the public network. */
   readonly apiUrl?: string | readonly string[]
 }
 
-/** For all files. */
+/** The HTTP headers that are sent with every file. */
 export const commonHeaders: Readonly<Record<string, string>> = {
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'no-referrer',
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
-  // The camera reads QR codes, and the microphone takes voice messages; everything else that tells of the user or the computer is out of reach.
+  // The camera scans QR codes and the microphone records voice messages. The other features that could reveal something
+  // about the user or the computer are disabled.
   'permissions-policy': [
     'camera=(self)',
     'microphone=(self)',
@@ -25,16 +29,16 @@ export const commonHeaders: Readonly<Record<string, string>> = {
       ...['midi', 'payment', 'serial', 'usb', 'window-management', 'xr-spatial-tracking'],
     ].map((feature) => `${feature}=()`),
   ].join(', '),
-  // It is asked for each time, and mostly has not changed.
+  // The browser revalidates each file on every use, and usually finds it unchanged.
   'cache-control': 'no-cache',
 }
 
-/** Content security policies. */
+/** The content security policies of the page and its workers. */
 export interface Policies {
-  /** Without what only a header can say. */
+  /** The page's policy for its meta tag, without the directives that only work in a header. */
   readonly page: string
   readonly pageHeader: string
-  /** Of the worker that runs the Nym client, which a browser takes from the header of its script. */
+  /** The policy of the worker that runs the Nym client. Browsers take it from the header of the worker's script. */
   readonly mixnetWorker: string
   readonly serviceWorker: string
 }
@@ -53,7 +57,7 @@ export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies
     'base-uri': "'none'",
     'form-action': "'none'",
   })
-  // Many gateways have no TLS; a page that came by https cannot use those anyway.
+  // `ws:` is allowed because many gateways have no TLS. A page loaded over HTTPS cannot use those anyway.
   const gateways = `https: wss: ws:${kind === 'local' ? ' http:' : ''}`
   return {
     page,

@@ -9,19 +9,19 @@ import { commonHeaders } from './policies.js'
 import { pageFile, type SiteFile, type SiteFiles } from './site-files.js'
 
 export interface SiteServer {
-  /** Of the page. */
+  /** The URL of the page. */
   readonly url: string
   close(): Promise<void>
 }
 
 export interface ServingOptions {
-  /** 0: any that is free. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number
-  /** The address to listen on; loopback when absent. */
+  /** The address to listen on. It defaults to loopback. */
   readonly host?: string
 }
 
-/** Nobody can be served at this port. The code is the system's. */
+/** Thrown if the server cannot listen on the port. `code` is the system's error code. */
 export class PortError extends Error {
   override readonly name = 'PortError'
   constructor(
@@ -33,7 +33,10 @@ export class PortError extends Error {
   }
 }
 
-/** @throws PortError */
+/**
+ * Starts an HTTP server for the site's files.
+ * @throws PortError if it cannot listen.
+ */
 export async function serveSite(
   files: SiteFiles,
   { port, host = '127.0.0.1' }: ServingOptions,
@@ -68,7 +71,8 @@ function answer(files: SiteFiles, request: IncomingMessage, response: ServerResp
   const { method, headers, url = '' } = request
   const [path = ''] = url.split('?')
   const file = files.get(path === '/' ? pageFile : path.slice(1))
-  // A web site may lead its own name here, and would then read what is served.
+  // Guards against DNS rebinding: a web site could point its own host name at this address, and then read the
+  // responses.
   if (!isLoopback(headers.host ?? '')) {
     const sentence = 'This page is served to its own machine only: http://127.0.0.1, with the port.'
     refuse(response, 421, sentence)
@@ -98,7 +102,10 @@ function headersOf({ type, policy }: SiteFile): Headers {
   return { ...commonHeaders, 'content-security-policy': policy, 'content-type': type }
 }
 
-/** A browser may keep the headers of before with a file that has not changed: other headers are another version. */
+/**
+ * Returns the ETag of a file. It covers the headers too, because a browser may keep the old headers of a file that has
+ * not changed.
+ */
 function tagOf({ sha256 }: SiteFile, headers: Headers): string {
   const version = createHash('sha256').update(sha256).update(JSON.stringify(headers))
   return `"${version.digest('hex').slice(0, 32)}"`

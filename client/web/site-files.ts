@@ -1,4 +1,7 @@
-/** The chat page as data: its files, each with what a server has to say of it. `tools/build-web.mjs` makes most of them. */
+/**
+ * Reads the files of the chat page, each with its media type, policy and hash. `tools/build-web.mjs` builds most of
+ * them.
+ */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -7,9 +10,9 @@ import { fileURLToPath } from 'node:url'
 import { sdkWorkerDefault } from '../mixnet/browser-messages.js'
 import { commonHeaders, type Policies, policiesFor, type SiteMixnet } from './policies.js'
 
-/** What the page asks its server for, as `configuration.json`. */
+/** The content of `configuration.json`, which the page fetches from its server. */
 export interface SiteConfiguration {
-  /** Of the federation that the page is for; without one it asks its user. */
+  /** The invite of the federation that the page serves. Without one, the page asks the user. */
   readonly invite?: string
   readonly mixnet: SiteMixnet
 }
@@ -17,13 +20,13 @@ export interface SiteConfiguration {
 export interface SiteFile {
   readonly content: Uint8Array
   readonly type: string
-  /** Its content security policy. */
+  /** The content security policy to send with the file. */
   readonly policy: string
-  /** Hexadecimal. */
+  /** The SHA-256 hash of the content, in hexadecimal. */
   readonly sha256: string
 }
 
-/** By their paths, relative to the page. */
+/** The files of the site, by path relative to the page. */
 export type SiteFiles = ReadonlyMap<string, SiteFile>
 
 export const pageFile = 'index.html'
@@ -69,12 +72,13 @@ function policyOf(path: string, policies: Policies): string {
 function withPolicies(path: string, content: Buffer, policies: Policies): Buffer {
   if (path === pageFile) return Buffer.from(withPolicy(content.toString(), policies.page))
   if (path !== serviceWorkerFile) return content
-  // What a browser keeps of the page has its headers, too: with other ones it has to be fetched again.
+  // The service worker caches files with their headers. Prepending a hash of the headers makes browsers fetch
+  // everything again when they change.
   const headers = sha256(JSON.stringify([commonHeaders, policies])).slice(0, 16)
   return Buffer.concat([Buffer.from(`self.siteHeaders = '${headers}'\n`), content])
 }
 
-/** Some hosts send no headers. */
+/** Inserts the content security policy into the page as a meta tag, because some hosts cannot send headers. */
 function withPolicy(page: string, policy: string): string {
   const [charset] = /<meta charset="utf-8"[^>]*>/i.exec(page) ?? []
   if (charset === undefined) throw new Error(`${pageFile} begins without its charset`)

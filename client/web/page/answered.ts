@@ -1,8 +1,12 @@
-/** `fetch` itself waits for ever where a network takes questions and brings no answers, as in a train. */
+/**
+ * Fetches with timeouts. `fetch` alone waits for ever on a network that accepts requests but delivers no responses, as
+ * on a train.
+ */
 
 /**
- * @param msMax for the answer to begin; what follows may take longer
- * @throws DOMException `TimeoutError`, and as `fetch`
+ * Fetches a resource.
+ * @param timeoutMs The time allowed until the response begins. The body may take longer.
+ * @throws DOMException `TimeoutError`, and any error of `fetch`.
  */
 export async function answered(request: Request | string, msMax: number): Promise<Response> {
   const ending = new AbortController()
@@ -15,13 +19,16 @@ export async function answered(request: Request | string, msMax: number): Promis
   }
 }
 
-/** What is needed of a Cache. */
+/** The part of `Cache` that `fetchOrCached` uses. */
 export type KeptAnswers = Pick<Cache, 'match' | 'put'>
 
-/** So long the page waits for news, and then opens with what it has. */
+/** The time to wait for a fresh response before the page opens with the cached one. */
 const newsMsMax = 1_500
 
-/** The server's answer, or the one of before when it does not come soon. @throws as `answered` */
+/**
+ * Returns the server's response, or the cached one if the server fails or does not respond soon.
+ * @throws As `fetchWithTimeout` does, if nothing is cached.
+ */
 export async function newestAnswer(
   request: Request,
   kept: KeptAnswers,
@@ -33,7 +40,7 @@ export async function newestAnswer(
     return response
   })
   if (known === undefined) return coming
-  // One that comes later is there for the next visit.
+  // A response that arrives after the timeout is still cached for the next visit.
   const patience = new Promise<Response>((resolve) => setTimeout(() => resolve(known), newsMsMax))
   return Promise.race([coming.catch(() => known), patience])
 }

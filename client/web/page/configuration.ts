@@ -1,17 +1,20 @@
-/** What the page's server says about itself: `configuration.json` beside the page. */
+/** Loads `configuration.json`, in which the page's server names the federation and the mixnet. */
 import type { PageMixnet } from '../../library/browser.js'
 import { answered } from './answered.js'
 import { words } from './i18n/words.js'
 
 export interface Configuration {
-  /** Of the federation that this page is for; without one the user has to bring it. */
+  /** The invite of the federation that this page serves. If it is absent, the user has to provide one. */
   readonly invite?: string
   readonly mixnet: Pick<PageMixnet, 'kind' | 'apiUrl'>
 }
 
 const answerMsMax = 20_000
 
-/** @throws Error when the server gives none, in the user's language */
+/**
+ * Fetches the configuration.
+ * @throws Error with a translated message if the server does not deliver it.
+ */
 export async function loadConfiguration(): Promise<Configuration> {
   const response = await answered('configuration.json', answerMsMax).catch((cause: unknown) => {
     throw new Error(words.value.broken.server, { cause })

@@ -1,13 +1,19 @@
-/** Where names are by invitation: a link to a page that knows its federation brings the code. */
+/**
+ * Extracts the invitation code from a link, for a page that already knows its federation and where names need an
+ * invitation.
+ */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { refusedBy } from '../../../proto/errors.js'
 import type { Invite } from '../../../proto/invites/invite.js'
 import { givenInvite } from '../../library/homes/given-invite.js'
 
-/** Why a link brings no code. */
+/** The reason why a link provides no code: it is truncated (`cut`) or belongs to another federation (`foreign`). */
 export type InvitationFault = 'cut' | 'foreign'
 
-/** @param link the invite of the address that was opened */
+/**
+ * Returns the invitation code in a link, or the reason why the link is unusable.
+ * @param link The invite in the URL that the user opened.
+ */
 export function codeOfLink(
   link: string | undefined,
   { federationId }: Invite,
@@ -22,8 +28,8 @@ export function codeOfLink(
 }
 
 /**
- * @returns the invite that the page goes by, with the code of the link if that is of the same federation. A link that is
- *   cut off keeps nobody out who has a name already
+ * Returns `invite` with the link's invitation code added, if the link is for the same federation. A truncated link is
+ * ignored, so that it does not lock out a user who already has a name.
  */
 export function withCodeOf(link: string | undefined, invite: Invite): Invite {
   const { code } = codeOfLink(link, invite)

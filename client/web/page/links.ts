@@ -1,12 +1,12 @@
-/** Links to a chat, with what stands behind their `#`, and to a vote. */
+/** Builds and parses the URL fragments that link to a chat, and finds links to secret votes. */
 import { typedName } from '../../../proto/names/names.js'
 
 export interface Route {
-  /** Key of a conversation: `@alice` for `#/alice`, a number in hex for `#/group/…`. */
+  /** The conversation key: `@alice` for `#/alice`, or a hexadecimal group id for `#/group/…`. */
   readonly conversation: string | undefined
-  /** `rookery:…` */
+  /** The invite to a federation, which starts with `rookery:`. */
   readonly invite: string | undefined
-  /** `rookery-group:…`: of a group that somebody is to come into. */
+  /** The join link of a group, which starts with `rookery-group:`. */
   readonly groupLink?: string
 }
 
@@ -15,7 +15,7 @@ export function hrefOf(conversation: string | undefined): string {
   return conversation.startsWith('@') ? `#/${conversation.slice(1)}` : `#/group/${conversation}`
 }
 
-/** Earlier pages show their chats for it. */
+/** Returns the URL fragment for a group's join link. Older versions of the page just show their chat list for it. */
 export function hrefOfGroupLink(link: string): string {
   return `#/?${link}`
 }
@@ -52,14 +52,14 @@ function decoded(text: string): string {
   }
 }
 
-/** The link to a chat that somebody has pasted, with whatever stands around it. */
+/** Parses the first link to a chat in pasted text, ignoring the text around it. */
 export function linkIn(typed: string): Route | undefined {
   const [hash] = /#\/\S+/.exec(typed) ?? []
   return hash === undefined ? undefined : readRoute(hash)
 }
 
-/** What of a text is a link to a secret vote. */
+/** Returns the first link to a secret vote in a message text, if any. */
 export function pollLinkIn(text: string): string | undefined {
-  // What is cut off is told to the reader.
+  // A truncated link matches too, so that the user can be told that it is incomplete.
   return /rookery-poll:[a-z2-7]{1,58}/.exec(text)?.[0]
 }

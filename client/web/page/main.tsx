@@ -1,4 +1,4 @@
-/** Begins the page. */
+/** The entry point of the page. */
 import { render } from 'preact'
 import { noteProblem } from '../../library/report/problems.js'
 import { loadSettings } from './account/settings.js'
@@ -8,14 +8,14 @@ import { followDays } from './today.js'
 import { registerServiceWorker } from './updates.js'
 import { App } from './views/app.js'
 
-// What nobody has caught is a mistake of ours, and belongs into the user's report.
+// An uncaught error is a bug in the page, and is recorded for the user's problem report.
 addEventListener('error', ({ error }) => noteProblem('page', error))
 addEventListener('unhandledrejection', ({ reason }) => noteProblem('page', reason))
 const root = document.querySelector('#app')
 if (root === null) throw new Error('index.html has an element #app')
-// Before anything is drawn: in which language.
+// The settings are loaded before the first render, because they determine the language.
 await loadSettings().catch(() => {})
-// Without a connection that would be English.
+// If the translations cannot be fetched, the page stays in English.
 await showLanguage().catch(() => {})
 const page = new Page()
 root.replaceChildren()

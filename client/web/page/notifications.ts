@@ -1,4 +1,7 @@
-/** What the browser shows of texts that came while nobody looked at the page: until they are read. */
+/**
+ * Shows browser notifications for messages that arrive while the page is hidden, and closes them once the messages are
+ * read.
+ */
 import type { Message } from '../../messaging/events.js'
 import type { Chats } from './account/chats.js'
 import type { GoneMessages } from './account/gone-messages.js'
@@ -11,7 +14,11 @@ import { saidText } from './views/said-text.js'
 /** The key of the message that each conversation's notification quotes, if this page has shown it. */
 const quotedKeys = new Map<string, string>()
 
-/** @param isLocked the browser keeps what it has shown, in the open: nothing of a locked home may be in it */
+/**
+ * Shows a notification for a message, if the page is hidden and the settings allow it.
+ * @param isLocked Whether the home has a passphrase. Browsers store notifications unencrypted, so they must then
+ *   contain no names or message text.
+ */
 export async function notify(
   message: Pick<Message, 'key' | 'conversation' | 'sender' | 'text' | 'file'>,
   chats: Chats,
@@ -25,9 +32,9 @@ export async function notify(
   const { notification } = words.peek()
   const isNamed = notifications === 'names' && !isLocked
   const registration = await navigator.serviceWorker?.getRegistration()
-  // A later one of the same chat takes the place of the first.
+  // A later notification with the same tag replaces the earlier one.
   const tag = isNamed ? conversation : unnamedTag
-  // In its place it would come without a sound: Safari knows no `renotify`.
+  // The old notification is closed first. A replacement would be silent, because Safari does not support `renotify`.
   for (const former of (await registration?.getNotifications({ tag })) ?? []) former.close()
   const facts: NotificationOptions = {
     body: isNamed ? saidText(message).slice(0, 200) : notification.text,
@@ -37,11 +44,11 @@ export async function notify(
   }
   if (isNamed) quotedKeys.set(conversation, message.key)
   await registration?.showNotification(isNamed ? sender : notification.title, facts)
-  // Somebody may have come back meanwhile.
+  // The user may have returned and read the message in the meantime.
   await takeBackRead(chats)
 }
 
-/** Removes notifications of chats in which nothing is new any more. */
+/** Closes the notifications of chats that have no unread messages. */
 export async function takeBackRead(chats: Chats): Promise<void> {
   if (!chats.isRead.peek()) return
   const registration = await navigator.serviceWorker?.getRegistration()

@@ -1,4 +1,7 @@
-/** What the page shows as a whole: from the first visit to a chat, and back when another tab takes over. */
+/**
+ * The page's top-level state: it chooses the screen, from the first visit to the chat, and hands the home over when
+ * another tab takes over.
+ */
 import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { formatInvite, type Invite, parseInvite } from '../../../proto/invites/invite.js'
@@ -43,13 +46,13 @@ import { problemText, words } from './i18n/words.js'
 import { withCodeOf } from './invitation-link.js'
 import { route } from './route.js'
 
-/** An account, and what is known of it. */
+/** An open account, with the state and services that the views use. */
 export interface Session {
   readonly account: Account
   readonly chats: Chats
   readonly search: TextSearch
   readonly profiles: Profiles
-  /** The invite with a code that was last made for a friend; empty: none. There are few, so it is kept. */
+  /** The last invitation created for a friend, or an empty string. It is stored because each name gets only a few. */
   readonly lastInvitation: Signal<string>
   readonly stopAttending: () => void
   readonly drafts: Drafts
@@ -66,46 +69,49 @@ export interface Session {
   /** Whether the page asks for a passphrase when it opens. */
   readonly isLocked: Signal<boolean>
   readonly invite: Invite
-  /** Whether visitors need the invite: this page itself does not say which federation it is for. */
+  /** Whether shared links must include the invite, because the page's configuration does not name a federation. */
   readonly isInviteNeeded: boolean
 }
 
 export type Screen =
   | { readonly kind: 'opening' }
-  /** Nobody has said which federation. */
+  /** The federation is unknown, so the user must paste an invite. */
   | { readonly kind: 'uninvited'; readonly problem?: string }
-  /** Another tab has the home open. */
+  /** Another tab has the home database open. */
   | { readonly kind: 'elsewhere' }
-  /** The home is sealed under a passphrase of its user. */
+  /** The home database is locked with the user's passphrase. */
   | { readonly kind: 'locked'; readonly isWrong: boolean }
-  /** Everything is being sealed anew. @param share that is done, 0 to 1 */
+  /** The home database is being re-encrypted. `share` is the progress, from 0 to 1. */
   | { readonly kind: 'locking'; readonly share: number }
-  /** The browser has removed what it kept. @param name who spoke here */
+  /** The browser has deleted the stored data. `name` is the name that was last active here. */
   | { readonly kind: 'lost'; readonly name: string }
   | { readonly kind: 'open'; readonly session: Session }
   | { readonly kind: 'broken'; readonly problem: string }
 
-/** Remembered apart from everything else: browsers that run out of space remove databases, and leave this. */
+/**
+ * The local storage key of the last active name. Browsers that run out of space delete databases but keep local
+ * storage.
+ */
 const lastNameKey = 'rookery last name'
 /** Time for the tab that has the home to answer a request to leave. A frozen tab never does. */
 const tabAnswerMs = 20_000
 
-/** What has become of the lock. */
+/** The result of an action that affected the passphrase lock. */
 export type LockOutcome =
   | { readonly kind: 'set' }
-  /** There is none, as before. */
+  /** Setting the passphrase failed, and the home is still unlocked. */
   | { readonly kind: 'failed'; readonly problem: string }
-  /** A backup has taken the place of a locked home. */
+  /** A restored backup has replaced a locked home, so the lock is gone. */
   | { readonly kind: 'gone' }
 
 export class Page {
   readonly screen: Signal<Screen> = signal({ kind: 'opening' })
-  /** Until somebody has read it. */
+  /** The result of the last change to the lock, kept until the user has seen it. */
   readonly lockOutcome: Signal<LockOutcome | undefined> = signal(undefined)
   readonly #tabs = new BroadcastChannel('rookery')
   #configuration: Configuration | undefined
   #invite: Invite | undefined
-  /** Who comes back to a name with the words of it. */
+  /** The name that the user wants to recover with its recovery phrase. */
   readonly returning: Signal<string | undefined> = signal(undefined)
 
   constructor() {
@@ -127,7 +133,10 @@ export class Page {
     }
   }
 
-  /** @param typed an invite, with whatever it was pasted with */
+  /**
+   * Opens the home for the federation of an invite.
+   * @param typed The invite, possibly with other text pasted around it.
+   */
   async join(typed: string): Promise<void> {
     try {
       this.#invite = withCodeOf(route.value.invite, givenInvite(typed))
@@ -135,7 +144,7 @@ export class Page {
       this.screen.value = { kind: 'uninvited', problem: words.value.uninvited.wrong }
       return
     }
-    // A link into another community changes nothing for the next visit.
+    // Only the first invite is stored, so that a link to another federation does not change the next visit.
     if ((await loadFact('invite')) === undefined) {
       await saveFact('invite', formatInvite(this.#invite))
     }
@@ -146,7 +155,7 @@ export class Page {
     await this.#open(passphrase)
   }
 
-  /** Takes the home from another tab, which gives it back first. */
+  /** Asks the tab that has the home database open to close it, then opens it here. */
   async useHere(): Promise<void> {
     this.screen.value = { kind: 'opening' }
     const unanswered = new AbortController()
@@ -165,16 +174,19 @@ export class Page {
     await this.#open()
   }
 
-  /** After the browser has removed what it kept: the page begins anew. @param returning who has the words of that name */
+  /**
+   * Starts again with an empty home, after the browser has deleted the stored data.
+   * @param returning The name that the user wants to recover with its recovery phrase, if any.
+   */
   async beginAnew(returning?: string): Promise<void> {
     this.returning.value = returning
     localStorage.removeItem(lastNameKey)
-    // Without its secret nobody can open what may be left of it.
+    // Any remains of the home database cannot be decrypted without its secret.
     await removeHome(await currentHome(this.#federation().id))
     await this.#open()
   }
 
-  /** Deletes what nobody can open any more, since its passphrase is forgotten, and begins anew. */
+  /** Deletes a locked home whose passphrase is forgotten, and starts again with an empty one. */
   async deleteLocked(): Promise<void> {
     const nothing = async () => {}
     await replaceHomeBy(this.#federation().id, { make: nothing, leave: nothing })
@@ -182,8 +194,8 @@ export class Page {
   }
 
   /**
-   * Puts what a backup holds in the place of what is here.
-   * @throws HomeError `passphrase`, `backup`: then nothing has changed
+   * Replaces the current home with the contents of a backup.
+   * @throws HomeError `passphrase` or `backup`. Nothing has changed in that case.
    */
   async restore(file: Blob, backupPassphrase: string): Promise<void> {
     const { invite, id } = this.#federation()
@@ -212,7 +224,10 @@ export class Page {
     }
   }
 
-  /** @throws Error when the home is of another federation: its names mean nothing here */
+  /**
+   * Checks that a restored home belongs to this page's federation.
+   * @throws Error if it belongs to another one, whose names mean nothing here.
+   */
   async #expectOurs({ home: name, ...options }: RestorePageOptions): Promise<void> {
     const place = await openPageHome({ name, ...options })
     const text = place.setting('invite')
@@ -222,7 +237,10 @@ export class Page {
     throw new Error(words.value.restoring.elsewhere)
   }
 
-  /** From now on a passphrase opens the page, and nothing else that the disk has or had. */
+  /**
+   * Locks the home with a passphrase. Afterwards nothing that is or was on the disk can open it without that
+   * passphrase.
+   */
   async lock(passphrase: string): Promise<void> {
     const screen = this.screen.value
     if (screen.kind !== 'open') return
@@ -252,7 +270,7 @@ export class Page {
     )
   }
 
-  /** So that settings hold that count from the start. */
+  /** Closes and reopens the account, to apply settings that are read only at startup. */
   async reopen(): Promise<void> {
     const screen = this.screen.value
     if (screen.kind !== 'open') return
@@ -262,7 +280,7 @@ export class Page {
     await this.#start({ home, secret }, invite)
   }
 
-  /** The federation of this page, and a short form of its id. */
+  /** Returns the invite of this page's federation, and the short form of its id. */
   #federation(): { readonly invite: Invite; readonly id: string } {
     const invite = this.#invite
     if (invite === undefined) throw new Error('An invite comes first')
@@ -293,9 +311,9 @@ export class Page {
     }
   }
 
-  /** A home that cannot be opened. */
+  /** Shows the screen that explains why the home could not be opened. */
   #refuse(error: unknown): void {
-    // Browsers lend none to a page that came from another computer without https.
+    // Browsers offer no Web Locks to a page that was loaded from another computer without HTTPS.
     const isInsecure = navigator.locks === undefined
     const code = error instanceof HomeError ? error.code : undefined
     if (isInsecure) this.#break(new Error(words.value.broken.insecure))
@@ -304,12 +322,16 @@ export class Page {
     else this.#break(error)
   }
 
-  /** @throws HomeError `passphrase` */
+  /**
+   * Decrypts the home's secret. If an older version once stored it in plain text, the home is locked again under a new
+   * secret.
+   * @throws HomeError `passphrase`
+   */
   async #unlocked(home: string, passphrase: string): Promise<OpenedHome> {
     const opened = { home, secret: await unlockedSecret(home, passphrase) }
     if (!(await wasPlain(home))) return opened
     this.screen.value = { kind: 'locking', share: 0 }
-    // As when the disk is full: it opens as before, and the next time is another chance.
+    // If that fails, for example on a full disk, the old home opens and the next unlock tries again.
     return this.#lockHome(opened, passphrase).catch(() => opened)
   }
 
@@ -319,11 +341,11 @@ export class Page {
     const traffic = new PageTraffic(mixnet)
     const account = await Account.open({ home, secret, invite, isDirect, mixnet, traffic })
     if ((await currentHome(this.#federation().id)) !== home) {
-      // Another tab has put a lock on it meanwhile.
+      // Another tab has locked the home in the meantime, which replaced it with a copy.
       await account.close()
       return this.#open()
     }
-    // Those for which there is no room stay where they are.
+    // Drafts that do not fit into local storage stay in the page store.
     await takeFormerDrafts().catch(() => {})
     account.name.subscribe((name) => {
       if (name === undefined) return
@@ -368,7 +390,7 @@ export class Page {
     this.screen.value = { kind: 'open', session }
   }
 
-  /** A page that came by https can use gateways only that have a certificate. */
+  /** Returns the mixnet options. A page loaded over HTTPS can only use gateways that have a TLS certificate. */
   #mixnet(): PageMixnet {
     const { kind, apiUrl } = this.#configuration?.mixnet ?? { kind: 'nym' }
     return {

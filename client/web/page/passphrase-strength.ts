@@ -1,21 +1,27 @@
-/** Whether a new passphrase could be found by trying. With its lists it is large: load it when somebody chooses one. */
+/**
+ * Estimates whether a new passphrase could be guessed. The word lists make this module large, so import it only when
+ * the user chooses a passphrase.
+ */
 import { type Match, ZxcvbnFactory } from '@zxcvbn-ts/core'
 import { adjacencyGraphs, dictionary } from '@zxcvbn-ts/language-common'
 
 /**
- * Each try takes 128 MiB of memory for a moment (`scryptCostDefault`), so that a good graphics card makes a few thousand a
- * second: it needs a month for these.
+ * The minimum number of guesses that a passphrase must withstand. Each guess briefly needs 128 MiB of memory
+ * (`scryptCostDefault`), so a good graphics card makes a few thousand per second, and needs a month for this many.
  */
 const guessesMin = 1e10
 
-/** From so many words people choose, when they choose one. */
+/** The assumed size of the vocabulary from which a person picks a word. */
 const wordsChosenFrom = 5_000
-/** Longer ones are hardly words. */
+/** A longer run of letters is unlikely to be a single word. */
 const wordLettersMax = 20
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: 'word' })
 
-/** The lists know passwords, and some English words: a single word of any other language is as easily found. */
+/**
+ * Treats every word as a dictionary word. The lists hold passwords and some English words, but a word of any other
+ * language is just as easy to guess.
+ */
 class WordMatcher {
   match({ password }: { readonly password: string }): Match[] {
     return [...segmenter.segment(password)]
@@ -31,7 +37,7 @@ const estimate = new ZxcvbnFactory(
   { dictionary, graphs: adjacencyGraphs },
   {
     word: {
-      // Its declared base class exists as a type only.
+      // The cast is needed because the matcher's declared base class exists only as a type.
       Matching: WordMatcher as never,
       scoring: () => wordsChosenFrom,
       feedback: () => null,

@@ -1,14 +1,23 @@
-/** Which files the page shows, by what they hold. A drawing or a page could run scripts: it is only saved. */
+/**
+ * Decides by their content which files the page shows as pictures. SVG and HTML could run scripts, so they can only be
+ * saved.
+ */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { pictureLimits } from '../../library/chats/picture-limits.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
 import { isWithinPixelLimit, pictureSizeOf } from '../../messaging/files/picture-size.js'
 
-/** Previews are shown unasked, also those of strangers. Rookery draws them with at most 48 pixels a side. */
+/**
+ * The pixel limit for previews, which are shown automatically, even from strangers. Rookery creates them with at most
+ * 48 pixels a side.
+ */
 const previewPixelsMax = 256 * 256
-/** Small files load without a tap in accepted chats. A screenshot of a 5K display fits. */
+/** The pixel limit for small files, which load without a tap in accepted chats. A screenshot of a 5K display fits. */
 const smallFilePixelsMax = 4_096 * 4_096
-/** The reader has asked for a larger file. A photo of 64 megapixels fits, and takes 256 MB when it is decoded. */
+/**
+ * The pixel limit for larger files, which the user has asked for. A photo of 64 megapixels fits, and takes 256 MB when
+ * it is decoded.
+ */
 const largeFilePixelsMax = 8_192 * 8_192
 
 const endings: Readonly<Record<string, string>> = {
@@ -19,7 +28,10 @@ const endings: Readonly<Record<string, string>> = {
   'image/avif': 'avif',
 }
 
-/** @param head its first bytes @returns undefined: it is none that the page sends as a picture */
+/**
+ * Returns a file's media type, or undefined if the page does not send that type as a picture.
+ * @param head The first bytes of the file.
+ */
 export function pictureTypeOf(head: Uint8Array): string | undefined {
   const type = mediaTypeOf(head)
   return Object.hasOwn(endings, type) ? type : undefined
@@ -43,7 +55,9 @@ function checkedPicture(content: Uint8Array, pixelsMax: number): Blob | undefine
   return new Blob([new Uint8Array(content)], { type: size.type })
 }
 
-/** What a picture is saved as. Its end says what it is, whatever its sender has called it. */
+/**
+ * Returns the file name for saving a picture. Its extension matches the actual type, whatever name the sender gave it.
+ */
 export function pictureName(name: string, type: string, atMs: number): string {
   const ending = endings[type] ?? 'jpg'
   if (name === '') return `rookery-${new Intl.DateTimeFormat('sv').format(atMs)}.${ending}`

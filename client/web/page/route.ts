@@ -1,4 +1,4 @@
-/** What the address says: whom to talk with, and an invite to a federation. */
+/** The route in the page's URL: the open conversation, and any invite to a federation. */
 import { type Signal, signal } from '@preact/signals'
 import { hrefOf, type Route, readRoute } from './links.js'
 

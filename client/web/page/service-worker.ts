@@ -1,6 +1,6 @@
 /**
- * Keeps the page in the browser, so that it opens without its server. All files of a version come together; the build
- * names them.
+ * The service worker. It caches the page so that it opens without its server, and handles pushes. All files of a
+ * version are cached together, and the build supplies their names.
  */
 import { loadFact } from './account/page-facts.js'
 import {
@@ -29,7 +29,7 @@ interface NotificationEvent extends ExtendableEvent {
   readonly notification: Notification
 }
 
-/** What a page is told when somebody has clicked on a notification. */
+/** The message that a page receives when the user clicks a notification. */
 export interface NotificationClick {
   readonly kind: 'notification-click'
   readonly href: string | undefined
@@ -43,7 +43,7 @@ interface PageClient extends RungPage {
 }
 
 interface WorkerScope {
-  /** Tells the headers of one server from those of another; `client/web/site-files.ts` puts it before this script. */
+  /** A hash of the server's HTTP headers. `client/web/site-files.ts` prepends it to this script. */
   readonly siteHeaders?: string
   readonly registration: ServiceWorkerRegistration
   skipWaiting(): Promise<void>
@@ -65,24 +65,26 @@ const scope = self as unknown as WorkerScope
 const prefix = 'rookery '
 const headers = ` ${scope.siteHeaders ?? ''}`
 const cacheName = prefix + SITE_VERSION + headers
-/** What its server may change at any time. */
+/** The only file that the server may change at any time, so a fresh copy is preferred to the cached one. */
 const configurationFile = 'configuration.json'
 const answerMsMax = 20_000
-/** All files together, on a slow network. An attempt that never ended would keep later ones from beginning. */
+/**
+ * The time limit for downloading all files, on a slow network. An installation that never ended would block later ones.
+ */
 const installMsMax = 15 * 60_000
 
 scope.addEventListener('install', (event) => event.waitUntil(install()))
 scope.addEventListener('activate', (event) => event.waitUntil(activate()))
 
-/** The page asks for it when its user wants the new version. */
+/** The page sends `take over` when the user chooses to update to the new version. */
 scope.addEventListener('message', ({ data }) => {
   if (data === 'take over') void scope.skipWaiting()
 })
 
-/** Something came while the page was closed. The ring itself says nothing. */
+/** A push means that something has arrived in the mailbox. The push itself has no content. */
 scope.addEventListener('push', (event) => event.waitUntil(tellUnlessSeen('ring')))
 
-/** The browser has another address now, which only the page can leave with a node. */
+/** The browser's push endpoint has changed, and only the page can register the new one with a node. */
 scope.addEventListener('pushsubscriptionchange', (event) =>
   event.waitUntil(tellUnlessSeen('renew')),
 )
@@ -102,25 +104,31 @@ scope.addEventListener('fetch', (event) => {
   )
 })
 
-/** Without a page there is no Nym client, and so nobody who could look what came. */
+/**
+ * Shows a generic notification, unless a page is visible or fetches the messages. Without a page there is no Nym client
+ * that could fetch them.
+ */
 async function tellUnlessSeen(what: keyof RingWords): Promise<void> {
   const pages = await scope.clients.matchAll({ type: 'window' })
   if (await havePagesFetch(pages)) return
   const { language } = (await loadFact<Partial<Settings>>('settings').catch(() => {})) ?? {}
   const wished = [language ?? [], navigator.languages].flat().map((tag) => tag.slice(0, 2))
   const said = wished.map((tag) => ringWords[tag]).find((one) => one) ?? ringWords.en
-  // In its place it would come without a sound.
+  // The old notification is closed first, because a replacement would be silent.
   const shown = await scope.registration.getNotifications({ tag: unnamedTag })
   for (const notification of shown) notification.close()
   const facts = { body: said?.[what] ?? '', icon: 'icon.svg', tag: unnamedTag }
   await scope.registration.showNotification('Rookery', facts)
 }
 
-/** @param href of a chat; undefined: the notification names none */
+/**
+ * Focuses the page, or opens it.
+ * @param href The URL fragment of the chat to show, or undefined if the notification names no chat.
+ */
 async function show(href: string | undefined): Promise<void> {
   const [page] = await scope.clients.matchAll({ type: 'window' })
   if (page === undefined) return void (await scope.clients.openWindow(`./${href ?? ''}`))
-  // The page goes there itself: to navigate it would load it anew.
+  // The page changes its route itself, because `navigate` would reload it.
   page.postMessage({ kind: 'notification-click', href })
   await page.focus()
 }
@@ -138,11 +146,14 @@ async function activate(): Promise<void> {
   await removeOldVersions()
   await scope.clients.claim()
   if (!isShutOut) return
-  // Nobody waits for it: pages are loaded when this worker is active.
+  // The reloads are not awaited, because pages load only after this worker has become active.
   for (const page of await scope.clients.matchAll({ type: 'window' })) void page.navigate(page.url)
 }
 
-/** The page that is open was kept with headers of before, which may not let it reach the mixnet that it is told of now. */
+/**
+ * Returns whether an older cache was stored with other headers. The open page then has an old content security policy,
+ * which may block the mixnet that it is now configured to use.
+ */
 async function hasOtherHeaders(): Promise<boolean> {
   const names = await caches.keys()
   return names.some((name) => name.startsWith(prefix) && !name.endsWith(headers))
@@ -157,7 +168,7 @@ async function removeOldVersions(): Promise<void> {
 async function kept(request: Request): Promise<Response> {
   const cache = await caches.open(cacheName)
   const known = await cache.match(request, { ignoreSearch: true })
-  // Made anew it has the address that was asked for: in its query a worker finds how to start.
+  // A new Response takes the URL of the request, including the query from which a worker reads its startup options.
   return known === undefined ? answered(request, answerMsMax) : new Response(known.body, known)
 }
 

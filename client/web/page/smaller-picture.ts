@@ -1,4 +1,6 @@
-/** Makes pictures small enough to arrive soon. Drawn anew, they say nothing of where and with what they were taken. */
+/**
+ * Scales pictures down so that they arrive quickly. Redrawing also drops their metadata, such as location and camera.
+ */
 import {
   drawWithin,
   type PictureLimits,
@@ -10,19 +12,22 @@ import { decodePicture } from '../../library/page/decode-picture.js'
 
 export interface DrawnPicture {
   readonly content: Blob
-  /** In pixels, as it is looked at. */
+  /** The width in pixels, after the picture's orientation has been applied. */
   readonly width: number
   readonly height: number
 }
 
 export interface SmallerPicture extends DrawnPicture {
-  /** So small that it comes with the message. */
+  /** A thumbnail that is small enough to be embedded in the message. */
   readonly preview: Uint8Array
-  /** Of the picture that was given. */
+  /** The dimensions of the original picture. */
   readonly original: Pick<DrawnPicture, 'width' | 'height'>
 }
 
-/** @throws DOMException when the browser cannot read it as a picture */
+/**
+ * Returns a scaled-down copy of a picture, with a preview.
+ * @throws DOMException if the browser cannot decode the file as a picture.
+ */
 export async function smallerPicture(file: Blob): Promise<SmallerPicture> {
   const whole = await decodePicture(file)
   try {
@@ -53,7 +58,7 @@ async function draw(whole: ImageBitmap, length: number, quality: number): Promis
   context.drawImage(whole, 0, 0, width, height)
   const modern = await encoded(canvas, 'image/webp', quality)
   if (modern.type === 'image/webp') return { content: modern, width, height }
-  // Safari writes no WebP, and JPEG knows nothing that one can see through.
+  // Safari cannot encode WebP, and JPEG has no transparency, so the picture gets a white background.
   context.globalCompositeOperation = 'destination-over'
   context.fillStyle = 'white'
   context.fillRect(0, 0, width, height)

@@ -1,9 +1,12 @@
-/** Which recordings the page plays, by what they hold. */
+/** Decides by their content which audio files the page plays. */
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
 
 const played = ['audio/webm', 'audio/ogg', 'audio/mp4', 'audio/mpeg', 'audio/wav']
 
-/** @param parts at least the first one whole @returns undefined: the page does not play it */
+/**
+ * Returns the file as an audio blob, or undefined if the page does not play its type.
+ * @param parts The file's chunks. At least the first one must be complete.
+ */
 export function soundOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
   const [head] = parts
   const type = head && mediaTypeOf(head)

@@ -1,14 +1,20 @@
-/** Which day it is, for whoever keeps the page open over midnight. */
+/** Tracks the current day, so that dates stay correct when the page is open past midnight. */
 import { type ReadonlySignal, signal } from '@preact/signals'
 
-/** A moment of the day that the page shows. */
+/** A time within the day that the page treats as today. */
 const shown = signal(Date.now())
 export const today: ReadonlySignal<number> = shown
 
-/** A timer until midnight would be late after the computer has slept, and wrong after a journey. */
+/**
+ * The interval for polling the clock. A single timer until midnight would be late after the computer has slept, and
+ * wrong after a change of time zone.
+ */
 const lookMs = 30_000
 
-/** @param nowMs a parameter for tests */
+/**
+ * Updates `today` if the day has changed.
+ * @param nowMs The current time, which tests can set.
+ */
 export function lookAtClock(nowMs = Date.now()): void {
   if (!isSameDay(shown.peek(), nowMs)) shown.value = nowMs
 }

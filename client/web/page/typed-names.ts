@@ -1,4 +1,4 @@
-/** What somebody means who types a name, and what is wrong with it, in the language of the page. */
+/** Parses the names that the user types, and explains in the active language why one is invalid. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { parseInvite } from '../../../proto/invites/invite.js'
 import {
@@ -11,13 +11,16 @@ import {
 import { words } from './i18n/words.js'
 import { linkIn } from './links.js'
 
-/** `bob` of `@Bob`, and of a pasted link to a chat with bob. It may still be no name. */
+/**
+ * Extracts the name from input: `bob` from `@Bob`, or from a pasted link to a chat with bob. The result is not
+ * validated.
+ */
 export function nameIn(typed: string): string {
   const conversation = linkIn(typed)?.conversation
   return conversation?.startsWith('@') ? conversation.slice(1) : meantName(typed)
 }
 
-/** Those of a list that somebody types. */
+/** Splits a typed list into names. */
 export function namesIn(typed = ''): string[] {
   return typed
     .split(/[\s,;、，；]+/)
@@ -25,7 +28,9 @@ export function namesIn(typed = ''): string[] {
     .map(nameIn)
 }
 
-/** What is wrong with a name, as far as that is sure: whoever types may not have ended. */
+/**
+ * Returns the error text for a name that is still being typed. Faults that further typing could fix are not reported.
+ */
 export function faultSoFar(name: string, grammar: NameGrammar): string | undefined {
   const fault = findNameFault(name, grammar)
   const isSure = fault !== undefined && fault.kind !== 'short' && fault.kind !== 'end'
@@ -38,8 +43,9 @@ export function faultOf(name: string, grammar: NameGrammar): string | undefined 
 }
 
 /**
- * Somebody who may have a name already, whatever names the federation allows now.
- * @throws Error, saying why nobody can have this name
+ * Returns `name` if it could be an existing user's name. It uses the widest grammar, because the federation may have
+ * allowed other names in the past.
+ * @throws Error with a translated explanation if no user can have this name.
  */
 export function expectPerson(name: string): string {
   const fault = findNameFault(name, widestNameGrammar)
@@ -49,14 +55,14 @@ export function expectPerson(name: string): string {
   )
 }
 
-/** @returns whether a pasted link is of another federation, where a name may be somebody else */
+/** Returns whether a pasted link belongs to another federation, where the same name may be a different person. */
 export function isElsewhere(typed: string, federationId: Uint8Array): boolean {
   const invite = linkIn(typed)?.invite
   if (invite === undefined) return false
   try {
     return !equalBytes(parseInvite(invite).federationId, federationId)
   } catch {
-    // Its end is cut off: the name is what counts.
+    // The invite is truncated, so only the name in the link is used.
     return false
   }
 }

@@ -1,10 +1,10 @@
-/** New versions of the page: they come in the background, and take over when the user wants it. */
+/** Handles new versions of the page. They download in the background, and become active when the user chooses. */
 import { signal } from '@preact/signals'
 
-/** Some people never close the page. */
+/** The interval for checking for updates, because some users never close the page. */
 const updateMs = 3_600_000
 
-/** Takes over, and loads the page anew. Undefined: there is no new version. */
+/** A function that activates the new version and reloads the page. Undefined if there is no new version. */
 export const newVersion = signal<(() => void) | undefined>(undefined)
 
 export function registerServiceWorker(): void {
@@ -12,11 +12,11 @@ export function registerServiceWorker(): void {
   if (serviceWorker === undefined) return
   const isFirst = serviceWorker.controller === null
   serviceWorker.addEventListener('controllerchange', () => {
-    // The first one takes over a page that is as new as itself.
+    // The first service worker has the same version as the page that it takes over, so no reload is needed.
     if (!isFirst) location.reload()
   })
   serviceWorker.register('service-worker.js').then(follow, () => {
-    // Without it the page needs its server at each visit.
+    // The page works without a service worker, but then needs its server on each visit.
   })
 }
 
@@ -31,7 +31,7 @@ function follow(registration: ServiceWorkerRegistration): void {
   registration.addEventListener('updatefound', () => {
     registration.installing?.addEventListener('statechange', look)
   })
-  // A browser that is left to itself waits until the page is quiet, up to minutes.
+  // Checks explicitly, because the browser's own check waits until the page is idle, which can take minutes.
   const update = () => void registration.update().catch(() => {})
   update()
   setInterval(update, updateMs)

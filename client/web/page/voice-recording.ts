@@ -1,18 +1,27 @@
-/** Takes down what somebody says. All of it is saved every few seconds: a page that ends loses no more than that. */
+/**
+ * Records audio from the microphone. The whole recording is saved every few seconds, so closing the page loses at most
+ * that much.
+ */
 
 export interface VoiceRecording {
   lengthMs(): number
-  /** Resolves when all of it is saved. Once more tries again. @throws what `save` does */
+  /**
+   * Stops recording, and resolves once everything is saved. Calling it again retries the save.
+   * @throws Any error of `save`.
+   */
   stop(): Promise<void>
 }
 
-/** Enough for a voice: ten minutes have some two megabytes. */
+/** A bit rate that is enough for speech. Ten minutes take about two megabytes. */
 const bitsPerSecond = 24_000
 const savedEachMs = 3_000
-/** Those that browsers write, the best first. */
+/** The formats that browsers can record, in order of preference. */
 const types = ['audio/webm;codecs=opus', 'audio/ogg;codecs=opus', 'audio/mp4;codecs=opus']
 
-/** @throws DOMException when there is no microphone, or it is not allowed */
+/**
+ * Starts recording.
+ * @throws DOMException if there is no microphone, or access to it is denied.
+ */
 export async function recordVoice(
   save: (content: Uint8Array, durationMs: number) => Promise<void>,
 ): Promise<VoiceRecording> {
@@ -38,7 +47,7 @@ export async function recordVoice(
   }
   recorder.addEventListener('dataavailable', ({ data }) => {
     parts.push(data)
-    // The last attempt tells whether there is room.
+    // A failed intermediate save is ignored. The final save in `stop` reports whether storage is full.
     if (recorder.state === 'recording') saveAll().catch(() => {})
   })
   recorder.start(savedEachMs)

@@ -1,6 +1,6 @@
 /**
- * The home of this browser, open: at once without a connection, so that everything can be read and written, and with one as
- * soon as there is any. It connects again by itself for as long as it is open.
+ * Keeps this browser's home (the user's encrypted database) open. The account starts offline, so that the user can read
+ * and write at once, and connects as soon as it can. It reconnects automatically until it is closed.
  */
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
@@ -35,10 +35,10 @@ export interface AccountOptions {
 const delays = { firstMs: 1_000, longestMs: 60_000 }
 const connectMs = 60_000
 
-/** A Rookery that is not there yet, for all who wait for it. */
+/** A promise of a Rookery instance that is not available yet, together with the function that resolves it. */
 interface Coming {
   readonly rookery: Promise<Rookery>
-  /** Once more changes nothing. */
+  /** Resolves the promise. Further calls have no effect. */
   readonly tell: (rookery: Rookery) => void
   readonly isHere: () => boolean
 }
@@ -58,19 +58,22 @@ function coming(): Coming {
 
 export class Account {
   readonly reach: Signal<Reach>
-  /** The name has dropped this browser, which can read what is here, and nothing else. */
+  /** True if this browser was removed from the name's devices. It can then only read its stored messages. */
   readonly isDropped = signal(false)
-  /** Who speaks. */
+  /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
-  /** Counts up when a new owner key that was begun with in an earlier visit is there. */
+  /** Incremented when an owner key replacement that began in an earlier visit has completed. */
   readonly keysFinished = signal(0)
-  /** Counts up whenever another Rookery takes over: what was read from the one before may be older. */
+  /**
+   * Incremented whenever another Rookery instance takes over, or the active name changes. Subscribers then reload,
+   * because data read from the previous instance may be stale.
+   */
   readonly turn = signal(0)
   readonly onEvent: (listener: (event: RookeryEvent) => void) => () => void
-  /** Seals what the page itself keeps, as the home seals messages. */
+  /** Encrypts the data that the page stores itself, in the same way as the home database encrypts messages. */
   readonly vault: Vault
   readonly #options: AccountOptions
-  /** Has dropped this browser. */
+  /** The name from which this browser was removed, if the browser has no other name. */
   readonly #former: string | undefined
   readonly #watch: ReachWatch
   readonly #place: Place
@@ -78,13 +81,16 @@ export class Account {
   readonly #closing = new AbortController()
   #current: Promise<Rookery>
   #online = coming()
-  /** Online, and the name lists this browser. */
+  /** Resolves once the account is online and the name lists this browser as a device. */
   #listed = coming()
-  /** Wake who waits before the next attempt. */
+  /** The callbacks that end the current retry delays early. */
   readonly #pauses = new Set<() => void>()
   readonly #connecting: Promise<void>
 
-  /** @throws HomeError `locked` (another page has it open), `passphrase`, `damaged` */
+  /**
+   * Opens the home database and starts connecting in the background.
+   * @throws HomeError `locked` if another tab has it open, `passphrase` or `damaged`.
+   */
   static async open(options: AccountOptions): Promise<Account> {
     const { home, secret } = options
     const place = await openPageHome({
@@ -93,12 +99,13 @@ export class Account {
       scryptCost: secretScryptCost,
     })
     const former = await formerName(place, options.invite.federationId)
-    // The first packets of a returning user must be paced, too.
+    // Cover traffic starts before connecting, because a returning user's first packets must be paced too.
     if ((await ownNames(place)).length > 0) options.traffic.startCover()
     const account = new Account(options, place, await place.keys.vault(), former)
     const { name, devices } = await account.#current
     const requests = await devices.requests()
-    // A name that this browser only asked to speak for is shown once it may.
+    // If this browser has only asked to become a device of the name, the name is not shown until the request is
+    // approved.
     const isOnlyAsked = former === undefined && requests.some((one) => one.name === name)
     if (!isOnlyAsked) account.name.value = name
     return account
@@ -123,10 +130,11 @@ export class Account {
     this.onEvent((event) => {
       if (event.kind !== 'home-state') return
       this.#watch.heedHomes(event.homes)
-      // Home nodes let in only whom the name lists.
+      // Home nodes accept logins only from devices that the name lists, so their state shows whether this one is
+      // listed.
       const isLive = event.homes.some(({ state }) => state === 'live')
       const isRefused = event.homes.some(({ state }) => state === 'refused')
-      // Whoever waits to be listed looks now.
+      // Wakes `#awaitListing`, so that it checks the device list at once.
       if (isLive && this.isDropped.value) this.hurry()
       if (isLive) this.isDropped.value = false
       else if (isRefused) void this.#lookWhetherDropped().catch(() => {})
@@ -137,51 +145,68 @@ export class Account {
     this.#connecting = this.#stayConnected()
   }
 
-  /** For what needs nobody: the history, and texts that may wait. */
+  /**
+   * Returns the current Rookery instance, which may be offline. Use it to read history and for work that can be queued.
+   */
   rookery(): Promise<Rookery> {
     return this.#current
   }
 
-  /** For what is said and decided: a restored home can do it once its name lists this browser. */
+  /**
+   * Returns a Rookery instance that may send messages and make changes for the name. After a restore from a backup,
+   * this waits until the name lists this browser as a device.
+   */
   speaking(): Promise<Rookery> {
     return this.#isRestored(this.name.value) ? this.#listed.rookery : this.#current
   }
 
-  /** For what needs nodes: waits until they can be reached, also by a browser that the name does not list. */
+  /**
+   * Returns a connected Rookery instance, waiting until nodes are reachable. It also resolves if the name does not list
+   * this browser.
+   */
   online(): Promise<Rookery> {
     return this.#online.rookery
   }
 
-  /** Tries now instead of later. */
+  /** Ends the current retry delays, so that the next attempt starts at once. */
   hurry(): void {
     for (const end of [...this.#pauses]) end()
   }
 
-  /** Lists this browser again, where the owner key still is. @throws ClientError as `replaceDevices` */
+  /**
+   * Makes this browser a device of the name again, using the owner key that it still has.
+   * @throws ClientError as `replaceDevices` does.
+   */
   async comeBack(): Promise<void> {
     await (await this.online()).replaceDevices()
     this.hurry()
   }
 
-  /** Claims a name, which speaks from then on. @throws ClientError as `register` */
+  /**
+   * Registers a name and makes it the active one.
+   * @throws ClientError as `Rookery.register` does.
+   */
   async register(typed: string, invitation?: string): Promise<void> {
     const { name } = await (await this.online()).register(typed, invitation ? { invitation } : {})
     this.spoken(name)
   }
 
-  /** A name is here now, by whatever way. */
+  /** Records the active name, after this browser has registered it, recovered it or been added to it. */
   spoken(name: string): void {
     this.name.value = name
     this.turn.value += 1
   }
 
-  /** The public key that has the name now. @returns undefined: its private part is on another device, or there is no name */
+  /**
+   * Returns the name's current public owner key, or undefined if there is no name or the private key is on another
+   * device.
+   */
   async ownerKeyHere(): Promise<Uint8Array | undefined> {
     const { name } = await this.#current
     return name === undefined ? undefined : (await ownerKeyHere(this.#place, name))?.publicKey
   }
 
-  /** Gives the home back, so that another page may open it. */
+  /** Closes the home database, so that another tab can open it. */
   async close(): Promise<void> {
     if (this.#closing.signal.aborted) return
     this.#closing.abort()
@@ -200,7 +225,7 @@ export class Account {
   #open(ways: ReturnType<typeof pageWays> | undefined): Promise<Rookery> {
     const { invite, mixnet, isDirect } = this.#options
     return openInPlace({
-      // It outlives each Rookery.
+      // The storage outlives each Rookery instance, so an instance must not close it.
       place: { ...this.#place, close: () => {} },
       invite,
       ways,
@@ -233,7 +258,10 @@ export class Account {
     }
   }
 
-  /** Until the connection is given up, or the account is closed. @throws ClientError */
+  /**
+   * Connects, and runs until the connection fails for good or the account is closed.
+   * @throws ClientError
+   */
   async #beOnline(onOnline: () => void): Promise<void> {
     const { home, mixnet, traffic } = this.#options
     let onFailed = (_reason: string | undefined) => {}
@@ -244,7 +272,8 @@ export class Account {
       if (state === 'failed' || state === 'closed') onFailed(reason)
       else this.#watch.heedCarrier(state, reason)
     }
-    // Only the carrier gets the control. A Rookery would count its calls as activity, and the page makes some in the background.
+    // Only the transport gets the traffic control. A Rookery instance would count its calls as user activity, and the
+    // page makes some calls in the background.
     const ways = pageWays(mixnet, home, {
       trafficControl: traffic.control,
       timeoutMs: connectMs,
@@ -268,10 +297,12 @@ export class Account {
   }
 
   /**
-   * Only one messenger at a time may use the home: the former one ends before the next begins.
-   * @param next undefined: one that reaches nobody
-   * @returns false: its name does not list this browser, which can still ask nodes, and change the name where the owner key is
-   * @throws ClientError when the next one cannot speak for another reason; then the home is open without a connection
+   * Replaces the current Rookery instance. Only one messenger at a time may use the home database, so the old instance
+   * is closed before the new one's messenger starts.
+   * @param next The connected instance, or undefined to continue offline.
+   * @returns False if the name does not list this browser. It can then still query nodes, and change the registration
+   *   if it has the owner key.
+   * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline.
    */
   async #change(next: Rookery | undefined): Promise<boolean> {
     const former = this.#current
@@ -294,27 +325,35 @@ export class Account {
     return isListed
   }
 
-  /** @throws ClientError `not-owner`: the name does not list this browser */
+  /**
+   * Completes any pending key or device replacement, then starts the messenger.
+   * @throws ClientError `not-owner` if the name does not list this browser.
+   */
   async #speak(next: Rookery, name: string): Promise<void> {
     const isFinished = await this.#finishReplacing(next, name)
-    // A home from a backup is a new device: it takes the place of the one that the backup was made on.
+    // A home restored from a backup is a new device. It replaces the device on which the backup was made.
     if (this.#isRestored(name)) {
       await next.replaceDevices().catch((error: unknown) => {
-        // Whoever has the owner key may have added this one, and kept the other.
+        // The device with the owner key may have added this browser and kept the old device, so `not-owner` is no
+        // failure.
         if (!isNotOwner(error)) throw error
       })
     }
     const messenger = await next.messenger()
-    // Conversations that cannot follow now do so within hours.
+    // Conversations that cannot be updated now catch up within hours.
     if (isFinished) void messenger.syncDevices().catch(() => {})
   }
 
-  /** A page that ended while it dropped lost devices, or brought a name back, goes on: until then a thief has the name. */
+  /**
+   * Resumes an owner key replacement (for a lost device or a recovery) that was interrupted when the page closed. Until
+   * it completes, a thief still controls the name.
+   * @returns Whether a replacement was completed.
+   */
   async #finishReplacing({ client }: Rookery, name: string): Promise<boolean> {
     if (client === undefined) return false
     const call = { timeoutMs: connectMs, signal: this.#closing.signal }
     const isFinished = await finishReplacing(this.#place, client, name, call).catch((error) => {
-      // Whatever nodes have against it: everything else goes on, and the next connection is another chance.
+      // A refusal by the nodes must not block everything else. The next connection tries again.
       if (error instanceof ClientError && error.code === 'refused') return false
       throw error
     })
@@ -322,7 +361,7 @@ export class Account {
     return isFinished
   }
 
-  /** Somebody may add this browser on another device, or here. */
+  /** Polls until the name lists this browser. The user may add it on another device, or here with the owner key. */
   async #awaitListing(online: Rookery): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       await this.#pause(retryDelayMs(attempt, delays))
@@ -335,7 +374,10 @@ export class Account {
     this.#listed.tell(online)
   }
 
-  /** @throws ClientError */
+  /**
+   * Returns whether the name lists this browser, and starts the messenger if so.
+   * @throws ClientError
+   */
   async #isListedNow(online: Rookery): Promise<boolean> {
     const devices = await online.devices.list()
     if (!devices.some(({ isHere }) => isHere)) return false
@@ -371,7 +413,10 @@ function isNotOwner(error: unknown): boolean {
   return error instanceof ClientError && error.code === 'not-owner'
 }
 
-/** One that has dropped this browser, where none is left: what was said is still here. */
+/**
+ * Returns a name from which this browser was removed but whose conversations are still stored here. Returns undefined
+ * if the browser has a current name.
+ */
 async function formerName(place: Place, federationId: Uint8Array): Promise<string | undefined> {
   if ((await ownNames(place)).length > 0) return undefined
   const { keys, memory } = place

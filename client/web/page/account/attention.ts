@@ -1,18 +1,23 @@
 /**
- * What people write on one device can wait until they look at another one. A page that comes into sight asks the other devices
- * for it, and one that is out of sight sends what it has: its browser may soon stop it.
+ * Synchronises with the user's other devices when the page's visibility changes. Copies of messages sent on one device
+ * can wait until the user looks at another. So a page that becomes visible asks the other devices for their copies, and
+ * a page that is hidden flushes its own, because the browser may soon suspend it.
  *
- * It asks once each time, however long it stays in sight. By a timer, copies would leave soon after each letter, which tells
- * nodes who has written it, and questions would fill the mailbox of a device that is off.
+ * The page asks once each time it becomes visible, however long it stays so. If it asked on a timer, copies would leave
+ * soon after each envelope, which would reveal the sender to nodes, and the requests would fill the mailbox of a device
+ * that is off.
  */
 import type { Account } from './account.js'
 
-/** What it needs of an account. */
+/** The part of `Account` that `syncOnVisibilityChange` uses. */
 export type AttendingAccount = Pick<Account, 'turn' | 'rookery'>
 
-/** @returns how to stop */
+/**
+ * Asks for message copies when the page is shown, and flushes them when it is hidden.
+ * @returns A function that stops this.
+ */
 export function followAttention(account: AttendingAccount): () => void {
-  /** Since it came into sight nobody could be asked. */
+  /** True if the page has become visible and has not yet been able to ask the other devices. */
   let isToAsk = document.visibilityState === 'visible'
   const tell = async () => {
     const rookery = await account.rookery()
@@ -24,7 +29,7 @@ export function followAttention(account: AttendingAccount): () => void {
     isToAsk = false
   }
   const heed = () => {
-    // What cannot be done now is done with the next connection, or when the page is seen, or left, the next time.
+    // After a failure, the next connection or visibility change tries again.
     tell().catch(() => {})
   }
   const look = () => {

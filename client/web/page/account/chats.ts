@@ -1,4 +1,4 @@
-/** All conversations with their last message and how much is new in them, kept up to date. */
+/** The state of the chat list: all conversations with their last message and unread count, updated from events. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
 import type {
@@ -18,16 +18,19 @@ export interface Chat {
 }
 
 export class Chats {
-  /** By the key of the conversation. */
+  /** The chats, by conversation key. */
   readonly byKey: Signal<ReadonlyMap<string, Chat>> = signal(new Map())
   readonly contacts: Signal<ReadonlyMap<string, Contact>> = signal(new Map())
-  /** False until they were read once. */
+  /** False until the chats have been loaded once. */
   readonly isRead = signal(false)
-  /** The newest first. */
+  /** The chats, with the most recent message first. */
   readonly ordered: ReadonlySignal<readonly Chat[]> = computed(() =>
     [...this.byKey.value.values()].sort((a, b) => placeOf(b) - placeOf(a)),
   )
-  /** Of all together, but for muted ones: they are to disturb nobody. */
+  /**
+   * The total number of unread messages in accepted chats. Muted chats are left out, so that they do not disturb the
+   * user.
+   */
   readonly unread: ReadonlySignal<number> = computed(() =>
     [...this.byKey.value.values()]
       .filter(({ conversation }) => conversation.standing === 'open')
@@ -58,7 +61,7 @@ export class Chats {
     return this.byKey.value.get(key)?.conversation.isMuted ?? false
   }
 
-  /** Notes that these are read, here and for every program that uses the home. */
+  /** Marks the incoming messages as read, for this page and every other client that uses the same home. */
   async markRead(messages: readonly Message[]): Promise<void> {
     const foreign = messages.filter(({ direction }) => direction === 'in')
     if (foreign.length === 0) return
@@ -70,7 +73,7 @@ export class Chats {
     }
   }
 
-  /** Puts one away until somebody writes in it; a muted one also then. */
+  /** Archives or unarchives a chat. An archived chat returns with the next message, unless it is muted. */
   async archive(key: string, isWanted: boolean): Promise<void> {
     const rookery = await this.#account.rookery()
     await (isWanted ? rookery.archive(key) : rookery.unarchive(key))
@@ -82,13 +85,13 @@ export class Chats {
     await this.refresh(key)
   }
 
-  /** With all that was said in it. */
+  /** Deletes a conversation with all its messages. */
   async delete(key: string): Promise<void> {
     await (await this.#account.rookery()).deleteConversation(key)
     await this.refresh(key)
   }
 
-  /** Whoever answers a stranger accepts him, which no event tells. */
+  /** Shows a message request as accepted. Replying to a stranger accepts the request, but no event reports that. */
   answered(key: string): void {
     this.#change(key, (chat) => {
       const { conversation } = chat
@@ -97,18 +100,21 @@ export class Chats {
     })
   }
 
-  /** Of a conversation that is new, there may have been no time yet to read it. */
+  /**
+   * Returns the user's membership state in a conversation. A new conversation may not be loaded yet, and is loaded
+   * first.
+   */
   async standingOf(key: string): Promise<Conversation['standing'] | undefined> {
     if (!this.byKey.peek().has(key)) await this.refresh(key)
     return this.byKey.peek().get(key)?.conversation.standing
   }
 
-  /** Reads one again, after something was done to it that no event tells. */
+  /** Reloads one chat, after a change that no event reports. */
   async refresh(key: string): Promise<void> {
     const rookery = await this.#account.rookery()
     const conversation = (await rookery.conversations()).find((one) => one.key === key)
     const chat = conversation && (await chatOf(rookery, conversation))
-    // As they are now: others may have been read meanwhile.
+    // The map is copied only after the awaits, because other chats may have been updated in the meantime.
     const chats = new Map(this.byKey.value)
     if (chat === undefined) chats.delete(key)
     else chats.set(key, chat)
@@ -133,7 +139,7 @@ export class Chats {
       await this.#readContacts()
       this.isRead.value = true
     })
-    // A Rookery that ends meanwhile is followed by another one, which is read then.
+    // If the Rookery instance closes during the load, its successor triggers another load.
     this.#reading = this.#reading.catch(() => {})
   }
 
@@ -144,7 +150,7 @@ export class Chats {
       this.#change(message.conversation, (chat) =>
         chat.last?.key === message.key ? { ...chat, last: message } : chat,
       )
-      // It may have been new.
+      // The deleted message may have been unread, so the count is reloaded.
       if (message.note === 'deleted') void this.refresh(message.conversation).catch(() => {})
     } else if (event.kind === 'group-changed') {
       const { conversation } = event
@@ -162,7 +168,7 @@ export class Chats {
     } else if (event.kind === 'contact-changed') {
       const { contact } = event
       this.contacts.value = new Map(this.contacts.value).set(contact.name, contact)
-      // Another device of ours may have deleted what a stranger began.
+      // Another of the user's devices may have dismissed this contact's message request.
       const key = `@${contact.name}`
       const isAsked = this.byKey.value.get(key)?.conversation.standing === 'request'
       if (isAsked) void this.refresh(key).catch(() => {})
@@ -171,7 +177,7 @@ export class Chats {
 
   #took(message: Message): void {
     const { conversation: key, direction } = message
-    // Between two the contact is the other one, whoever wrote.
+    // In a direct conversation, the contact is the other party, regardless of who sent the message.
     const name = key.startsWith('@') ? key.slice(1) : message.sender
     const isKnown = name === this.#account.name.value || this.contacts.value.has(name)
     if (!isKnown) void this.#readContacts().catch(() => {})

@@ -1,17 +1,23 @@
-/** Which home of this browser is that of a federation. A backup, and a lock, bring another one. */
+/**
+ * Tracks which home database in this browser belongs to a federation. Restoring a backup or setting a passphrase
+ * switches to a new one.
+ */
 import { loadFact } from './page-facts.js'
 
-/** @param federation short form of its id */
+/**
+ * Returns the page store key that holds the name of a federation's current home.
+ * @param federation The short form of the federation's id.
+ */
 export const homeFact = (federation: string) => `home ${federation}`
 
-/** Of the home that is there before any backup, or lock. */
+/** Returns the name of the initial home database, which is used until a backup is restored or a passphrase is set. */
 export const firstHomeName = (federation: string) => `chat-${federation}`
 
 export async function currentHome(federation: string): Promise<string> {
   return (await loadFact<string>(homeFact(federation))) ?? firstHomeName(federation)
 }
 
-/** A name that no other home has, or had. */
+/** Returns a name for a new home database that no other home has had. */
 export function newHomeName(federation: string): string {
   return `${firstHomeName(federation)}-${Date.now().toString(36)}`
 }

@@ -1,18 +1,18 @@
 import { signal } from '@preact/signals'
 import { onRoom } from '../../../library/page/disk-room.js'
 
-/** Whether the last thing that was to be saved found no room. */
+/** Whether the most recent write failed because storage was full. */
 export const isDiskFull = signal(false)
 
 onRoom((isFull) => {
   isDiskFull.value = isFull
 })
 
-/** Keeps what the page can do without, if there is room. */
+/** Writes a non-essential value to local storage, and ignores failure. */
 export function keepNote(key: string, value: string): void {
   try {
     localStorage.setItem(key, value)
   } catch {
-    // Full, or forbidden.
+    // Local storage is full or not permitted.
   }
 }

@@ -1,4 +1,7 @@
-/** What somebody has typed and not sent, by conversation, and what it is about. It stays, whenever the page ends. */
+/**
+ * Drafts by conversation: the unsent input, and the message that it replies to or edits. Drafts survive closing the
+ * page at any moment.
+ */
 
 import type { Signal } from '@preact/signals'
 import { base64 } from '@scure/base'
@@ -8,20 +11,20 @@ import { type NotedKind, notedSignal } from './noted-signal.js'
 import { factsNamed, forgetFact } from './page-facts.js'
 import { type SealedNotes, sealedKey } from './sealed-notes.js'
 
-/** As much of a message as is shown while somebody answers it. */
+/** The fields of a message that the composer shows while the user replies to it. */
 export type Answered = Pick<Message, 'id' | 'direction' | 'sender' | 'text'>
 
-/** A text of ours that is given other words. */
+/** One of the user's own messages that is being edited. */
 export interface Edited {
-  /** Of the message. */
+  /** The key of the message. */
   readonly key: string
-  /** What it says until then. */
+  /** The message's text before the edit. */
   readonly text: string
-  /** Somebody has turned to something else, and may come back to his changes. */
+  /** True if the user has left the edit unfinished, and may return to the changes later. */
   readonly isLeft: boolean
 }
 
-/** So much of a text is enough to know it again. */
+/** The number of characters stored of a message being replied to: enough to recognise it. */
 const shownMax = 200
 
 const typedText: NotedKind<string> = { none: '', parse: (note) => note, format: (text) => text }
@@ -42,9 +45,9 @@ const editedMessage: NotedKind<Edited | undefined> = {
   format: (edited) => JSON.stringify(edited),
 }
 
-/** What is being written in one conversation. */
+/** The unsent input of one conversation. */
 export class Draft {
-  /** Of a new text. */
+  /** The text of the new message. */
   readonly text: Signal<string>
   readonly #notes: SealedNotes
   readonly #conversation: string
@@ -58,7 +61,7 @@ export class Draft {
     this.text = notedSignal(notes, conversation, typedText)
   }
 
-  /** What the new text answers. */
+  /** The message that the new message replies to. */
   get answered(): Signal<Answered | undefined> {
     this.#answered ??= notedSignal(this.#notes, answerOf(this.#conversation), answeredMessage)
     return this.#answered
@@ -69,18 +72,18 @@ export class Draft {
     return this.#edited
   }
 
-  /** Those that `edited` is to have. */
+  /** The new text for the message being edited. */
   get words(): Signal<string> {
     this.#words ??= notedSignal(this.#notes, `edited words ${this.#conversation}`, typedText)
     return this.#words
   }
 
-  /** Puts a text below what is typed. */
+  /** Appends text to the draft, on a new line. */
   takeUp(text: string): void {
     this.text.value = [this.text.peek(), text].filter(Boolean).join('\n')
   }
 
-  /** The whole chat is deleted. */
+  /** Clears the whole draft, because its conversation was deleted. */
   forgetAll(): void {
     this.text.value = ''
     this.answered.value = undefined
@@ -88,7 +91,7 @@ export class Draft {
     this.words.value = ''
   }
 
-  /** A message has disappeared, and other words for it go, too. */
+  /** Drops references to a message that has expired, including any unsaved edit of it. */
   forgetRemoved({ id, key }: Pick<Message, 'id' | 'key'>): void {
     if (this.answered.peek()?.id === id) this.answered.value = undefined
     if (this.edited.peek()?.key !== key) return
@@ -96,7 +99,10 @@ export class Draft {
     this.words.value = ''
   }
 
-  /** A message is gone: nothing of it is shown, and what somebody has written about it stays. */
+  /**
+   * Drops references to a deleted message, so that none of it is shown. An unsaved edit is appended to the draft, so
+   * that the user's input is not lost.
+   */
   forget({ id, key }: Message): void {
     if (this.answered.peek()?.id === id) this.answered.value = undefined
     const edited = this.edited.peek()
@@ -133,14 +139,14 @@ export class Drafts {
 
 const answerOf = (conversation: string) => `answer ${conversation}`
 
-/** Of the notes that there may be of a conversation. */
+/** Returns the names of the local storage entries that may hold a conversation's draft and reply target. */
 export function draftNames(conversation: string): readonly string[] {
   return [conversation, answerOf(conversation)]
 }
 
 const formerDraft = 'draft '
 
-/** Earlier versions kept drafts in the database of the page: they are sealed alike. */
+/** Moves drafts from the page store, where older versions kept them, to local storage. The encryption is the same. */
 export async function takeFormerDrafts(): Promise<void> {
   for (const { name, content } of await factsNamed(formerDraft)) {
     const key = sealedKey(name.slice(formerDraft.length))

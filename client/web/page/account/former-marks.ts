@@ -1,4 +1,6 @@
-/** Earlier pages kept pinned and muted chats in notes of their own. The home has them now. */
+/**
+ * Migrates the lists of pinned and muted chats from local storage, where older pages kept them, to the home database.
+ */
 import type { Rookery } from '../../../library/rookery.js'
 import type { SealedNotes } from './sealed-notes.js'
 
@@ -7,7 +9,10 @@ const marksByNote = [
   ['muted chats', { isMuted: true }],
 ] as const
 
-/** @throws ClientError `memory`: then the notes stay for the next time */
+/**
+ * Applies the old lists to the conversations, then deletes the lists.
+ * @throws ClientError `memory` if saving fails. The lists then remain for the next attempt.
+ */
 export async function takeFormerMarks(notes: SealedNotes, rookery: Rookery): Promise<void> {
   for (const [name, marks] of marksByNote) {
     const note = notes.read(name)

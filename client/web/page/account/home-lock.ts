@@ -1,7 +1,8 @@
 /**
- * Locks a home: it is copied under a secret that only a passphrase opens, and the copy takes its place. The secret of before
- * was on the disk, where it can be found for as long as its database is there. So that one goes, and so does the home that it
- * opens. A page that ends meanwhile leaves one home that counts, and a note of what the next page has to remove.
+ * Locks a home database with a passphrase: the home is copied under a new secret that only the passphrase decrypts, and
+ * the copy replaces it. The old secret was stored in plain text, and can be recovered from disk as long as its database
+ * exists. So that database is deleted, and so is the old home. If the page closes midway, exactly one home is current,
+ * and a record tells the next page what to remove.
  */
 
 import type { Place } from '../../../library/homes/storage-location.js'
@@ -26,10 +27,11 @@ export interface OpenedHome {
 }
 
 /**
- * @param former is closed
- * @param seal seals the new secret under the passphrase
- * @returns what takes its place
- * @throws what `copyPageHome` does; then nothing has changed
+ * Replaces a home with a copy that is protected by a passphrase.
+ * @param former The current home, which must be closed.
+ * @param seal Encrypts the new secret with the passphrase.
+ * @returns The name and secret of the new home.
+ * @throws Any error of `copyPageHome`. Nothing has changed in that case.
  */
 export async function lockHome(
   federation: string,
@@ -60,7 +62,7 @@ async function replaceHome(
         const stored = await storedHomes()
         await moveFacts((facts) => {
           for (const [name, content] of [...facts]) {
-            // Such as when its last backup was made.
+            // Values that belong to the home, such as the time of its last backup, move to the new home's name.
             if (!name.endsWith(` ${home}`)) continue
             facts.delete(name)
             facts.set(name.slice(0, -home.length) + locked.home, content)
@@ -74,13 +76,16 @@ async function replaceHome(
       },
     })
   } finally {
-    // Whichever it is: the former one, or a copy that did not become whole.
+    // Removes whichever home is obsolete: the old one, or an incomplete copy.
     await removeHomes().catch(() => {})
   }
   return locked
 }
 
-/** Seals drafts and texts that were not sent for the copy. @returns where those of the former home lie */
+/**
+ * Re-encrypts drafts and unsent messages for the copied home.
+ * @returns The local storage keys of the old home's entries.
+ */
 async function copyNotes(
   home: string,
   former: Place,

@@ -1,4 +1,7 @@
-/** Puts the home of a backup in the place of the one that is here. A page that ends meanwhile leaves one of them, and only one. */
+/**
+ * Replaces the current home database with one restored from a backup. If the page closes midway, exactly one of the two
+ * remains.
+ */
 import { currentHome, homeFact, newHomeName } from './current-home.js'
 import type { OpenedHome } from './home-lock.js'
 import { plainSecret } from './home-secret.js'
@@ -6,13 +9,16 @@ import { changeFacts, saveFact } from './page-facts.js'
 import { changingHomes, removeHomes, superfluousFact } from './superfluous-homes.js'
 
 export interface Replacing {
-  /** Makes the new home whole, or throws. */
+  /** Creates the complete new home, or throws. */
   readonly make: (opened: OpenedHome) => Promise<void>
-  /** Closes the former one, if it is open. */
+  /** Closes the old home, if it is open. */
   readonly leave: () => Promise<void>
 }
 
-/** @throws what `make` does: then nothing has changed */
+/**
+ * Creates a new home, makes it the federation's current one, and removes the old one.
+ * @throws Any error of `make`. Nothing has changed in that case.
+ */
 export function replaceHomeBy(federation: string, { make, leave }: Replacing): Promise<OpenedHome> {
   return changingHomes(async () => {
     const former = await currentHome(federation)
@@ -27,7 +33,7 @@ export function replaceHomeBy(federation: string, { make, leave }: Replacing): P
       ])
       return opened
     } finally {
-      // Whichever it is.
+      // Removes whichever home is obsolete: the old one, or an incomplete new one.
       await removeHomes().catch(() => {})
     }
   })

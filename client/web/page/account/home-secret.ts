@@ -1,6 +1,6 @@
 /**
- * The passphrase of a home in this browser: 32 random bytes that the page keeps, so that nobody has to type any. Whoever
- * wants that nevertheless has them sealed under a passphrase of his own.
+ * The secret that encrypts a home database in this browser: 32 random bytes that the page stores, so that the user need
+ * not type a passphrase. If the user sets a passphrase, the secret is stored encrypted with it.
  */
 import { bytesToHex, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { systemRandom } from '../../../core/ports.js'
@@ -9,31 +9,31 @@ import { HomeError } from '../../../store/errors.js'
 import { portableCipher } from '../../../store/portable-sealing.js'
 import { loadFact, saveFact } from './page-facts.js'
 
-/** Of a home that is locked. */
+/** The secret of a locked home, encrypted with the user's passphrase. */
 export interface SealedSecret {
   readonly sealed: Uint8Array
   readonly salt: Uint8Array
   readonly cost: ScryptCost
-  /** Missing for what earlier versions have locked: the disk may still hold the secret as it was before. */
+  /** Absent if an older version set the lock. The disk may then still hold the secret in plain text. */
   readonly wasNeverPlain?: true
 }
 
 type SecretFact = { readonly plain: Uint8Array } | SealedSecret
 
-/** Nobody can guess 32 random bytes, however cheap a guess is. */
+/** A minimal scrypt cost. It is sufficient because 32 random bytes cannot be guessed, however cheap each attempt is. */
 export const secretScryptCost: ScryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
 const secretBytes = 32
 const label = 'rookery home secret'
 export const secretFact = (home: string) => `secret ${home}`
 
-/** @returns undefined: this browser has no such home */
+/** Returns whether a passphrase protects the home, or undefined if this browser has no such home. */
 export async function isLocked(home: string): Promise<boolean | undefined> {
   const fact = await loadFact<SecretFact>(secretFact(home))
   return fact && 'sealed' in fact
 }
 
-/** Makes one where there is none. */
+/** Returns the secret of a home that has no passphrase, and creates one if there is none. */
 export async function plainSecret(home: string): Promise<string> {
   const fact = await loadFact<SecretFact>(secretFact(home))
   if (fact !== undefined && 'plain' in fact) return bytesToHex(fact.plain)
@@ -43,7 +43,10 @@ export async function plainSecret(home: string): Promise<string> {
   return bytesToHex(plain)
 }
 
-/** @throws HomeError `passphrase` */
+/**
+ * Decrypts the home's secret with the passphrase.
+ * @throws HomeError `passphrase` if the passphrase is wrong.
+ */
 export async function unlockedSecret(home: string, passphrase: string): Promise<string> {
   const fact = await loadFact<SecretFact>(secretFact(home))
   if (fact === undefined || 'plain' in fact) return plainSecret(home)
@@ -53,13 +56,13 @@ export async function unlockedSecret(home: string, passphrase: string): Promise<
   return bytesToHex(secret)
 }
 
-/** Whether an earlier version has locked the home: what opens it was on the disk once. */
+/** Returns whether an older version locked the home, in which case its secret was once on disk in plain text. */
 export async function wasPlain(home: string): Promise<boolean> {
   const fact = await loadFact<SecretFact>(secretFact(home))
   return fact !== undefined && 'sealed' in fact && fact.wasNeverPlain !== true
 }
 
-/** No passphrase is asked for from now on. */
+/** Stores the secret unencrypted, so that the page no longer asks for a passphrase. */
 export async function savePlainSecret(home: string, secret: string): Promise<void> {
   await saveFact(secretFact(home), { plain: hexToBytes(secret) } satisfies SecretFact)
 }
@@ -68,7 +71,10 @@ export function newSecret(): string {
   return bytesToHex(systemRandom(secretBytes))
 }
 
-/** @param secret that was never saved in another way */
+/**
+ * Encrypts a home's secret with a passphrase.
+ * @param secret A secret that has never been stored in any other form.
+ */
 export async function sealedSecret(
   secret: string,
   passphrase: string,

@@ -1,4 +1,4 @@
-/** Whether closed pages are woken is the business of few: the rest of it is fetched where somebody wants it. */
+/** Loads the code for push notifications on demand, because few users turn them on. */
 import { loadFact } from './page-facts.js'
 import { rungFact } from './rung-pages.js'
 import type { Waking, WakingAccount } from './waking.js'
@@ -15,7 +15,10 @@ export class LateWaking {
     void this.#goOn().catch(() => {})
   }
 
-  /** @throws TypeError when its file cannot be fetched now */
+  /**
+   * Loads the push notification module, once.
+   * @throws TypeError if its script cannot be fetched.
+   */
   open(): Promise<Waking> {
     this.#waking ??= this.#open().catch((error: unknown) => {
       this.#waking = undefined
@@ -26,14 +29,17 @@ export class LateWaking {
 
   close(): void {
     this.#isClosed = true
-    // Whoever opened it hears why it did not come.
+    // A failed load is reported to the caller of `open`.
     void this.#waking?.then(
       (waking) => waking.close(),
       () => {},
     )
   }
 
-  /** What was turned on in an earlier visit holds, and has to be renewed. */
+  /**
+   * Loads the module if push notifications were turned on in an earlier visit, because the subscription must be
+   * renewed.
+   */
   async #goOn(): Promise<void> {
     const isWanted = (await loadFact(rungFact(this.#home))) !== undefined
     if (isWanted && !this.#isClosed) await this.open()

@@ -1,4 +1,4 @@
-/** The files of messages: what they hold, and how far those are that come or leave just now. */
+/** Loads the files attached to messages, and tracks the progress of downloads and uploads. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { RookeryEvent } from '../../../library/rookery.js'
 import type { FileProgress } from '../../../messaging/files/progress.js'
@@ -14,10 +14,10 @@ interface Coming {
 export class MessageFiles {
   readonly #account: Account
   readonly #stop: () => void
-  /** By message. */
+  /** The progress of each transfer, by message key. */
   readonly #progress = new Map<string, Signal<FileProgress | undefined>>()
   readonly #coming = new Map<string, Coming>()
-  /** Messages whose file is looked for here alone. */
+  /** The keys of messages whose file is being read from local storage only. */
   readonly #lookedFor = new Set<string>()
 
   constructor(account: Account) {
@@ -35,12 +35,17 @@ export class MessageFiles {
     for (const { stopping } of this.#coming.values()) stopping.abort()
   }
 
-  /** Undefined: nothing is under way with it. @param key of the message */
+  /**
+   * Returns a signal with the progress of a file's transfer. Its value is undefined if no transfer is running.
+   * @param key The key of the message.
+   */
   progressOf(key: string): ReadonlySignal<FileProgress | undefined> {
     return this.#signalOf(key)
   }
 
-  /** Asks nobody. @returns undefined: it is not here, or not all of it */
+  /**
+   * Reads a file from local storage without contacting a node. Returns undefined if the file is missing or incomplete.
+   */
   async here(key: string): Promise<FileParts | undefined> {
     if (this.#signalOf(key).peek()?.direction === 'down' || this.#lookedFor.has(key))
       return undefined
@@ -49,14 +54,14 @@ export class MessageFiles {
       for (;;) {
         const asked = this.#account.rookery()
         const stopping = new AbortController()
-        // The Rookery says so before it asks a node.
+        // The library emits a download event before it contacts a node, so aborting here prevents the request.
         const stopHearing = this.#account.onEvent((event) => {
           if (isComingFile(event) && event.message === key) stopping.abort()
         })
         try {
           return await allOf((await asked).fileOf(key, { signal: stopping.signal }))
         } catch {
-          // One that has ended meanwhile is followed by another.
+          // If the Rookery instance was replaced in the meantime, the loop tries again with the new one.
           if (stopping.signal.aborted || asked === this.#account.rookery()) return undefined
         } finally {
           stopHearing()
@@ -67,7 +72,10 @@ export class MessageFiles {
     }
   }
 
-  /** From here or from nodes, as soon as they can be reached. @throws ClientError, also when it was stopped */
+  /**
+   * Returns a file from local storage, or downloads it once nodes are reachable.
+   * @throws ClientError, also if the download was stopped.
+   */
   fetch(key: string): Promise<FileParts> {
     const known = this.#coming.get(key)
     if (known !== undefined) return known.content
@@ -77,14 +85,17 @@ export class MessageFiles {
     return content
   }
 
-  /** What comes, or leaves. */
+  /** Stops the download or upload of a message's file. */
   async stop(key: string): Promise<void> {
     const coming = this.#coming.get(key)
     if (coming !== undefined) coming.stopping.abort()
     else await (await this.#account.rookery()).stopFile(key)
   }
 
-  /** Sends one of ours again. @throws ClientError `refused`: it is not here any more */
+  /**
+   * Uploads the file of one of the user's messages again.
+   * @throws ClientError `refused` if the file is no longer on this device.
+   */
   async retry(key: string): Promise<void> {
     await (await this.#account.speaking()).retryFile(key)
   }

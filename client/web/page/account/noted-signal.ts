@@ -1,15 +1,18 @@
-/** Values that outlive the page: each is noted, sealed, as soon as it changes. */
+/** Signals that survive a reload: each change is written at once to encrypted local storage. */
 import { type Signal, signal } from '@preact/signals'
 import type { SealedNotes } from './sealed-notes.js'
 
 export interface NotedKind<Value> {
-  /** What it is without a note. */
+  /** The value when nothing is stored. Setting the signal to it removes the entry. */
   readonly none: Value
   readonly parse: (note: string) => Value
   readonly format: (value: Value) => string
 }
 
-/** Where there is no room for it, only this page has it. */
+/**
+ * Returns a signal that is loaded from and saved to the entry `name`. If storage is full, the value is kept in memory
+ * only.
+ */
 export function notedSignal<Value>(
   notes: SealedNotes,
   name: string,

@@ -1,11 +1,11 @@
-/** What was said before, on its way from one device of the name to another. */
+/** Tracks history transfers, which copy earlier messages from one of the user's devices to another. */
 import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { HistoryProgress } from '../../../messaging/events.js'
 import type { Account } from './account.js'
 
 export class OldMessages {
-  /** How they stand, in both directions, and how they ended. */
+  /** The progress of all transfers in both directions, including finished ones. */
   readonly transfers: Signal<readonly HistoryProgress[]> = signal([])
   readonly #account: Account
   readonly #stop: () => void
@@ -27,7 +27,7 @@ export class OldMessages {
     this.#stop()
   }
 
-  /** @returns undefined: nothing was ever brought to that device from here */
+  /** Returns the transfer from this browser to `device`, or undefined if there has never been one. */
   to(device: Uint8Array): HistoryProgress | undefined {
     const key = bytesToHex(device)
     return this.transfers.value.find((one) => {

@@ -1,4 +1,4 @@
-/** The messages of the conversation that is on the screen: the newest, and older ones as they are asked for. */
+/** Holds the messages of the conversation on screen: the newest ones, and older ones that are loaded on demand. */
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { RookeryEvent } from '../../../library/rookery.js'
@@ -7,23 +7,23 @@ import type { DeliveryState } from '../../../messaging/store/message-store.js'
 import type { Account } from './account.js'
 
 const pageLength = 100
-/** Fewer at a time while somebody scrolls: each page is drawn between two frames. */
+/** The page size while the user scrolls up. It is smaller because each page is rendered between two frames. */
 const olderLength = 40
-/** A place is a time in microseconds. */
+/** A message's position (`place`) is a time in microseconds. */
 const placesPerMs = 1_000
 const hourMs = 3_600_000
-/** Home nodes are asked what became of a text after so long, then ever more rarely. */
+/** The backoff for asking home nodes about the delivery state of sent messages. */
 const asking = { firstMs: 1_000, longestMs: 300_000 }
 const underWay: readonly (DeliveryState | undefined)[] = ['sent', 'queued', 'stored']
 
 export class OpenChat {
   readonly key: string
-  /** Oldest first. */
+  /** The loaded messages, oldest first. */
   readonly messages: Signal<readonly Message[]> = signal([])
   readonly hasOlder = signal(false)
-  /** There are newer ones, which are not shown: somebody looks at what was found further up. */
+  /** True if newer messages exist but are not loaded, because the user is viewing an older search result. */
   readonly hasNewer = signal(false)
-  /** False until the first ones were read. */
+  /** False until the first messages have been loaded. */
   readonly isRead = signal(false)
   readonly #account: Account
   readonly #stop: () => void
@@ -31,7 +31,7 @@ export class OpenChat {
   #nextQuestion: ReturnType<typeof setTimeout> | undefined
   #isClosed = false
 
-  /** @param at place of a message to begin with; undefined: the newest */
+  /** @param at The position of the message to show first. If it is undefined, the newest messages are shown. */
   constructor(account: Account, key: string, at?: number) {
     this.#account = account
     this.key = key
@@ -58,14 +58,14 @@ export class OpenChat {
       const [oldest] = this.messages.value
       if (oldest === undefined) return
       const page = await this.#page(oldest.place, olderLength)
-      // They would not stand before what is here now.
+      // The list changed while the page was loading, so the page no longer directly precedes it.
       if (this.messages.value[0]?.key !== oldest.key) return
       this.messages.value = [...page, ...this.messages.value]
       this.hasOlder.value = page.length === olderLength
     })
   }
 
-  /** Keeps the newest ones, for somebody who goes there from far above. */
+  /** Unloads all but the newest page, for when the user jumps to the end from far above. */
   dropOlder(): void {
     if (this.messages.value.length <= pageLength) return
     this.messages.value = this.messages.value.slice(-pageLength)
@@ -80,7 +80,10 @@ export class OpenChat {
     })
   }
 
-  /** Takes up what was written before an event tells of it. */
+  /**
+   * Inserts a message, or replaces the one with the same key. It may be called before the event that reports the
+   * message.
+   */
   add(message: Message): void {
     if (message.conversation !== this.key || this.hasNewer.value) return
     const others = this.messages.value.filter(({ key }) => key !== message.key)
@@ -88,15 +91,15 @@ export class OpenChat {
     if (message.direction === 'out') this.#askLater(0)
   }
 
-  /** For as long as a text is on its way. */
+  /** Schedules the next delivery check. Checks repeat with backoff while any sent message is undelivered. */
   #askLater(asked: number): void {
     clearTimeout(this.#nextQuestion)
-    // What was asked for before it was closed may come later.
+    // A load that started before `close` may finish after it.
     if (this.#isClosed) return
     this.#nextQuestion = setTimeout(
       async () => {
         if (!this.messages.value.some(isUnderWay)) return
-        // Who cannot be asked now is asked again.
+        // A failed check is repeated at the next interval.
         await this.#ask().catch(() => {})
         this.#askLater(asked + 1)
       },
@@ -113,7 +116,7 @@ export class OpenChat {
     if (this.hasNewer.value) return
     const page = await this.#page(undefined)
     const [first] = page
-    // What somebody has scrolled up to stays.
+    // Older messages that the user has scrolled up to stay loaded.
     const older = this.messages.value.filter(
       ({ place }) => first !== undefined && place < first.place,
     )
@@ -123,7 +126,7 @@ export class OpenChat {
     this.#askLater(0)
   }
 
-  /** With what was said after it: so much later that it is still on the page. */
+  /** Loads the page around a position, with as many later messages as fit while the target is still on the page. */
   async #readAround(place: number): Promise<void> {
     let found = await this.#page(place + 1)
     for (let afterMs = hourMs; afterMs < 1e12; afterMs *= 4) {
@@ -167,7 +170,7 @@ export class OpenChat {
         one.key === message.key ? message : one,
       )
     } else if (event.kind === 'history-progress' && event.direction === 'in') {
-      // Older ones have come, above those that are here, too.
+      // A history transfer has added older messages, which may precede the loaded ones.
       this.#inTurn(async () => {
         await this.#readNewest()
         const [oldest] = this.messages.value
@@ -179,7 +182,7 @@ export class OpenChat {
 
   #inTurn(work: () => Promise<void>): Promise<void> {
     const done = this.#reading.then(work)
-    // The next Rookery is read anew.
+    // If the Rookery instance closes during a load, its successor triggers another load.
     this.#reading = done.catch(() => {})
     return this.#reading
   }

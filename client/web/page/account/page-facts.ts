@@ -1,4 +1,7 @@
-/** What the page remembers beside its homes: the secrets that open them, and settings. All are durable when saved. */
+/**
+ * The page store: a key-value store in IndexedDB for data outside the home databases, such as their secrets and the
+ * settings. A write is durable when it resolves. Its object store is named `facts`.
+ */
 
 import {
   type FactRow,
@@ -9,24 +12,24 @@ import {
 } from '../../../library/page/database.js'
 import { factIn } from '../../../library/page/home-database.js'
 
-/** Of the first database. Later ones have a number behind it: the highest is the one that counts. */
+/** The name of the first database. Its successors have a number appended, and the highest number is the current one. */
 const firstName = 'rookery-page'
-/** No version of the page opens a database of such a version. */
+/** An IndexedDB version so high that no version of the page can open a database that has it. */
 const shutVersion = 1_000
 
-/** Tabs share the facts. While these move to another database, nobody else has them. */
+/** Runs `work` under the lock that all tabs share. Moving the values to a new database takes the lock exclusively. */
 async function together<Result>(
   mode: 'shared' | 'exclusive',
   work: () => Promise<Result>,
 ): Promise<Result> {
-  // Where there are no locks there is no home, either.
+  // Without Web Locks no home can be opened either, so there is nothing to protect.
   if (navigator.locks === undefined) return work()
   return navigator.locks.request(firstName, { mode }, work)
 }
 
 const nameOf = (number: number) => (number === 1 ? firstName : `${firstName}-${number}`)
 
-/** Numbers of the databases that are there, rising: the last one counts. */
+/** Returns the numbers of the existing databases in ascending order. The last one is current. */
 async function databaseNumbers(): Promise<readonly number[]> {
   const all = await indexedDB.databases()
   const numbers = all.flatMap(({ name = '', version }) => {
@@ -45,7 +48,7 @@ async function isFirstShut(): Promise<boolean> {
   return all.some(({ name, version }) => name === firstName && version === shutVersion)
 }
 
-/** It is closed again at once: whoever removes it waits for nobody. */
+/** Runs `work` on the current database and closes it at once, so that it never blocks another tab from deleting it. */
 async function use<Result>(work: (database: PageDatabase) => Promise<Result>): Promise<Result> {
   const database = await openPageDatabase(indexedDB, nameOf(await lastNumber()))
   try {
@@ -65,7 +68,7 @@ export async function loadFact<Content>(name: string): Promise<Content | undefin
   return row?.content as Content | undefined
 }
 
-/** All whose name begins so. */
+/** Returns all rows whose name starts with `prefix`. */
 export async function factsNamed(begin: string): Promise<readonly FactRow[]> {
   const range = IDBKeyRange.bound(begin, `${begin}\uffff`)
   return together('shared', () =>
@@ -85,7 +88,10 @@ export async function forgetFact(name: string): Promise<void> {
   )
 }
 
-/** All or none. @param saved by name */
+/**
+ * Writes and deletes several values in one transaction.
+ * @param saved The values to write, by name.
+ */
 export async function changeFacts(
   saved: Readonly<Record<string, unknown>>,
   forgotten: readonly string[],
@@ -101,8 +107,8 @@ export async function changeFacts(
 }
 
 /**
- * Changes facts in one step, all or none, and moves them into a new database: browsers keep what was overwritten for as long
- * as its database is there. `removeFormerFacts` removes the former one.
+ * Applies `change` atomically and writes the result to a new database, because browsers keep overwritten data on disk
+ * as long as its database exists. `removeOldPageStores` deletes the old database.
  */
 export async function moveFacts(change: (facts: Map<string, unknown>) => void): Promise<void> {
   await together('exclusive', async () => {
@@ -114,16 +120,19 @@ export async function moveFacts(change: (facts: Map<string, unknown>) => void): 
   })
 }
 
-/** Until they were removed in an earlier visit: what the browser still had to do then is done. */
+/**
+ * The key of a marker that is set when old databases are deleted. It makes the next visit repeat the cleanup once, when
+ * the browser has finished its own deferred work.
+ */
 const areMoved = 'moved'
 
-/** Does nothing when there are none. */
+/** Deletes the databases that `moveToNewPageStore` has replaced. Does nothing if no cleanup is due. */
 export async function removeFormerFacts(): Promise<void> {
   await together('exclusive', async () => {
     const former = (await databaseNumbers()).slice(0, -1)
     const isAgain = former.length === 0
     if (isAgain && (await use((database) => factIn(database, areMoved))) === undefined) return
-    // When this is on the disk, so is everything that was written before it.
+    // Once this write is on disk, so is everything that was written before it.
     await use((database) =>
       write(database, 'facts', (store) => {
         if (isAgain) store.delete(areMoved)
@@ -131,7 +140,7 @@ export async function removeFormerFacts(): Promise<void> {
       }),
     )
     for (const number of former) {
-      // It goes when its tab does.
+      // A tab still has the database open. The deletion completes when that tab closes.
       if (!(await isRemoved(nameOf(number)))) return
     }
     if (!(await isFirstShut())) await shutFirst()
@@ -140,8 +149,9 @@ export async function removeFormerFacts(): Promise<void> {
 }
 
 /**
- * Chromium marks what was removed, and erases it when it next merges its files. That it does when a database goes: twice were
- * enough for each that was looked for afterwards.
+ * Makes Chromium erase deleted data from disk. It only marks such data, and erases it when it next compacts its files,
+ * which deleting a database triggers. In experiments, two deletions were enough for all data that was searched for
+ * afterwards.
  */
 async function rinse(): Promise<void> {
   for (let times = 0; times < rinsesCount; times++) {
@@ -154,7 +164,7 @@ async function rinse(): Promise<void> {
 const rinsedName = 'rookery rinsing'
 const rinsesCount = 5
 
-/** @returns false while a tab with an earlier version of the page has it open */
+/** Deletes a database. Returns false if a tab with an older version of the page has it open. */
 function isRemoved(name: string): Promise<boolean> {
   const request = indexedDB.deleteDatabase(name)
   return new Promise((resolve, reject) => {
@@ -164,7 +174,10 @@ function isRemoved(name: string): Promise<boolean> {
   })
 }
 
-/** Earlier versions of the page would take an empty database for a browser that has forgotten everything. */
+/**
+ * Recreates the first database with a version that no page can open. Otherwise an older version of the page would find
+ * it empty and conclude that the browser had deleted everything.
+ */
 function shutFirst(): Promise<void> {
   const request = indexedDB.open(firstName, shutVersion)
   return new Promise((resolve, reject) => {

@@ -1,10 +1,10 @@
-/** What contacts call themselves, and their pictures as addresses that the page can show. */
+/** Holds the contacts' display names, and their profile pictures as object URLs. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { RookeryEvent } from '../../../library/rookery.js'
 import type { Profile } from '../../../messaging/events.js'
 import type { Account } from './account.js'
 
-/** Much may happen at once, as when the page opens. */
+/** The debounce delay for reloading. Many events can arrive at once, for example when the page opens. */
 const togetherMs = 50
 
 interface ShownPicture {
@@ -35,7 +35,10 @@ export class Profiles {
     for (const name of this.#pictures.keys()) this.#forget(name)
   }
 
-  /** Undefined: there is none, or it is being read. */
+  /**
+   * Returns a signal with the URL of a contact's picture, or undefined if there is no picture. The signal's value is
+   * undefined while the picture loads.
+   */
   pictureOf(name: string): ReadonlySignal<string | undefined> | undefined {
     const version = this.byName.value.get(name)?.picture
     if (version === undefined) return undefined
@@ -51,9 +54,9 @@ export class Profiles {
   async #show(name: string, url: Signal<string | undefined>): Promise<void> {
     const content = await (await this.#account.rookery()).profiles.picture(name)
     if (content === undefined) return
-    // It was looked through when it came: it is a small JPEG, and nothing else.
+    // The picture was validated when it arrived: it is a small JPEG and nothing else.
     const picture = new Blob([new Uint8Array(content)], { type: 'image/jpeg' })
-    // One that is damaged leaves the letter in its place.
+    // Decoding throws for a damaged picture, so the avatar keeps showing the initial.
     const bitmap = await createImageBitmap(picture)
     bitmap.close()
     if (this.#pictures.get(name)?.url === url) url.value = URL.createObjectURL(picture)
@@ -66,7 +69,7 @@ export class Profiles {
   }
 
   #follow({ kind }: RookeryEvent): void {
-    // Whom somebody has accepted or blocked is shown otherwise.
+    // Accepting or blocking a contact also changes how the profile is shown.
     if (['profile-changed', 'contact-changed', 'group-changed'].includes(kind)) this.#read()
   }
 
@@ -77,7 +80,7 @@ export class Profiles {
       this.byName.value = new Map(all.map((one) => [one.name, one]))
     }
     clearTimeout(this.#timer)
-    // A Rookery that ends meanwhile is followed by another one, which is read then.
+    // If the Rookery instance closes during the load, its successor triggers another load.
     this.#timer = setTimeout(() => void read().catch(() => {}), togetherMs)
   }
 }

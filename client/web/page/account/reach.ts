@@ -1,21 +1,21 @@
-/** Whether the account reaches its nodes, by what is known of each part of the way. */
+/** Derives the connection status from the state of the browser's network, the transport and the home nodes. */
 import { type Signal, signal } from '@preact/signals'
 import type { HomeState } from '../../../messaging/mail/mail.js'
 import type { CarrierState } from '../../../mixnet/carrier.js'
 
 export interface Reach {
-  /** offline: it tries again by itself. */
+  /** While the state is `offline`, the account retries automatically. */
   readonly state: 'connecting' | 'online' | 'offline'
-  /** What keeps it from them. */
+  /** The reason why the nodes are unreachable. */
   readonly reason?: string | undefined
-  /** It waits before it tries again. */
+  /** True while the account waits before its next attempt. */
   readonly isPausing?: boolean
 }
 
 export interface ReachParts {
-  /** What the browser says of the device. */
+  /** Returns whether the browser reports the device as offline. */
   readonly isDeviceOffline: () => boolean
-  /** Resolves when a node has answered. */
+  /** Resolves when a node has responded. */
   readonly ping: () => Promise<unknown>
 }
 
@@ -27,12 +27,12 @@ export class ReachWatch {
   readonly reach: Signal<Reach> = signal({ state: 'connecting' })
   readonly #parts: ReachParts
   #isOpen = false
-  /** While it is not open. */
+  /** The status to report while no connection is open. */
   #trouble: Reach = { state: 'connecting' }
   #carrier: { readonly state: CarrierState; readonly reason: string | undefined } | undefined
-  /** None as long as there is no name. */
+  /** The states of the home nodes. Empty until there is a name. */
   #homes: readonly Home[] = []
-  /** Counts up, so that only the latest one asks. */
+  /** Incremented on each network change, so that only the latest ping loop keeps running. */
   #doubts = 0
   #isDoubtful = false
 
@@ -40,7 +40,7 @@ export class ReachWatch {
     this.#parts = parts
   }
 
-  /** An attempt to connect begins. */
+  /** Records that a connection attempt has started. */
   begin(): void {
     this.#isOpen = false
     this.#homes = []
@@ -54,7 +54,7 @@ export class ReachWatch {
     this.#tell()
   }
 
-  /** A node has answered. */
+  /** Records that the connection is open, because a node has responded. */
   opened(): void {
     this.#isOpen = true
     this.#isDoubtful = false
@@ -72,7 +72,10 @@ export class ReachWatch {
     this.#tell()
   }
 
-  /** The device has lost its network, or has one again: the connections of before may be dead, and look alive. */
+  /**
+   * Pings until a node responds, after the device has lost or regained its network. Existing connections may be dead
+   * although they look alive.
+   */
   async heedDevice(): Promise<void> {
     const doubt = ++this.#doubts
     this.#isDoubtful = true
@@ -107,7 +110,7 @@ export class ReachWatch {
     if (this.#carrier !== undefined && this.#carrier.state !== 'connected') {
       return { state: 'offline', reason: this.#carrier.reason }
     }
-    // Some browsers call a device offline that is not: an answer counts for more.
+    // Some browsers wrongly report the device as offline, so their report counts only until a ping succeeds.
     if (this.#isDoubtful) return { state: isDeviceOffline ? 'offline' : 'connecting' }
     const isAt = (wanted: Home['state']) => this.#homes.some(({ state }) => state === wanted)
     if (this.#homes.length === 0 || isAt('live')) return { state: 'online' }

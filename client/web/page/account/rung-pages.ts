@@ -1,6 +1,12 @@
-/** A ring in the service worker: open pages fetch, and otherwise a notification says that something may have come. */
+/**
+ * Forwards a push from the service worker to open pages, which then fetch their messages. If no page does, the service
+ * worker shows a generic notification.
+ */
 
-/** What pages are told. They answer by the port that comes with it, once they have fetched. */
+/**
+ * The message that the service worker posts to pages on a push (`ring`). A page replies on the transferred port once it
+ * has fetched.
+ */
 export interface RingMessage {
   readonly kind: 'ring'
 }
@@ -10,16 +16,19 @@ export interface RungPage {
   postMessage(message: RingMessage, ports: Transferable[]): void
 }
 
-/** Of the fact that says what was left with nodes so that this browser is rung. */
+/** Returns the page store key of the record of this browser's push registration. */
 export const rungFact = (home: string) => `rung ${home}`
 
-/** Of notifications that name no chat. */
+/** The tag of notifications that do not name a chat. */
 export const unnamedTag = 'news'
 
-/** Pages that the browser has frozen answer nothing. */
+/** The time to wait for a page to fetch. Pages that the browser has frozen never reply. */
 const fetchMsMax = 10_000
 
-/** @returns whether somebody sees the page, or one has fetched: it tells by itself of what came */
+/**
+ * Asks all open pages to fetch their messages.
+ * @returns Whether a page is visible or has fetched. That page then notifies the user itself.
+ */
 export async function havePagesFetch(
   pages: readonly RungPage[],
   msMax = fetchMsMax,

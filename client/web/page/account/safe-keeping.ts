@@ -1,4 +1,7 @@
-/** What brings the name back without this browser, and what its user is reminded of: words on paper, and backups. */
+/**
+ * Tracks whether the user could recover the name without this browser, by a written recovery phrase or a backup, and
+ * chooses the reminder to show.
+ */
 import { type Signal, signal } from '@preact/signals'
 import { ClientError } from '../../../core/errors.js'
 import { fingerprintOf } from '../../../core/fingerprint.js'
@@ -7,54 +10,54 @@ import type { Account } from './account.js'
 import { forgetFact, loadFact, saveFact } from './page-facts.js'
 
 export type Reminder =
-  /** Nothing brings the name back yet. */
+  /** The user has neither a written recovery phrase nor a backup. */
   | 'words'
-  /** The same, and the owner key is on another device: this one can only make a backup. */
+  /** The user has no backup. The owner key is on another device, so this one cannot show the recovery phrase. */
   | 'backup'
-  /** The name has a new key: words and backups of before do not hold it. */
+  /** The name has a new owner key, which the earlier recovery phrase and backups do not contain. */
   | 'new-words'
-  /** The words were written down some days ago. */
+  /** The recovery phrase was written down some days ago, and the user should check that it is still at hand. */
   | 'check'
 
 interface Paper {
-  /** Fingerprint of the key whose words were written down; undefined: that key is replaced. */
+  /** The fingerprint of the owner key whose recovery phrase was written down. Absent if that key has been replaced. */
   readonly key?: string
-  /** When three of them are asked for; undefined: they were. */
+  /** The time at which to ask for three words of the phrase. Absent once the user has entered them. */
   readonly askAtMs?: number
 }
 
 interface Backup {
   readonly madeAtMs: number
-  /** Fingerprint of the owner key that it holds; undefined: that key was on another device. */
+  /** The fingerprint of the owner key in the backup. Absent if that key was on another device. */
   readonly key?: string
 }
 
-/** Somebody wants to be reminded later. */
+/** Records that the user has postponed the reminder. */
 interface Later {
   readonly untilMs: number
-  /** As that of a backup: a new key is a new reason. */
+  /** The fingerprint of the owner key at that time, if it was here. A new key is a new reason to remind the user. */
   readonly key?: string
 }
 
-/** As earlier versions note both: for whatever key there is. */
+/** The format in which older versions stored a backup or a postponement: only a time, which applies to any key. */
 type Unkeyed = number
 
 const dayMs = 86_400_000
 const laterMs = 7 * dayMs
-/** Time enough to lose a paper, and not to forget that there was one. */
+/** The delay before checking the recovery phrase: long enough to lose the paper, but not to forget that it existed. */
 const askAfterMs = 3 * dayMs
 
 const backupFact = (home: string) => `backup ${home}`
 const laterFact = (home: string) => `backup later ${home}`
 const paperFact = (home: string) => `paper ${home}`
 
-/** What it needs of an account. */
+/** The part of `Account` that `BackupReminders` uses. */
 export type KeepingAccount = Pick<Account, 'turn' | 'keysFinished' | 'rookery' | 'ownerKeyHere'>
 
 export class SafeKeeping {
-  /** Undefined: nothing, or it is not known yet. */
+  /** The reminder to show. Undefined if none is due, or the records have not been loaded yet. */
   readonly reminder: Signal<Reminder | undefined> = signal(undefined)
-  /** Whether there is a backup, or a paper. */
+  /** Whether a backup or a written recovery phrase exists for the current key. */
   readonly isSafe = signal(false)
   readonly #account: KeepingAccount
   readonly #home: string
@@ -63,7 +66,7 @@ export class SafeKeeping {
   constructor(account: KeepingAccount, home: string) {
     this.#account = account
     this.#home = home
-    // Some are due on a later day.
+    // Updates on each new day too, because some reminders become due later.
     const stops = [account.turn, today].map((one) => one.subscribe(() => void this.#look()))
     stops.push(account.keysFinished.subscribe((count) => void (count > 0 && this.keyReplaced())))
     this.#stop = () => {
@@ -75,7 +78,7 @@ export class SafeKeeping {
     this.#stop()
   }
 
-  /** Of the key that has the name now; undefined: it is on another device. */
+  /** Returns the recovery phrase of the name's current owner key, or undefined if that key is on another device. */
   async words(): Promise<string | undefined> {
     const rookery = await this.#account.rookery()
     try {
@@ -88,7 +91,10 @@ export class SafeKeeping {
     }
   }
 
-  /** A Rookery that ends meanwhile is followed by another one, and then this looks again. */
+  /**
+   * Updates the reminder and ignores errors: if the Rookery instance closes meanwhile, its successor triggers another
+   * update.
+   */
   async #look(): Promise<void> {
     await this.#findReminder().catch(() => {})
   }
@@ -121,12 +127,15 @@ export class SafeKeeping {
     await this.#note(saveFact(laterFact(this.#home), later))
   }
 
-  /** @param key fingerprint of the owner key that it has: that of `keyHere` when it was begun */
+  /**
+   * Records that a backup was saved.
+   * @param key The fingerprint of the owner key in the backup, as read when the backup began.
+   */
   async backupMade(key: string | undefined): Promise<void> {
     await this.#note(this.#saveBackup(Date.now(), key))
   }
 
-  /** Fingerprint of the key that has the name now; undefined: it is on another device. */
+  /** Returns the fingerprint of the name's current owner key, or undefined if that key is on another device. */
   async keyHere(): Promise<string | undefined> {
     const key = await this.#account.ownerKeyHere()
     return key && fingerprintOf(key)
@@ -141,7 +150,7 @@ export class SafeKeeping {
     await this.#savePaper({ askAtMs: Date.now() + askAfterMs })
   }
 
-  /** Three of the words were read from the paper. */
+  /** Records that the user has entered three words of the recovery phrase correctly. */
   async checked(): Promise<void> {
     await this.#savePaper({})
   }
@@ -153,14 +162,17 @@ export class SafeKeeping {
     await this.#note(saveFact(paperFact(this.#home), paper))
   }
 
-  /** The name has got a new key here: whoever relied on a paper or a backup needs another one, now. */
+  /**
+   * Records that this browser has replaced the owner key. The old recovery phrase and backups no longer work, so the
+   * user is reminded at once.
+   */
   async keyReplaced(): Promise<void> {
     const forgetting = [backupFact(this.#home), laterFact(this.#home)].map(forgetFact)
     const paper: Paper = {}
     await this.#note(Promise.all(forgetting).then(() => saveFact(paperFact(this.#home), paper)))
   }
 
-  /** With a full disk only a reminder comes back. */
+  /** Awaits a write, then updates the reminder. A failed write, as with a full disk, only makes a reminder reappear. */
   async #note(work: Promise<void>): Promise<void> {
     await work.catch(() => {})
     await this.#look()

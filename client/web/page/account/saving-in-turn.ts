@@ -1,10 +1,10 @@
-/** Saves what was noted one after the other, and tries again later what could not be saved. */
+/** A queue that saves pending items one at a time, and retries the failed ones with backoff. */
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 
 export interface SavingParts<Item> {
-  /** What is still to be saved, in its order. */
+  /** Returns the items that are still to be saved, in order. */
   readonly left: () => readonly Item[]
-  /** Takes it out of what is left when that is done. */
+  /** Saves an item. On success it must remove the item from the pending ones. */
   readonly save: (item: Item) => Promise<void>
   readonly tryDelays: { readonly firstMs: number; readonly longestMs: number }
 }
@@ -13,7 +13,7 @@ export class SavingInTurn<Item extends { readonly number: number }> {
   readonly #parts: SavingParts<Item>
   #isSaving = false
   #isClosed = false
-  /** How often something was left, one time after the other. */
+  /** The number of consecutive passes that left items unsaved. */
   #failures = 0
   #nextTry: ReturnType<typeof setTimeout> | undefined
 

@@ -1,16 +1,20 @@
 /**
- * What has to be safe at once, as before a tab is closed: local storage is written while the page waits. It is sealed as the
- * home seals messages, and its names say nothing without the home's secret.
+ * Encrypted entries in local storage, for data that must be saved at once, such as just before a tab closes: local
+ * storage is written synchronously. Values are encrypted like the messages in the home database, and names are blinded,
+ * so that they reveal nothing without the home's secret.
  */
 import { base64 } from '@scure/base'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { Vault } from '../../../store/vault.js'
 
 const prefix = 'rookery sealed '
-/** The note that lists the names of all others, which nobody could find without. It is kept by itself. */
+/**
+ * The entry that lists the names of all other entries, which cannot be recovered from their blinded keys. `write`
+ * maintains it.
+ */
 export const namesNote = 'names'
 
-/** A note as it lies in the storage. */
+/** Identifies an entry, and gives its key in local storage. */
 export interface StoredNote {
   readonly name: string
   readonly number: number | undefined
@@ -28,7 +32,7 @@ export class SealedNotes {
     this.#names = new Set(JSON.parse(this.read(namesNote) ?? '[]'))
   }
 
-  /** @returns undefined where there is none, or it is damaged */
+  /** Returns the decrypted entry, or undefined if it is missing or damaged. */
   read(name: string, number?: number): string | undefined {
     const sealed = this.#storage.getItem(this.keyOf(name, number))
     if (sealed === null) return undefined
@@ -40,7 +44,7 @@ export class SealedNotes {
     }
   }
 
-  /** @returns whether there was room */
+  /** Encrypts and stores an entry. Returns false if local storage is full. */
   write(name: string, text: string, number?: number): boolean {
     if (name !== namesNote && !this.#names.has(name)) {
       const names = [...this.#names, name]
@@ -59,7 +63,7 @@ export class SealedNotes {
     this.#storage.removeItem(this.keyOf(name, number))
   }
 
-  /** Of the notes with this name, rising. */
+  /** Returns the numbers of all entries with this name, in ascending order. */
   numbers(name: string): readonly number[] {
     const begin = this.keyOf(name, undefined)
     return Object.keys(this.#storage)
@@ -68,7 +72,10 @@ export class SealedNotes {
       .sort((a, b) => a - b)
   }
 
-  /** @param others names of notes that earlier versions may have written, which kept no list */
+  /**
+   * Lists all stored entries.
+   * @param others Further names to look for, because older versions kept no list of names.
+   */
   all(others: readonly string[]): readonly StoredNote[] {
     const names = new Set([...this.#names, ...others, namesNote])
     return [...names].flatMap((name) =>
@@ -84,7 +91,7 @@ export class SealedNotes {
   }
 }
 
-/** Where a note is, by its blinded name. */
+/** Returns the local storage key for a blinded entry name. */
 export function sealedKey(blinded: string): string {
   return prefix + blinded
 }

@@ -1,9 +1,12 @@
-/** How people compare words, what is enough to look for, and which results remain valid. */
+/** The matching rules of message search: the minimum query, text normalisation, and keeping results up to date. */
 import type { RookeryEvent } from '../../../library/rookery.js'
 import type { Message } from '../../../messaging/events.js'
 import { goneBy } from './gone-messages.js'
 
-/** Whether it is enough to search for: one letter is in every text, and one sign may be a word. */
+/**
+ * Returns whether a query is long enough. A single letter would match nearly every message, but a single CJK character
+ * or emoji can be a word.
+ */
 export function isSearchable(typed: string): boolean {
   const [first, ...more] = typed.trim()
   return first !== undefined && (more.length > 0 || sign.test(first))
@@ -13,19 +16,19 @@ const sign =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u
 
 /**
- * Marks that people leave out: accents, and the vowels of Hebrew and Arabic. Others make another letter, as in ぱ or й, and in
- * most scripts of India.
+ * Matches the combining marks that people often omit: accents, and the vowels of Hebrew and Arabic. Other marks are
+ * kept because they form a different letter, as in ぱ or й and in most Indian scripts.
  */
 const optionalMarks =
   /(?<!\p{Script=Cyrillic})[\u0300-\u036f]|(?<=[ЕеҐґ])[\u0300-\u036f]|[\u0591-\u05c7\u064b-\u065f\u0670]/gu
 
 const ascii = /^\p{ASCII}*$/u
 
-/** As people compare words: whatever their letter case and accents. */
+/** Normalises text for comparison, so that letter case and accents are ignored. */
 export function folded(text: string): string {
   if (ascii.test(text)) return text.toLowerCase()
   const plain = text.normalize('NFKD').replace(optionalMarks, '')
-  // By way of capitals: ß is ss then, and the σ at the end of a word is σ.
+  // Converting to upper case first turns ß into ss. The final sigma is then mapped to the ordinary σ.
   return plain.toUpperCase().toLowerCase().replaceAll('ς', 'σ').normalize('NFC')
 }
 

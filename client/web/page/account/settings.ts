@@ -1,13 +1,13 @@
-/** What the user has chosen in this browser. */
+/** The user's settings in this browser. */
 import { type Signal, signal } from '@preact/signals'
 import { isNoRoom } from '../../../library/page/disk-room.js'
 import type { TrafficMode } from '../../../mixnet/traffic-modes.js'
 import { loadFact, saveFact } from './page-facts.js'
 
 export interface Settings {
-  /** undefined: that of the browser. */
+  /** The language tag. If it is absent, the browser's language is used. */
   readonly language?: string
-  /** names: with who wrote, and what. */
+  /** `plain` notifications show a generic text. `names` notifications show the sender and the message. */
   readonly notifications: 'off' | 'plain' | 'names'
   readonly isDirect: boolean
   /** Undefined until the user has chosen one. */
@@ -25,7 +25,7 @@ export async function loadSettings(): Promise<void> {
 export async function changeSettings(changed: Partial<Settings>): Promise<void> {
   settings.value = { ...settings.value, ...changed }
   await saveFact(fact, settings.value).catch((error: unknown) => {
-    // They hold until the page ends, which says itself that the disk is full.
+    // If the disk is full, the settings apply until the page closes. The page shows its own warning about the disk.
     if (!isNoRoom(error)) throw error
   })
 }

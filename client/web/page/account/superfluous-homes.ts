@@ -1,6 +1,6 @@
 /**
- * Homes that nobody needs any more, and those that are not whole yet. Both are noted before anything else happens to them, so
- * that the next page removes what one that ended has left.
+ * Removes home databases that are obsolete or incomplete. A home is recorded for removal before it is created or
+ * replaced, so that the next page can clean up after one that closed midway.
  */
 import { removeHome } from '../../../library/browser.js'
 import { pageHomeDatabase } from '../../../library/page/home.js'
@@ -9,32 +9,35 @@ import { secretFact } from './home-secret.js'
 import { changeFacts, factsNamed, removeFormerFacts, saveFact } from './page-facts.js'
 
 const superfluous = 'superfluous '
-/** Holds which notes of the local storage go with a home. */
+/**
+ * Returns the page store key that marks a home for removal. Its value lists the local storage keys to remove with the
+ * home.
+ */
 export const superfluousFact = (home: string) => superfluous + home
 
-/** Nobody removes a home that another tab is making. */
+/** The name of the Web Lock that keeps a tab from removing a home that another tab is still creating. */
 const changing = 'rookery homes'
 
-/** One tab at a time makes homes, or removes them. */
+/** Runs `work` under the lock that lets only one tab at a time create or remove homes. */
 export async function changingHomes<Result>(work: () => Promise<Result>): Promise<Result> {
   return await navigator.locks.request(changing, {}, work)
 }
 
-/** What a change has left, and what it had begun when a page ended. */
+/** Removes the homes left over from a finished or interrupted replacement, unless another tab is changing homes. */
 export async function removeSuperfluous(): Promise<void> {
   await navigator.locks.request(changing, { ifAvailable: true }, async (lock) => {
     if (lock !== null) await removeHomes()
   })
 }
 
-/** Within `changingHomes`. */
+/** Removes all homes that are marked for removal. The caller must hold the lock of `withHomesLock`. */
 export async function removeHomes(): Promise<void> {
   for (const { name, content } of await factsNamed(superfluous)) {
     const home = name.slice(superfluous.length)
-    // When this is on the disk, so is what has taken its place.
+    // Rewriting the mark flushes earlier writes: once it is on disk, so is the home that replaces this one.
     await saveFact(name, content)
     await navigator.locks.request(pageHomeDatabase(home), { ifAvailable: true }, async (lock) => {
-      // A tab that has not noticed has it open. It goes when that one does.
+      // A tab that has not noticed the replacement still has this home open. It is removed after that tab has closed.
       if (lock === null) return
       await removeHome(home)
       for (const key of content as readonly string[]) localStorage.removeItem(key)
@@ -44,7 +47,7 @@ export async function removeHomes(): Promise<void> {
   await removeFormerFacts()
 }
 
-/** Names of homes of this page that have a database. */
+/** Returns the names of all homes that have a database in this browser. */
 export async function storedHomes(): Promise<readonly string[]> {
   const prefix = pageHomeDatabase('')
   const names = (await indexedDB.databases()).map(({ name = '' }) => name)
@@ -52,9 +55,9 @@ export async function storedHomes(): Promise<readonly string[]> {
 }
 
 /**
- * Notes those that no federation refers to, and forgets what opens them. Earlier versions left them when a page ended while it
- * opened a backup.
- * @param stored as `storedHomes` has them
+ * Marks for removal the homes that no federation refers to, and deletes their secrets. Older versions left such homes
+ * behind if the page closed while restoring a backup.
+ * @param stored The result of `storedHomes`.
  */
 export function noteStrayHomes(facts: Map<string, unknown>, stored: readonly string[]): void {
   const secret = secretFact('')

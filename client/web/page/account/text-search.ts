@@ -1,6 +1,6 @@
 /**
- * Finds words in everything that was said. Texts are read once, the newest first, and stay here until the page closes.
- * client/library/page/text-index.ts makes that reading quick.
+ * Full-text search over all messages. Message texts are read once, newest first, and cached until the page closes.
+ * client/library/page/text-index.ts makes that reading fast.
  */
 import { ClientError } from '../../../core/errors.js'
 import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
@@ -8,7 +8,7 @@ import type { Message } from '../../../messaging/events.js'
 import type { Account } from './account.js'
 import { folded, searchWords } from './search.js'
 
-/** What was found is shown this often while the search goes on. */
+/** The interval at which partial results are reported during a search. */
 const showEveryMs = 150
 
 interface KnownText {
@@ -16,32 +16,35 @@ interface KnownText {
   readonly folded: string
 }
 
-/** Texts by the keys of their messages. */
+/** A batch of cached texts, by message key. */
 type KnownPage = Map<string, KnownText>
 
-/** What was read of a conversation. */
+/** The cached texts of one conversation. */
 interface KnownChat {
   readonly key: string
-  /** The newest first. */
+  /** The batches read so far, newest first. */
   readonly pages: KnownPage[]
-  /** All from here on are known; 0: all. */
+  /** All messages from this position on are cached. Zero means that the whole conversation is cached. */
   from: number
   reading: Promise<void> | undefined
 }
 
 export interface SearchOptions {
-  /** So many of the newest. */
+  /** The maximum number of results. The newest matches are returned. */
   readonly countMax: number
-  /** Ends it. */
+  /** Aborts the search. */
   readonly signal: AbortSignal
-  /** Gets what was found so far, the newest first, when there is more than before. */
+  /** Called with the results so far, newest first, whenever more have been found. */
   readonly onFound?: (messages: readonly Message[]) => void
 }
 
 export class TextSearch {
   readonly #account: Pick<Account, 'rookery'>
   readonly #chats = new Map<string, KnownChat>()
-  /** Which has told what is known: changes that another one makes are not heard of. */
+  /**
+   * The Rookery instance from which the cache was filled. Another instance may have made changes that no event
+   * reported.
+   */
   #source: Rookery | undefined
   readonly #stop: () => void
 
@@ -56,8 +59,8 @@ export class TextSearch {
   }
 
   /**
-   * When the page goes online or offline meanwhile, another Rookery takes over, and is searched from the start.
-   * @returns texts that have every word, the newest first
+   * Returns the messages that contain every word of the query, newest first. If the page goes online or offline
+   * meanwhile, another Rookery instance takes over and the search restarts.
    */
   async find(typed: string, options: SearchOptions): Promise<readonly Message[]> {
     const words = searchWords(typed)
@@ -101,7 +104,7 @@ export class TextSearch {
       found = found.sort((a, b) => b.place - a.place).slice(0, countMax)
       const unread = chats.map(({ chat }) => chat).filter(({ from }) => from > 0)
       const [next] = unread.sort((a, b) => b.from - a.from)
-      // Whatever is not read yet is older than all of these.
+      // The search can stop if the results are full and every message not yet read is older than all of them.
       const isEnough = found.length === countMax && (found.at(-1)?.place ?? 0) >= (next?.from ?? 0)
       if (next === undefined || isEnough) return messagesOf(rookery, found, messages)
       if (signal.aborted) return []
@@ -126,7 +129,7 @@ export class TextSearch {
     return chat
   }
 
-  /** Reads one more page, for all who search just now. */
+  /** Reads one more batch of a conversation. Concurrent searches share the read. */
   #read(rookery: Rookery, chat: KnownChat): Promise<void> {
     chat.reading ??= this.#readPage(rookery, chat).finally(() => {
       chat.reading = undefined
@@ -154,12 +157,12 @@ export class TextSearch {
     } else if (event.kind === 'conversation-deleted') {
       this.#chats.delete(event.conversation)
     } else if (event.kind === 'history-progress' && event.direction === 'in') {
-      // Old messages come in without being told one by one.
+      // A history transfer adds messages without an event for each, so the cache is discarded.
       this.#chats.clear()
     }
   }
 
-  /** Forgets a text, and what is there now may take its place. */
+  /** Removes a message from the cache, then lets `putAgain` insert its current version. */
   #change(conversation: string, key: string, putAgain: (chat: KnownChat) => void): void {
     const chat = this.#chats.get(conversation)
     if (chat === undefined) return
@@ -167,7 +170,7 @@ export class TextSearch {
       for (const page of chat.pages) page.delete(key)
       putAgain(chat)
     }
-    // A page that is being read may have it as it was.
+    // A batch that is being read may contain the old version, so the change waits for it.
     if (chat.reading === undefined) change()
     else void chat.reading.then(change, change)
   }
@@ -177,7 +180,10 @@ function takeInto(page: KnownPage, { key, kind, text, place }: Message): void {
   if (kind === 'text' && text !== '') page.set(key, { place, folded: folded(text) })
 }
 
-/** As they are now. @param known those that were read before; gets the others */
+/**
+ * Loads the current versions of the matching messages.
+ * @param known The messages loaded earlier. Newly loaded ones are added to it.
+ */
 async function messagesOf(
   rookery: Rookery,
   found: readonly { readonly key: string }[],

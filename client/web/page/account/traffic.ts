@@ -1,4 +1,6 @@
-/** Steers the page's cover traffic by the setting and by what the user does, and counts the data used today. */
+/**
+ * Controls the page's cover traffic according to the setting and the user's activity, and counts the data used today.
+ */
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
 import { type PageMixnet, pageTrafficMode } from '../../../library/page/ways.js'
 import { isTrafficMode, TrafficControl, type TrafficMode } from '../../../mixnet/traffic-modes.js'
@@ -7,7 +9,7 @@ import { keepNote } from './disk.js'
 import { settings } from './settings.js'
 
 interface Usage {
-  /** A moment of the day that is counted. */
+  /** A time within the day to which the count belongs. */
   readonly dayMs: number
   readonly bytes: number
 }
@@ -15,17 +17,18 @@ interface Usage {
 const usageKey = 'rookery data used'
 
 /**
- * `scroll` is missing on purpose. It also fires when an incoming message moves the chat, and a stream that sped up then would show
- * the arrival to the gateway. Every way in which a user scrolls fires one of these.
+ * The events that count as user activity. `scroll` is left out on purpose: it also fires when an incoming message moves
+ * the chat, and cover traffic that sped up then would reveal the arrival to the gateway. Every way in which a user
+ * scrolls fires one of these events.
  */
 const inputEvents = ['pointerdown', 'pointermove', 'touchmove', 'wheel', 'keydown', 'input']
 
 export class PageTraffic {
-  /** Sends no dummies until `startCover`. */
+  /** The control for the transport. It sends no cover traffic until `startCover` is called. */
   readonly control = new TrafficControl('save-data')
   /** The mode that the user has chosen, or else the default. */
   readonly mode: ReadonlySignal<TrafficMode>
-  /** The bytes sent and received since local midnight, also before a reload. */
+  /** The bytes sent and received since local midnight, including those before a reload. */
   readonly bytesToday: ReadonlySignal<number>
   readonly #usage = signal(storedUsage())
   readonly #closing = new AbortController()
@@ -49,7 +52,7 @@ export class PageTraffic {
     this.#stopCover ??= this.mode.subscribe((mode) => this.control.setMode(mode))
   }
 
-  /** Reports input and visibility to the carrier, until `close`. */
+  /** Reports user input and page visibility to the transport, until `close` is called. */
   followUser(): void {
     const options = { capture: true, passive: true, signal: this.#closing.signal }
     const noteActivity = (): void => this.control.noteActivity()
@@ -83,7 +86,10 @@ function bytesOn({ dayMs, bytes }: Usage, nowMs: number): number {
   return isSameDay(dayMs, nowMs) ? bytes : 0
 }
 
-/** The note is not sealed, so it has the noon of its day, and not the time of the last use. */
+/**
+ * Loads the usage from local storage. The entry is not encrypted, so it holds noon of its day instead of the time of
+ * last use.
+ */
 function storedUsage(): Usage {
   const [, dayMs = 0, bytes = 0] = /^(\d+) (\d+)$/.exec(localStorage.getItem(usageKey) ?? '') ?? []
   return { dayMs: Number(dayMs), bytes: Number(bytes) }

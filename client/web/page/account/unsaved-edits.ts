@@ -1,6 +1,6 @@
 /**
- * Other words for texts of ours that the home has not saved yet. They are noted at once, and shown in their message. What a page
- * leaves behind when it ends, the next one saves.
+ * Edits of the user's messages that the home database has not saved yet. They are written to local storage at once, and
+ * shown in their message. If the page closes first, the next page saves them.
  */
 import { type Signal, signal } from '@preact/signals'
 import type { Rookery } from '../../../library/rookery.js'
@@ -9,22 +9,22 @@ import type { SealedNotes } from './sealed-notes.js'
 import { codeOf } from './unsent-texts.js'
 
 export interface UnsavedEdit {
-  /** By which it is sorted: rising. */
+  /** An increasing sequence number that orders the edits. */
   readonly number: number
   readonly conversation: string
-  /** Of the message. */
+  /** The key of the edited message. */
   readonly key: string
   readonly text: string
-  /** Why it could not be saved the last time. */
+  /** The error of the last attempt to save the edit. */
   readonly problem?: unknown
 }
 
 const editsNote = 'unsaved edits'
-/** As while a disk is full. */
+/** The backoff between attempts to save, for example while the disk is full. */
 const tryDelays = { firstMs: 1_000, longestMs: 60_000 }
 
 export class UnsavedEdits {
-  /** In their order, one of each message. */
+  /** The pending edits in order, at most one per message. */
   readonly all: Signal<readonly UnsavedEdit[]>
   readonly #account: { speaking(): Promise<Rookery> }
   readonly #notes: SealedNotes
@@ -35,7 +35,7 @@ export class UnsavedEdits {
     tryDelays,
   })
 
-  /** @param onGone takes the words for a message that was deleted meanwhile */
+  /** @param onMessageDeleted Receives the text of an edit whose message was deleted in the meantime. */
   constructor(
     account: { speaking(): Promise<Rookery> },
     notes: SealedNotes,
@@ -52,7 +52,7 @@ export class UnsavedEdits {
     this.retry()
   }
 
-  /** What is not saved then stays noted. */
+  /** Stops saving. Pending edits stay in local storage. */
   close(): void {
     this.#saving.close()
   }
@@ -67,7 +67,7 @@ export class UnsavedEdits {
     this.retry()
   }
 
-  /** @param key of the message */
+  /** Returns the pending edit of the message with this key, if any. */
   of(key: string): UnsavedEdit | undefined {
     return this.all.value.find((edit) => edit.key === key)
   }
@@ -83,7 +83,7 @@ export class UnsavedEdits {
       const messenger = await (await asked).messenger()
       await messenger.edit(key, text)
     } catch (problem) {
-      // One that has ended meanwhile is followed by another.
+      // If the Rookery instance was replaced meanwhile, the error is ignored and the edit is retried with the new one.
       if (this.#saving.isClosed || asked !== this.#account.speaking()) return
       if (codeOf(problem) !== 'unknown-name') {
         this.all.value = this.all

@@ -1,7 +1,7 @@
 /**
- * Files that somebody has sent and the home has not saved yet. Each lies on the disk before the page says that it is sent: sealed
- * with a key of its own, which is in a sealed note, so that a lock takes it along. What a page leaves behind when it ends, the
- * next one sends.
+ * Files that the user has sent and the home database has not saved yet. Each is on disk before the page shows it as
+ * sent. It is encrypted with its own key, which is kept in encrypted local storage, so that setting a passphrase
+ * protects the file too. If the page closes first, the next page sends the file.
  */
 import { type Signal, signal } from '@preact/signals'
 import { base64 } from '@scure/base'
@@ -14,29 +14,29 @@ import { factsNamed, forgetFact, loadFact, saveFact } from './page-facts.js'
 import { SavingInTurn } from './saving-in-turn.js'
 import type { SealedNotes } from './sealed-notes.js'
 
-/** What is told of a file with it. */
+/** The metadata that is sent with a file. */
 export type FileFacts = Pick<
   SendFileOptions,
   'preview' | 'width' | 'height' | 'durationMs' | 'replyTo'
 > & {
-  /** Empty: none. */
+  /** The file name, or an empty string if it has none. */
   readonly name: string
-  /** Words beside it, or none. */
+  /** The caption, which may be empty. */
   readonly text: string
 }
 
 export interface UnsentFile extends FileFacts {
-  /** By which it is sorted: rising. */
+  /** An increasing sequence number that identifies and orders the files. */
   readonly number: number
   readonly conversation: string
   readonly size: number
-  /** Its speaker has not heard it yet: it waits for `release`. */
+  /** True for a voice recording that the user has not confirmed yet. It is not sent until `release` is called. */
   readonly isHeld?: boolean
-  /** When the home was last asked to save it, and may have done so. */
+  /** The time of the last attempt to save the file in the home database. That attempt may have succeeded. */
   readonly triedAtMs?: number
 }
 
-/** As it is noted, with the key of its content. */
+/** An unsent file as it is kept in local storage, with the key that encrypts its content. */
 interface Note extends Omit<UnsentFile, 'preview'> {
   readonly preview?: string
   readonly key: string
@@ -46,17 +46,23 @@ const noteName = 'unsent files'
 const label = 'rookery unsent file'
 const keyBytes = 32
 const tryDelays = { firstMs: 2_000, longestMs: 60_000 }
-/** A file that was tried is among so many of the last messages, or was not saved. */
+/**
+ * The number of recent messages that are checked for a file whose earlier attempt may have succeeded. If it is not
+ * among them, it counts as unsaved.
+ */
 const lookedThrough = 200
 
-/** It ends with the home, by which a lock finds it. */
+/**
+ * The prefix of the page store keys of file contents. Each key ends with the home's name, so that `lockWithPassphrase`
+ * can move it to the new home.
+ */
 const factBegin = 'unsent file '
 const factName = (number: number, home: string) => `${factBegin}${number} ${home}`
 
 export class UnsentFiles {
-  /** In their order. */
+  /** The pending files, in order. */
   readonly all: Signal<readonly UnsentFile[]>
-  /** Why files are not saved, by their numbers. */
+  /** The error of each file that could not be saved, by its number. */
   readonly problems: Signal<ReadonlyMap<number, unknown>> = signal(new Map())
   readonly #account: { speaking(): Promise<Rookery> }
   readonly #notes: SealedNotes
@@ -91,12 +97,15 @@ export class UnsentFiles {
     this.retry()
   }
 
-  /** What is not saved then stays noted. */
+  /** Stops saving. Pending files stay stored for the next page. */
   close(): void {
     this.#saving.close()
   }
 
-  /** Resolves when it would outlive the page. @throws DOMException `QuotaExceededError`: there is no room, and nothing is left of it */
+  /**
+   * Queues a file for sending. Resolves once the file is stored durably.
+   * @throws DOMException `QuotaExceededError` if storage is full. Nothing of the file is kept then.
+   */
   async add(conversation: string, content: Uint8Array, facts: FileFacts): Promise<void> {
     const number = this.#newNumber()
     await this.#keep({ ...facts, number, conversation, size: content.length }, content)
@@ -104,10 +113,10 @@ export class UnsentFiles {
   }
 
   /**
-   * Keeps a recording until `release` or `discard`.
-   * @param former number of what it was before it went on
-   * @returns its number
-   * @throws as `add`
+   * Stores a voice recording without sending it, until `release` or `discard` is called.
+   * @param former The number of an earlier, shorter version of the same recording, which this one replaces.
+   * @returns The number of the recording.
+   * @throws DOMException as `add` does.
    */
   async hold(
     conversation: string,
@@ -121,7 +130,7 @@ export class UnsentFiles {
     return number
   }
 
-  /** Sends what was held. */
+  /** Sends a recording that was stored by `hold`. */
   release({ isHeld: _, ...file }: UnsentFile): void {
     const note = this.#noteOf(file.number)
     if (note === undefined) return
@@ -130,7 +139,7 @@ export class UnsentFiles {
     this.retry()
   }
 
-  /** @returns undefined: it is gone, or damaged */
+  /** Returns the decrypted content of a file, or undefined if it is missing or damaged. */
   async contentOf({ number }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
     const note = this.#noteOf(number)
     const sealed = await loadFact<Uint8Array>(factName(number, this.#home))
@@ -146,7 +155,7 @@ export class UnsentFiles {
     const { number } = file
     const name = factName(number, this.#home)
     const former = this.#noteOf(number)
-    // The same as before: whenever the page ends, the key that is noted opens what is there.
+    // An update reuses the key, so that the stored key decrypts the stored content whenever the page closes.
     const key = former?.key ?? bytesToHex(systemRandom(keyBytes))
     await saveFact(name, portableCipher.seal(hexToBytes(key), content, label))
     if (!this.#note(file, key)) {
@@ -161,13 +170,15 @@ export class UnsentFiles {
     this.#saving.retry()
   }
 
-  /** It is not sent, unless it was a moment ago. */
+  /**
+   * Removes a file without sending it. A save that is already running completes first, so the file may still be sent.
+   */
   async discard(file: Pick<UnsentFile, 'number'>): Promise<void> {
     await this.#saved
     await this.#forget(file)
   }
 
-  /** Their chat is being deleted: none of them is sent. */
+  /** Removes all pending files of a conversation that is being deleted, without sending them. */
   async discardAll(conversation: string): Promise<void> {
     const all = this.all.peek().filter((file) => file.conversation === conversation)
     await Promise.all(all.map((file) => this.#forget(file)))
@@ -179,7 +190,7 @@ export class UnsentFiles {
     try {
       await this.#send(await asked, file)
     } catch (problem) {
-      // One that has ended meanwhile is followed by another.
+      // If the Rookery instance was replaced meanwhile, the error is ignored and the file is retried with the new one.
       if (this.#saving.isClosed || asked !== this.#account.speaking()) return
       this.problems.value = new Map(this.problems.peek()).set(number, problem)
       return
@@ -192,7 +203,8 @@ export class UnsentFiles {
     const { number, conversation, size: _, triedAtMs, ...options } = file
     const note = this.#noteOf(number)
     if (note === undefined) return
-    // The page may have ended, or the connection, just after the home had it.
+    // The page may have closed, or the connection failed, just after the home database saved the file. It must not be
+    // sent twice.
     if (triedAtMs !== undefined) {
       const last = await rookery.history(conversation, { limit: lookedThrough })
       if (last.some((message) => isSentAs(note, message))) return
@@ -202,7 +214,8 @@ export class UnsentFiles {
     const tried: UnsentFile = { ...file, size: content.length, triedAtMs: Date.now() }
     this.#note(tried, note.key)
     this.all.value = this.all.peek().map((one) => (one.number === number ? tried : one))
-    // Removed before it was kept here: by its size it is found among what was sent.
+    // Picture metadata was stripped before the file was stored here. The library must not change the file again,
+    // because `isSentAs` recognises it by its size.
     const written = { ...options, wait: 'written', keepDetails: true } as const
     if (conversation.startsWith('@')) {
       await rookery.sendFile(conversation.slice(1), content, written)
@@ -217,7 +230,10 @@ export class UnsentFiles {
     await forgetFact(factName(number, this.#home))
   }
 
-  /** A page may have ended between the two. @param beforeMs those of this page may be noted a moment later */
+  /**
+   * Deletes file contents that have no entry in local storage, as happens if a page closes between the two writes.
+   * @param beforeMs Newer files are spared, because this page may be about to write their entry.
+   */
   async #removeUnnoted(beforeMs: number): Promise<void> {
     for (const { name } of await factsNamed(factBegin)) {
       const number = Number.parseInt(name.slice(factBegin.length), 10)
@@ -240,7 +256,7 @@ export class UnsentFiles {
 
 const isLeaving = ({ isHeld }: UnsentFile) => isHeld !== true
 
-/** Its content is gone, or damaged. */
+/** Thrown if the stored content of an unsent file is missing or damaged. */
 class LostFileError extends Error {
   readonly code = 'lost-file'
 }
@@ -249,7 +265,9 @@ function fileOf({ key: _, preview, ...file }: Note): UnsentFile {
   return { ...file, ...(preview !== undefined && { preview: base64.decode(preview) }) }
 }
 
-/** Whether this is the message that it has become. */
+/**
+ * Returns whether the message is the saved form of the unsent file, judging by conversation, size, time and preview.
+ */
 export function isSentAs(
   unsent: Pick<UnsentFile, 'conversation' | 'size' | 'triedAtMs'> & {
     readonly preview?: string | Uint8Array

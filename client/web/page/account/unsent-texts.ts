@@ -1,7 +1,7 @@
 /**
- * Texts that somebody has sent and the home has not saved yet. They are noted at once, shown in their chat, and saved one after
- * the other, in the order in which they were written. What a page leaves behind when it ends, the next one sends: each text has
- * its id from the start, by which the home knows whether it has it.
+ * Messages that the user has sent and the home database has not saved yet. They are written to local storage at once,
+ * shown in their chat, and saved one at a time in the order in which they were written. If the page closes first, the
+ * next page sends them. Each message has its id from the start, so the home database can detect a duplicate.
  */
 import { type Signal, signal } from '@preact/signals'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
@@ -12,7 +12,7 @@ import type { Rookery, RookeryEvent } from '../../../library/rookery.js'
 import type { SealedNotes } from './sealed-notes.js'
 
 export interface UnsentText {
-  /** By which it is sorted: rising. */
+  /** An increasing sequence number that orders the messages. */
   readonly number: number
   readonly conversation: string
   readonly id: string
@@ -21,32 +21,34 @@ export interface UnsentText {
   readonly writtenAtMs: number
 }
 
-/** What it needs of an account. */
+/** The part of `Account` that `UnsentMessages` uses. */
 export interface SavingAccount {
   speaking(): Promise<Rookery>
   readonly onEvent: (listener: (event: RookeryEvent) => void) => () => void
 }
 
 export const unsentNote = 'unsent texts'
-/** While a disk is full, a text is tried again after so long, then ever more rarely. */
+/** The backoff between attempts to save a message while the disk is full. */
 const roomDelays = { firstMs: 1_000, longestMs: 15_000 }
 
 export class UnsentTexts {
-  /** In their order. */
+  /** The pending messages, in order. */
   readonly all: Signal<readonly UnsentText[]> = signal([])
-  /** Why texts of a conversation are not saved, by its key. Later ones wait behind the first. */
+  /**
+   * The error that blocks a conversation's messages, by conversation key. Later messages wait behind the failed one.
+   */
   readonly problems: Signal<ReadonlyMap<string, unknown>> = signal(new Map())
   readonly #account: SavingAccount
   readonly #notes: SealedNotes
   readonly #onSaved: (conversation: string) => void
   readonly #stopHearing: () => void
   #isSaving = false
-  /** Of the text that is being saved, or was last. */
+  /** The promise of the running or most recent save. */
   #saved: Promise<void> = Promise.resolve()
   #isClosed = false
-  /** How often there was no room, one time after the other. */
+  /** The number of consecutive attempts that failed because storage was full. */
   #refusals = 0
-  /** Whether a text that found no room is to be tried again. */
+  /** Whether a retry is due for a message that failed because storage was full. */
   #isRoomSought = false
   #nextSearch: ReturnType<typeof setTimeout> | undefined
 
@@ -58,7 +60,7 @@ export class UnsentTexts {
     this.#account = account
     this.#notes = notes
     this.#onSaved = onSaved
-    // A key that is trusted now, or a group that goes on, may have been all that was missing.
+    // A newly trusted key or a change of the group may have removed the obstacle, so blocked messages are retried.
     this.#stopHearing = account.onEvent((event) => {
       if (event.kind === 'contact-changed') this.#tryAll()
       else if (event.kind === 'group-changed') this.#tryAgain(event.conversation.key)
@@ -67,7 +69,7 @@ export class UnsentTexts {
     this.#take()
   }
 
-  /** What is not saved then stays noted. */
+  /** Stops saving. Pending messages stay in local storage. */
   close(): void {
     this.#isClosed = true
     clearTimeout(this.#nextSearch)
@@ -78,7 +80,7 @@ export class UnsentTexts {
   add(conversation: string, text: string, replyTo: string | undefined): void {
     const last = Math.max(0, ...this.#notes.numbers(unsentNote), this.all.value.at(-1)?.number ?? 0)
     const unsent: UnsentText = {
-      // No number comes twice, whoever still removes what he has saved.
+      // The clock keeps numbers from being reused, even if another tab is still removing the entries that it has saved.
       number: Math.max(Date.now(), last + 1),
       conversation,
       id: bytesToHex(systemRandom(messageIdBytes)),
@@ -86,7 +88,7 @@ export class UnsentTexts {
       ...(replyTo !== undefined && { replyTo }),
       writtenAtMs: Date.now(),
     }
-    // Without room for it only this page has it, until the home does.
+    // If local storage is full, the message exists only in memory until the home database has saved it.
     this.#notes.write(unsentNote, JSON.stringify(unsent), unsent.number)
     this.all.value = [...this.all.value, unsent]
     this.#save()
@@ -97,7 +99,10 @@ export class UnsentTexts {
     else this.#tryAgain(conversation)
   }
 
-  /** It is not sent; those behind it are. @returns false when it was sent a moment ago */
+  /**
+   * Withdraws a pending message, which unblocks the ones behind it.
+   * @returns False if the message was sent in the meantime.
+   */
   async takeBack(unsent: UnsentText): Promise<boolean> {
     await this.#saved
     if (!this.all.value.includes(unsent)) return false
@@ -106,15 +111,18 @@ export class UnsentTexts {
     return true
   }
 
-  /** Their chat is being deleted: none of them is sent. */
+  /** Removes all pending messages of a conversation that is being deleted, without sending them. */
   discardAll(conversation: string): void {
     const all = this.all.peek().filter((unsent) => unsent.conversation === conversation)
     for (const unsent of all) this.#forget(unsent)
-    // Whatever was in their way is no reason to keep later ones back.
+    // The error that blocked the discarded messages must not hold back later ones.
     this.#tryAgain(conversation)
   }
 
-  /** Also what the page before has noted last, if that comes to light only now. */
+  /**
+   * Loads pending messages from local storage. It also runs on `storage` events, because the previous tab's last write
+   * may become visible late.
+   */
   readonly #take = (): void => {
     const known = new Set(this.all.value.map(({ number }) => number))
     const found = this.#notes
@@ -166,7 +174,7 @@ export class UnsentTexts {
     return this.all.value.find(({ conversation }) => isForRoom(problems.get(conversation)))
   }
 
-  /** Its problem stays on the screen until there is room again. */
+  /** Schedules a retry after a full disk. The error stays on screen until a save succeeds. */
   #seekRoom(): void {
     clearTimeout(this.#nextSearch)
     const search = () => {
@@ -187,11 +195,12 @@ export class UnsentTexts {
     const asked = this.#account.speaking()
     try {
       const rookery = await asked
-      // It may have been discarded while nobody could take it.
+      // The message may have been discarded while no Rookery instance was available.
       if (!this.all.peek().includes(unsent)) return
       await write(rookery, unsent)
     } catch (problem) {
-      // One that has ended meanwhile is followed by another.
+      // If the Rookery instance was replaced meanwhile, the error is ignored and the message is retried with the new
+      // one.
       const isOver = this.#isClosed || asked !== this.#account.speaking()
       if (!isOver) this.problems.value = new Map(this.problems.value).set(conversation, problem)
       return
@@ -217,7 +226,7 @@ async function write(
     await messenger.send(conversation.slice(1), text, options)
     return
   }
-  // Whoever writes in it takes it up.
+  // Writing in a group accepts its invitation.
   await messenger.acceptRequest(conversation)
   await messenger.sendGroup(conversation, text, options)
 }

@@ -1,7 +1,7 @@
 /**
- * Whether this browser is rung when something comes while the page is closed. The browser gives an address for that, which
- * one node keeps without knowing whose it is; home nodes know a number only. What was left is remembered here, since it has
- * to be renewed, and taken back.
+ * Manages the push notifications that wake this browser when a message arrives while the page is closed. The browser
+ * provides a push endpoint, which one node (the push relay) stores without knowing whose it is. Home nodes know only a
+ * push token. The registration is stored here, because it has to be renewed and eventually revoked.
  */
 import { type Signal, signal } from '@preact/signals'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
@@ -23,11 +23,13 @@ import { type RingMessage, rungFact } from './rung-pages.js'
 
 interface Rung extends LeftPushAddress {
   readonly leftAtMs: number
-  /** It was turned off, and the node has still to be told. */
+  /** True if the user has turned push notifications off and the push relay has not been told yet. */
   readonly isOver?: true
 }
 
-/** Why it cannot be turned on. */
+/**
+ * The reason why push notifications cannot be turned on: no node can act as push relay, or the home nodes lack support.
+ */
 export type WakingProblem = 'no-node' | 'old-homes'
 
 export class WakingError extends Error {
@@ -37,23 +39,26 @@ export class WakingError extends Error {
   }
 }
 
-/** What it needs of an account. */
+/** The part of `Account` that `PushNotifications` uses. */
 export type WakingAccount = Pick<Account, 'turn' | 'rookery' | 'hurry'>
 
-/** Nodes forget it after 90 days. A node that has lost it, or its key, is found out sooner. */
+/**
+ * The interval for renewing the registration. Nodes forget it only after 90 days, but daily renewal soon detects a node
+ * that has lost the registration or its key.
+ */
 const renewMs = 86_400_000
 const renewDelayMsMax = 180_000
 const askMsMax = 90_000
-/** For a home node to take the number. */
+/** The time to wait for a home node to accept the push token. */
 const homesMsMax = 60_000
 
 export class Waking {
-  /** Undefined: it is not known yet. */
+  /** Whether push notifications are on. Undefined until the stored registration has been loaded. */
   readonly isOn: Signal<boolean | undefined> = signal(undefined)
   readonly #account: WakingAccount
   readonly #home: string
   readonly #closing = new AbortController()
-  /** One thing at a time. */
+  /** The tail of the queue that runs operations one at a time. */
   #last: Promise<unknown> = Promise.resolve()
   #renewing: ReturnType<typeof setTimeout> | undefined
 
@@ -61,7 +66,7 @@ export class Waking {
     this.#account = account
     this.#home = home
     const { signal } = this.#closing
-    // What fails now is done with the next connection.
+    // After a failure, the next connection tries again.
     const stop = account.turn.subscribe(
       () => void this.#inTurn(() => this.#follow()).catch(() => {}),
     )
@@ -75,8 +80,9 @@ export class Waking {
   }
 
   /**
-   * Once the browser allows notifications. Resolves when something that comes rings.
-   * @throws WakingError, ClientError, DOMException (the browser gives no address)
+   * Turns push notifications on. The browser must already permit notifications. Resolves once an incoming message would
+   * trigger a push.
+   * @throws PushSetupError, ClientError, or DOMException if the browser provides no endpoint.
    */
   turnOn(): Promise<void> {
     return this.#inTurn(async () => {
@@ -91,7 +97,7 @@ export class Waking {
     })
   }
 
-  /** It rings no more when this resolves; nodes are told as soon as they can be reached. */
+  /** Turns push notifications off. None arrives after this resolves. Nodes are told as soon as they are reachable. */
   turnOff(): Promise<void> {
     return this.#inTurn(() => this.#end())
   }
@@ -101,7 +107,7 @@ export class Waking {
     if (rung !== undefined) await saveFact(rungFact(this.#home), { ...rung, isOver: true })
     await (await subscription())?.unsubscribe()
     this.isOn.value = false
-    // Otherwise with the next connection.
+    // If the nodes cannot be told now, the next connection tells them.
     await this.#follow().catch(() => {})
   }
 
@@ -111,13 +117,13 @@ export class Waking {
     return next
   }
 
-  /** What was chosen before holds with this connection, too. */
+  /** Applies the stored choice to the current connection: it revokes, replaces or renews the registration as needed. */
   async #follow(): Promise<void> {
     const rung = await loadFact<Rung>(rungFact(this.#home))
     this.isOn.value = rung !== undefined && rung.isOver !== true
     if (rung === undefined) return
     const online = await this.#online()
-    // The browser has dropped the address with its permission.
+    // If the notification permission was withdrawn, the browser has dropped the endpoint too.
     if (rung.isOver || Notification.permission !== 'granted') return this.#takeBack(rung, online)
     const { endpoint } = (await subscription()) ?? {}
     const isAtHome = online.rookery.homes.some(({ node }) => equalBytes(node, rung.node))
@@ -145,16 +151,22 @@ export class Waking {
     messenger.ringAt(ringPlaceOf(rung))
   }
 
-  /** The browser has another address by now, or the node rings no more. While nobody does, it is off; the next visit tries again. */
+  /**
+   * Registers again, because the browser's endpoint has changed or the push relay can no longer be used. Push
+   * notifications are off until that succeeds, and the next visit tries again.
+   */
   async #leaveAnew(former: Rung, online: Online): Promise<void> {
     this.isOn.value = false
     await this.#leave(online)
     this.isOn.value = true
-    // A node that is not told finds out when it rings there.
+    // If the old push relay cannot be told, it finds out when it next pushes to the old endpoint.
     await takePushAddressBack(contextOf(online.client), former, this.#deadline()).catch(() => {})
   }
 
-  /** Not at once: the node that rings would see when the name comes online. */
+  /**
+   * Renews the registration after a random delay. An immediate renewal would show the push relay when the name comes
+   * online.
+   */
   #renewSoon(): void {
     clearTimeout(this.#renewing)
     const renew = () => void this.#inTurn(() => this.#renew()).catch(() => {})
@@ -170,7 +182,7 @@ export class Waking {
     } else await this.#leaveAnew(rung, online)
   }
 
-  /** Whether a home node has this browser rung. */
+  /** Waits until a home node has accepted the push token. Returns false if none does in time. */
   #isHeeded(rookery: Rookery): Promise<boolean> {
     const isHeeded = () => rookery.homes.some(({ isRung }) => isRung === true)
     return new Promise((resolve) => {
@@ -187,7 +199,10 @@ export class Waking {
     })
   }
 
-  /** @throws ClientError `unreachable` */
+  /**
+   * Returns the current Rookery instance and its client.
+   * @throws ClientError `unreachable` if the account is offline.
+   */
   async #online(): Promise<Online> {
     const rookery = await this.#account.rookery()
     if (rookery.client !== undefined) return { rookery, client: rookery.client }
@@ -198,7 +213,10 @@ export class Waking {
     return deadlineIn(systemClock, askMsMax, this.#closing.signal)
   }
 
-  /** A page in the background may have lost its connection without noticing. It fetches, and tells of what came as always. */
+  /**
+   * Handles a push that the service worker forwards. A background page may have lost its connection unnoticed, so it
+   * reconnects and fetches. New messages then cause the usual notifications.
+   */
   readonly #heedRing = ({ data, ports }: MessageEvent<Partial<RingMessage>>): void => {
     if (data.kind !== 'ring') return
     const fetchNow = async () => {
@@ -206,9 +224,9 @@ export class Waking {
       await (await this.#account.rookery()).fetch({ signal: this.#closing.signal })
       ports[0]?.postMessage('fetched')
     }
-    // Then the notification says that something may have come.
+    // If the fetch fails, the service worker gets no reply and shows its generic notification.
     fetchNow().catch(() => {})
-    // The browser may have another address.
+    // The browser's push endpoint may have changed.
     void this.#inTurn(() => this.#follow()).catch(() => {})
   }
 }
@@ -223,9 +241,13 @@ async function subscription(): Promise<PushSubscription | null | undefined> {
   return registration?.pushManager.getSubscription()
 }
 
-/** @returns an address that is good for who has the key alone @throws DOMException */
+/**
+ * Subscribes to the browser's push service.
+ * @returns An endpoint that only the holder of the given key can push to.
+ * @throws DOMException
+ */
 async function subscribe(ringKey: Uint8Array): Promise<string> {
-  // One for another node would be in the way.
+  // An existing subscription for another node's key would make `subscribe` fail.
   await (await subscription())?.unsubscribe()
   const { pushManager } = await navigator.serviceWorker.ready
   const applicationServerKey = new Uint8Array(ringKey)

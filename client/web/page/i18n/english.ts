@@ -9,19 +9,20 @@ import type { KeyChange } from '../../../messaging/store/message-store.js'
 import type { Reminder } from '../account/safe-keeping.js'
 import type { Sentences } from './library-sentences.js'
 
-/** A name, or undefined for the reader. */
+/** The name of the person who acted, or undefined for the user. */
 export type Who = string | undefined
 
 const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
 
-/** Names have no quotes on this page. */
+/** The library's reasons for non-delivery, without the quotes around names, which this page does not use. */
 const undelivered = Object.entries(undeliveredReasons).map(([code, say]) => {
   return [code, (name: string) => say(name).replace(`'${name}'`, name)]
 })
 
 /**
- * What the page says. `german.ts` has the same in German: a further language is one more such file, and a line in `words.ts`.
- * Parts that few people open have their words in the other files here, in all languages.
+ * The page's English texts. `german.ts` has the same in German. To add a language, add such a file and a line in
+ * `translations.ts`. Rarely opened parts of the page have their texts, in all languages, in the other files of this
+ * folder.
  */
 export const english = {
   about: 'Private, end-to-end encrypted chats. A mixnet also hides who talks to whom.',
@@ -88,7 +89,7 @@ export const english = {
     others: 'Already have a name?',
     gone: 'Some browsers delete a page’s data. Safari does this after a week without a visit. Your name is still yours, and you can get it back here.',
   },
-  /** Why something can be no name. */
+  /** Explains why the input is not a valid name. */
   nameFault(fault: NameFault, { separators }: NameGrammar): string {
     const inner = [...separators].join(' ').replace(/ (?=\S+$)/, ' or ')
     switch (fault.kind) {
@@ -127,7 +128,7 @@ export const english = {
     connecting: 'Connecting …',
     online: 'Online',
     offline: 'Offline. Your messages will be sent later.',
-    /** Before there is a name. */
+    /** Shown instead of `offline` before the user has a name. */
     offlineFirst: 'Offline. Check your connection.',
     retry: 'Try now',
   },
@@ -213,7 +214,7 @@ export const english = {
     react: 'React',
     reactions: 'Reactions',
     otherEmoji: 'More emoji',
-    /** What one can do with a message. */
+    /** The label of the toolbar and menu of a message. */
     tools: 'Message options',
     moreTools: 'More',
     saving: 'Saving …',
@@ -261,7 +262,7 @@ export const english = {
     unreadable: 'Could not read this file. To send a folder, put it into a ZIP file.',
     noRoom: 'Not enough space on this device. Free up some space first.',
     picture: 'Picture',
-    /** One that has no name. */
+    /** The label of a file that has no name. */
     other: 'File',
     open: 'Open the picture',
     load: (size: string) => `Download the picture, ${size}`,
@@ -290,12 +291,12 @@ export const english = {
     expired: 'Delivery not confirmed',
     failed: 'Failed',
   },
-  /** Behind some of them: why. */
+  /** The reasons that are appended to some of the delivery states above. */
   undelivered: Object.fromEntries(undelivered) as Readonly<
     Record<UndeliveredReason, (name: string) => string>
   >,
   deliveredTo: (arrived: number, all: number) => `Delivered to ${arrived} of ${all}`,
-  /** Of states that depend on somebody. */
+  /** The delivery states that name the recipient. */
   heldBy: (name: string) => `${name} has not accepted your message request yet`,
   heldLater: (name: string) =>
     `${name} has not accepted your message request yet. Your message will be delivered once ${name} accepts.`,
@@ -331,12 +332,12 @@ export const english = {
   changed: {
     text: (name: string) =>
       `${name}’s key has changed. Either ${name} has a new one, or someone else has taken the name. Compare safety numbers before you send a message.`,
-    /** After the reason. */
+    /** Appended to the reason for the key change. */
     before: 'Compare safety numbers before you send a message.',
     compare: 'Compare',
     accept: 'Trust the new key',
   },
-  /** Why a key has changed, as far as that can be known. */
+  /** The reasons for a key change, as far as they can be known. */
   keyChanges: {
     rotated: 'The old key confirmed the new one. This is usually harmless.',
     'devices-dropped':
@@ -345,7 +346,7 @@ export const english = {
   } as Readonly<Record<KeyChange, string>>,
 
   notes: {
-    /** The reader, as one to whom something was done, and after `with`. */
+    /** The pronoun for the user as the object of an action, and after "with". Some languages use different cases. */
     you: 'you',
     youAfterWith: 'you',
     created: (who: Who) => `${who ?? 'You'} started this chat.`,
@@ -386,7 +387,7 @@ export const english = {
       `${who ?? 'You'} changed the permissions: all members can ${actions}.`,
     restricted: (who: Who, actions: string) =>
       `${who ?? 'You'} changed the permissions: only admins can ${actions}.`,
-    /** @param time undefined: they stay */
+    /** @param time The lifetime of new messages, or undefined if they do not disappear. */
     lifetime: (who: Who, time: string | undefined) =>
       time === undefined
         ? `${who ?? 'You'} turned off disappearing messages.`
@@ -658,9 +659,9 @@ export const english = {
     'no-quorum': 'Too few nodes answered. Try again later.',
     clock: 'Check the date and time of this device. They may be wrong.',
   } as Readonly<Record<string, string>>,
-  /** For a reason that neither `problems` nor `sentences` has. */
+  /** The fallback for an error that neither `problems` nor `sentences` translates. */
   otherProblem: (_code: string, reason: string) => reason,
-  /** Reasons of the library that the page says in other words. */
+  /** The library's error messages that the page rephrases, by their original text. */
   sentences: {
     'This invitation was already used. Each works for one name. Ask for another one.':
       'This invitation was already used. Ask for a new one.',

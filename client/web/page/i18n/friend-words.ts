@@ -1,4 +1,4 @@
-/** Words about invitations for friends. They come with the part that shows them. */
+/** Translations for inviting friends. They are loaded with the component that shows them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { language } from './words.js'
 

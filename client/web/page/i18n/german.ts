@@ -1,9 +1,11 @@
-/** Was die Seite sagt, auf Deutsch. */
+/** The page's German texts. */
 import type { ClientErrorCode } from '../../../core/errors.js'
 import type { Who, Words } from './english.js'
 import { germanSentences } from './german-sentences.js'
 
-/** Each stands for many reasons: `germanSentences` has the usual ones. */
+/**
+ * Generic texts for error codes that cover many different reasons. `germanErrorMessages` translates the common reasons.
+ */
 const kindsOfReasons = {
   refused: 'Das wurde abgelehnt.',
   'invalid-input': 'Diese Eingabe ist ungültig.',
@@ -15,7 +17,7 @@ const did = (who: Who) => (who === undefined ? 'Du hast' : `${who} hat`)
 
 const messagesText = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
 
-/** `nach 2 Tagen` */
+/** Puts a duration into the dative case, as in `nach 2 Tagen`. */
 const dative = (time: string) => time.replace(/Tage$/, 'Tagen')
 
 export const german: Words = {

@@ -1,4 +1,4 @@
-/** Words about links of groups. They come with the windows that show them. */
+/** Translations for group links and join requests. They are loaded with the dialogs that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import type { GroupEntry } from '../../../messaging/content/group-door.js'
 import { language } from './words.js'
@@ -13,7 +13,7 @@ const english = {
     'by-hand': 'Only people a member approves',
     anybody: 'Anyone with the link',
   } as Readonly<Record<GroupEntry, string>>,
-  /** For a group in which only admins can add people. */
+  /** Replaces `entries` in a group in which only admins can add people. */
   restrictedEntries: {
     known: 'Admins’ contacts right away, others with approval',
     'by-hand': 'Only people an admin approves',

@@ -1,13 +1,16 @@
-/** The library and the nodes give their reasons in English. A language says them in its own words by a table. */
+/** Translates the English error messages of the library and the nodes by means of a table. */
 
-/** By the English sentence, in which `{}` stands for any name or number. In a translation `$1` stands for the first of these. */
+/**
+ * Maps an English error message to its translation. In the message, `{}` matches any name or number. In the
+ * translation, `$1` stands for the first such match.
+ */
 export type Sentences = Readonly<Record<string, string>>
 
-/** Undefined: the table does not have it. */
+/** Returns the translation of an error message, or undefined if the table has none. */
 export function reworded(sentence: string, table: Sentences): string | undefined {
   for (const [english, said] of Object.entries(table)) {
     const literals = english.split('{}')
-    // This runs while messages are drawn: most entries need no pattern.
+    // This runs while messages are rendered, so a cheap test rules out most entries before a pattern is compiled.
     if (!literals.every((part) => sentence.includes(part))) continue
     const parts = literals.map((part) => part.replace(/[^\w\s]/g, '\\$&'))
     const pattern = new RegExp(`^${parts.join('(.*?)')}$`)

@@ -1,11 +1,11 @@
-/** Words about polls and secret votes. They come with the windows and cards that show them. */
+/** Translations for polls and secret votes. They are loaded with the dialogs and cards that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { ClientError } from '../../../core/errors.js'
 import type { BallotWarning, NoBallotCode } from '../../../library/polls/polls.js'
 import { language, problemText } from './words.js'
 
 const english = {
-  /** What one can attach. */
+  /** The items of the attachment menu. */
   file: 'Picture or file',
   poll: 'Poll',
 
@@ -72,7 +72,7 @@ const english = {
     'too-late': 'Your vote was not sent in time: Rookery was closed or offline.',
     refused: 'You cannot vote: the nodes did not give you a ballot.',
   } satisfies Record<NoBallotCode, string> as Readonly<Record<NoBallotCode, string>>,
-  /** @param nodes their numbers */
+  /** Warnings about nodes that misbehaved when issuing the ballot. `nodes` is a formatted list of their numbers. */
   warnings: {
     lied: (nodes: string) => `Ignored a wrong signature on your ballot from node ${nodes}.`,
     refused: (nodes: string) =>
@@ -96,7 +96,7 @@ const english = {
   save: 'Save the result',
   saveText: 'Anyone can check the file with “rookery poll count”.',
 
-  /** By the code of the error. */
+  /** The error messages for secret votes, by error code. */
   problems: {
     'invalid-input':
       'This link is incomplete, or belongs to another community. Ask for the whole link.',
@@ -224,8 +224,8 @@ export const pollWords: ReadonlySignal<typeof english> = computed(() =>
 )
 
 /**
- * Does something with a secret vote. What goes wrong is thrown as a sentence about it.
- * @param own sentences by the code of the error or of the nodes' refusal, for this work alone
+ * Runs an operation on a secret vote, and rethrows any error with a translated message.
+ * @param overrides Messages for this operation only, by error code or by the code of the nodes' refusal.
  */
 export async function explained<Result>(
   work: () => Promise<Result>,

@@ -1,4 +1,4 @@
-/** Words about display names and pictures. They come with the windows that show them. */
+/** Translations for display names and profile pictures. They are loaded with the dialogs that show them. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import type { DisplayNameFault } from '../../../messaging/contacts/display-names.js'
 import { language } from './words.js'

@@ -1,4 +1,7 @@
-/** Words about problem reports. They come with the settings. The report itself is in English, for whoever helps. */
+/**
+ * Translations for problem reports, loaded with the settings. The report itself is always in English, for the person
+ * who helps.
+ */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { language } from './words.js'
 

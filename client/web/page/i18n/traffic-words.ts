@@ -1,4 +1,4 @@
-/** The texts of the traffic setting. They are loaded with the settings. */
+/** Translations for the traffic setting. They are loaded with the settings. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { language } from './words.js'
 

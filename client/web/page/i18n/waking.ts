@@ -1,11 +1,14 @@
-/** What the page and its service worker say of rings: apart from all other words, which few need as late. */
+/**
+ * Translations for push notifications, used by the page and its service worker. They are separate from the other texts
+ * so that they can be loaded on demand.
+ */
 import type { WakingProblem } from '../account/waking.js'
 
 interface WakingWords {
   readonly label: string
   readonly text: string
   readonly running: string
-  /** Where the browser wakes only pages on the home screen. */
+  /** Shown on devices whose browser delivers pushes only to pages installed on the home screen. */
   readonly install: string
   readonly problems: Readonly<Record<WakingProblem, string>>
 }
@@ -38,11 +41,11 @@ export const wakingWords: Readonly<Record<string, WakingWords>> = {
   },
 }
 
-/** Of notifications while the page is closed. */
+/** The texts of the notifications that the service worker shows while the page is closed. */
 export interface RingWords {
-  /** Nobody could look what came. */
+  /** Shown after a push, when no page could fetch the messages. */
   readonly ring: string
-  /** Nobody can wake the page any more. */
+  /** Shown when the push subscription has changed, so that no more pushes arrive until the page is opened. */
   readonly renew: string
 }
 

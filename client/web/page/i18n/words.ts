@@ -1,4 +1,4 @@
-/** The words of the language that the user reads. */
+/** Selects the user's language, provides its translations, and turns errors into translated text. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
 import { isNoRoom } from '../../../library/page/disk-room.js'
 import { changeSettings, settings } from '../account/settings.js'
@@ -6,12 +6,12 @@ import { english, type Words } from './english.js'
 import { reworded } from './library-sentences.js'
 
 interface Language {
-  /** As its readers call it. */
+  /** The language's name in that language. */
   readonly name: string
   readonly load: () => Promise<Words>
 }
 
-/** By their tags. All but English are fetched when somebody reads them. */
+/** The available languages, by tag. All but English are loaded on demand. */
 export const languages: Readonly<Record<string, Language>> = {
   en: { name: 'English', load: async () => english },
   de: { name: 'Deutsch', load: async () => (await import('./german.js')).german },
@@ -26,31 +26,37 @@ function wishedTag(): string {
   return wished.map(languageOf).find((tag) => tag in languages) ?? 'en'
 }
 
-/** Fetches the words of the language that the user wants, and shows them. @throws TypeError when they are out of reach */
+/**
+ * Loads and activates the translations of the user's preferred language.
+ * @throws TypeError if they cannot be fetched.
+ */
 export async function showLanguage(): Promise<void> {
   const tag = wishedTag()
   const words = (await languages[tag]?.load()) ?? english
-  // Somebody may have chosen another one meanwhile.
+  // The user may have chosen another language while this one was loading.
   if (tag === wishedTag()) shown.value = { tag, words }
 }
 
-/** @throws TypeError as `showLanguage` */
+/**
+ * Saves the user's choice of language and activates it.
+ * @throws TypeError as `loadPreferredLanguage` does.
+ */
 export async function chooseLanguage(tag: string): Promise<void> {
   await changeSettings({ language: tag })
   await showLanguage()
 }
 
-/** Its tag, for `lang`. */
+/** The tag of the active language, for the `lang` attribute. */
 export const language: ReadonlySignal<string> = computed(() => shown.value.tag)
 
-/** With the country, where the browser tells it: for dates and times. */
+/** The locale for formatting dates and times: the active language, with the region if the browser reports one. */
 export const locale: ReadonlySignal<string> = computed(
   () => navigator.languages.find((tag) => languageOf(tag) === language.value) ?? language.value,
 )
 
 export const words: ReadonlySignal<Words> = computed(() => shown.value.words)
 
-/** What went wrong, in the user's language where it is a known kind, or else as it was told. */
+/** Returns the text to show for an error: a translation if the error is known, otherwise its original message. */
 export function problemText(error: unknown): string {
   if (isNoRoom(error)) return words.value.diskFull.problem
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
@@ -59,17 +65,25 @@ export function problemText(error: unknown): string {
   return reworded(message, sentences) ?? problems[code] ?? otherProblem(code, message)
 }
 
-/** Reasons that are in the user's language already. There are few different ones. */
+/**
+ * The reasons that `translatedReasonOf` has already translated. There are few distinct ones, so the set stays small.
+ */
 const ownReasons = new Set<string>()
 
-/** `problemText` for a state that the page makes itself: `reasonText` leaves it as it is. */
+/**
+ * Translates an error for a delivery state that the page creates itself, and marks the result so that `reasonText`
+ * leaves it unchanged.
+ */
 export function ownReason(error: unknown): string {
   const text = problemText(error)
   ownReasons.add(text)
   return text
 }
 
-/** A reason that the library gives beside a state. Undefined: the user's language does not have it. */
+/**
+ * Translates a reason that the library reports with a state. Returns undefined if the active language has no
+ * translation.
+ */
 export function reasonText(sentence: string): string | undefined {
   const isReadable = language.value === 'en' || ownReasons.has(sentence)
   return reworded(sentence, words.value.sentences) ?? (isReadable ? sentence : undefined)

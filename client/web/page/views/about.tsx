@@ -1,6 +1,6 @@
 import { words } from '../i18n/words.js'
 
-/** What this is, for whoever comes for the first time. */
+/** The logo and a short description of Rookery, for first-time visitors. */
 export function About() {
   return (
     <header class="about">

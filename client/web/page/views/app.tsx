@@ -1,4 +1,4 @@
-/** The whole page: one screen at a time. */
+/** The root component, which renders the current screen. */
 import { useEffect } from 'preact/hooks'
 import { language, words } from '../i18n/words.js'
 import type { Page } from '../page.js'

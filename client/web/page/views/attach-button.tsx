@@ -13,11 +13,11 @@ interface AttachButtonProps {
   readonly onPoll: () => void
 }
 
-/** Lets somebody choose what he sends. On a phone that includes the camera. */
+/** The button for attaching a file or a poll. On a phone, the file chooser also offers the camera. */
 export function AttachButton({ writing, onPoll }: AttachButtonProps) {
   const { attach } = words.value.files
   const field = useRef<HTMLInputElement>(null)
-  /** Where the menu stands, while it is open. */
+  /** The anchor of the menu, or undefined while the menu is closed. */
   const spot = useSignal<Spot | undefined>(undefined)
   return (
     <>
@@ -39,7 +39,7 @@ export function AttachButton({ writing, onPoll }: AttachButtonProps) {
         hidden
         onChange={({ currentTarget }) => {
           writing.files.value = [...writing.files.peek(), ...(currentTarget.files ?? [])]
-          // The same one can be chosen again.
+          // Resets the input, so that the same file can be chosen again.
           currentTarget.value = ''
         }}
       />

@@ -11,11 +11,11 @@ export interface AttachMenuProps {
   readonly onClose: () => void
 }
 
-/** What one can send besides a text. */
+/** The menu of things to attach: a file or a poll. */
 export function AttachMenu({ spot, onFile, onPoll, onClose }: AttachMenuProps) {
   const said = pollWords.value
   const dialog = useRef<HTMLDialogElement>(null)
-  /** Closed first: then the keyboard is where it was before. */
+  /** Closes the menu before running the action, so that focus first returns to where it was. */
   const act = (action: () => void) => {
     dialog.current?.close()
     action()

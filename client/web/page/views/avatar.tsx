@@ -3,11 +3,14 @@ import type { Session } from '../page.js'
 interface AvatarProps {
   readonly name: string
   readonly isGroup?: boolean
-  /** Where a picture is; undefined: a letter takes its place. */
+  /** The URL of the profile picture. Without one, the name's first letter is shown. */
   readonly picture?: string | undefined
 }
 
-/** A picture, or else a coloured disk with the first letter of a name: the same for everybody, without asking anybody. */
+/**
+ * A profile picture, or else a coloured disc with the name's first letter. The colour is derived from the name, so it
+ * is the same for all users and needs no request.
+ */
 export function Avatar({ name, isGroup = false, picture }: AvatarProps) {
   if (picture !== undefined) return <img class="avatar" src={picture} alt="" />
   const sum = [...name].reduce(
@@ -34,7 +37,7 @@ export function PersonAvatar({ session: { profiles }, name }: PersonProps) {
   return <Avatar name={name} picture={profiles.pictureOf(name)?.value} />
 }
 
-/** What somebody calls himself, and always the registered name, which nobody else can have. */
+/** A person's display name, always followed by the registered name, which is unique. */
 export function PersonName({ session: { profiles }, name }: PersonProps) {
   return <BothNames name={name} called={profiles.byName.value.get(name)?.displayName} />
 }

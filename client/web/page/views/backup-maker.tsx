@@ -6,10 +6,10 @@ import { NewPassphrase } from './new-passphrase.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** How many were made since the page was opened. */
+/** The number of backups made since the page was opened. */
 export const backupsMade = signal(0)
 
-/** Saves everything as a file, encrypted. */
+/** The form that saves the whole home as an encrypted backup file. */
 export function BackupMaker({ session }: { readonly session: Session }) {
   const said = words.value.settings
   const task = useTask()
@@ -17,11 +17,11 @@ export function BackupMaker({ session }: { readonly session: Session }) {
   const make = async (passphrase: string) => {
     saved.value = undefined
     const rookery = await session.account.rookery()
-    // What is replaced meanwhile is not in it.
+    // The key is read first, because a key that replaces it during the backup is not in the file.
     const key = await session.keeping.keyHere()
     const parts: BlobPart[] = []
     for await (const part of rookery.backup(passphrase)) parts.push(part)
-    // As the reader's own calendar has it.
+    // The Swedish locale formats the user's local date as YYYY-MM-DD.
     const day = new Intl.DateTimeFormat('sv').format()
     const file = `${rookery.name}-${day}.rookery-backup`
     saveBlob(new Blob(parts), file)
@@ -33,13 +33,13 @@ export function BackupMaker({ session }: { readonly session: Session }) {
     <>
       <p>{said.backupText}</p>
       <Problem text={task.problem} />
-      {/* Always here, so that it is read aloud when it changes. */}
+      {/* This element is always rendered, so that screen readers announce its changes. */}
       <p role="status" class={saved.value === undefined ? 'answer' : 'good'}>
         {task.isRunning && said.backupRunning}
         {saved.value !== undefined && said.backupMade(saved.value)}
       </p>
       <NewPassphrase
-        // Empty again after each backup.
+        // The changing key clears the form after each backup.
         key={backupsMade.value}
         action={said.makeBackup}
         isRunning={task.isRunning}

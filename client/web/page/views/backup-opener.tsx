@@ -1,4 +1,6 @@
-/** Brings back a name, its contacts and its messages from a backup, of a browser or of the command line. */
+/**
+ * The form that restores a name, its contacts and its messages from a backup made in a browser or on the command line.
+ */
 
 import { words } from '../i18n/words.js'
 import type { Page } from '../page.js'

@@ -1,4 +1,4 @@
-/** What brings everything back, or the name alone: in the settings, and as a window for whoever was reminded of it. */
+/** Offers a full backup or the recovery phrase. It appears in the settings, and as a dialog that a reminder opens. */
 
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
@@ -8,7 +8,7 @@ import { StorageState } from './storage-state.js'
 
 interface BackupProps {
   readonly session: Session
-  /** Shows the words. */
+  /** Opens the dialog that shows the recovery phrase. */
   readonly onWords: () => void
 }
 

@@ -1,4 +1,7 @@
-/** What may stand before the chat: no invite, another tab, a passphrase, a lock that is made, or keys that the browser has removed. */
+/**
+ * The screens that can precede the chat: the invite is missing, another tab is open, a passphrase is needed, the home
+ * is being locked, or the browser has deleted the keys.
+ */
 
 import { words } from '../i18n/words.js'
 import type { Page } from '../page.js'
@@ -83,7 +86,7 @@ export function Locked({ page, isWrong }: { readonly page: Page; readonly isWron
   )
 }
 
-/** @param share that is done, 0 to 1 */
+/** The screen shown while the home is re-encrypted. `share` is the progress, from 0 to 1. */
 export function Locking({ share }: { readonly share: number }) {
   const { locking } = words.value
   return (

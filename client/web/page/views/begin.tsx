@@ -1,4 +1,4 @@
-/** The first visit: a name is chosen, and certified. */
+/** The screen of the first visit, where the user chooses and registers a name. */
 import { useEffect, useState } from 'preact/hooks'
 import type { NameGrammar } from '../../../../proto/names/names.js'
 import { ClientError } from '../../../core/errors.js'
@@ -22,7 +22,10 @@ type Answer =
   | { readonly kind: 'free' | 'taken' | 'unknown'; readonly name: string }
   | { readonly kind: 'fault'; readonly sentence: string }
 
-/** Each question tells a node what is typed: only what somebody stops at is asked. */
+/**
+ * The debounce delay for the availability check. Each lookup reveals the input to a node, so only a name at which the
+ * user pauses is looked up.
+ */
 const askAfterMs = 700
 
 export function Begin({ page, session }: { readonly page: Page; readonly session: Session }) {
@@ -49,12 +52,12 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
       clearTimeout(timer)
     }
   }, [session, name, grammar])
-  // What is typed now, whatever was drawn last.
+  // Takes the name from the submitted form, because the last render may be out of date.
   const register = async (now: string) => {
     const sentence = faultOf(now, grammar)
     if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
     setRegistering(true)
-    // The link may have been pasted when the page was open already.
+    // The route is read again, because the invitation link may have been pasted after the page opened.
     const link = codeOfLink(route.peek().invite, session.invite)
     try {
       await account.register(now, link.code)
@@ -145,7 +148,7 @@ function answerText(answer: Answer): string {
 type Step = 'connecting' | 'working' | 'sending' | 'deciding' | 'homes'
 const steps: readonly Step[] = ['connecting', 'working', 'sending', 'deciding', 'homes']
 
-/** What happens meanwhile, since it may take some seconds. */
+/** Shows the steps of a registration, which can take several seconds. */
 function Registering({ session, name }: { readonly session: Session; readonly name: string }) {
   const { registering } = words.value
   const [step, setStep] = useState<Step>('connecting')

@@ -1,4 +1,4 @@
-/** Whom the user has blocked, and how somebody is blocked or not any more. */
+/** The list of blocked contacts, and the controls for blocking and unblocking. */
 
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
@@ -42,7 +42,7 @@ interface BlockingProps {
   readonly name: string
 }
 
-/** Only who is known can be blocked. */
+/** The button that blocks or unblocks a person. It renders nothing for a name that is not a known contact. */
 export function Blocking({ session: { account, chats }, name }: BlockingProps) {
   const said = words.value.blocked
   const task = useTask()

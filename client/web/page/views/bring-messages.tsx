@@ -1,4 +1,4 @@
-/** Whether to bring what was said before along to another device, and how far that is. */
+/** Offers to transfer the chat history to another device, and shows the progress of transfers. */
 import { useEffect, useState } from 'preact/hooks'
 import type { HistorySize } from '../../../library/rookery.js'
 import type { HistoryProgress } from '../../../messaging/events.js'
@@ -10,7 +10,7 @@ import { useTask } from './use-task.js'
 
 interface BringingProps {
   readonly session: Session
-  /** Its key. */
+  /** The public key of the other device. */
   readonly device: Uint8Array
 }
 
@@ -27,7 +27,7 @@ export function BringOffer({ session: { account }, device, onAnswer }: OfferProp
     void account
       .speaking()
       .then(({ devices }) => devices.toBring())
-      // A Rookery that ends meanwhile is followed by another one, which the next click asks.
+      // If the Rookery instance closes meanwhile, the offer is dismissed. The next click asks the new instance.
       .then(setSize, onAnswer)
   }, [account])
   if (size === undefined) return null
@@ -103,7 +103,7 @@ export function BringingProgress({ session: { account }, progress }: ProgressPro
   )
 }
 
-/** Over the chats, on both devices, for as long as it takes. */
+/** Shows running history transfers above the chat list, on both devices. */
 export function BringingBanner({ session }: Pick<BringingProps, 'session'>) {
   const all = session.oldMessages.transfers.value.filter(isUnderWay)
   return (
@@ -121,7 +121,7 @@ function countText(count: number): string {
   return new Intl.NumberFormat(locale.value).format(count)
 }
 
-/** As `6 minutes`. */
+/** Formats a duration in whole minutes, such as `6 minutes`. */
 function minutesText(ms: number): string {
   const options = { style: 'unit', unit: 'minute', unitDisplay: 'long' } as const
   return new Intl.NumberFormat(locale.value, options).format(Math.max(1, Math.ceil(ms / 60_000)))

@@ -1,8 +1,11 @@
-/** What only the device with the owner key can do. */
+/** Wraps operations that only the device with the owner key can perform. */
 import { ClientError } from '../../../core/errors.js'
 import { words } from '../i18n/words.js'
 
-/** @throws Error when the key is on another device, in the user's language */
+/**
+ * Runs `work`.
+ * @throws Error with a translated message if the owner key is on another device.
+ */
 export async function byOwner<Result>(work: () => Promise<Result>): Promise<Result> {
   try {
     return await work()

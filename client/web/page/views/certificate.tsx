@@ -10,7 +10,7 @@ interface Vouched {
   readonly chain: ManifestChain
 }
 
-/** Which members of the federation have signed that a key has a name, and since when. */
+/** Shows which members of the federation have certified a name's key, and since when the name has had it. */
 export function Certificate({
   session,
   name,
@@ -59,7 +59,10 @@ export function Certificate({
   )
 }
 
-/** A member has no name but where it is reached; its key tells it from others there. */
+/**
+ * Returns a label for a member. Members have no names, so it is the host, plus a key prefix that distinguishes members
+ * on one host.
+ */
 function memberName(member: Member | undefined): string {
   if (member === undefined) return '?'
   const [address = ''] = member.multiaddrs

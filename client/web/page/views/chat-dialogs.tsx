@@ -1,4 +1,4 @@
-/** What stands before the chat for a while. The page fetches it when somebody asks for the first of them. */
+/** Renders the open dialog of the chat screen. This module is loaded when the user first opens a dialog. */
 import type { Page, Session } from '../page.js'
 import { BackupWindow } from './backup-window.js'
 import { ChatMenu } from './chat-menu.js'
@@ -22,7 +22,7 @@ export interface ChatDialogsProps {
   readonly dialog: Dialog
   readonly onDialog: (dialog: Dialog) => void
   readonly onClose: () => void
-  /** Closes it, and opens that conversation. */
+  /** Closes the dialog and opens the given conversation. */
   readonly onOpen: (conversation: string) => void
 }
 

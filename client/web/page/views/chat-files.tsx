@@ -1,4 +1,7 @@
-/** Takes up files that are dropped or pasted, and shows those that are looked at: before they leave, and after they have come. */
+/**
+ * Handles dropped and pasted files, and shows the dialogs for files: the preview before sending, the voice recorder,
+ * and the viewer for received pictures.
+ */
 import { signal, useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'
@@ -13,13 +16,13 @@ const VoiceRecorder = later(async () => (await import('./voice-recorder.js')).Vo
 
 export interface ViewedPicture {
   readonly content: Blob
-  /** To save it as. */
+  /** The file name under which the picture is saved. */
   readonly name: string
   /** The key of its message. */
   readonly key: string
 }
 
-/** What somebody looks at in large. */
+/** The picture that is open in the full-screen viewer, if any. */
 export const viewedPicture = signal<ViewedPicture | undefined>(undefined)
 
 interface ChatFilesProps {
@@ -38,7 +41,8 @@ export function ChatFiles({ session, conversation, writing, isWritable }: ChatFi
   const isAbove = useDroppedFiles(writing, isWritable)
   const { value: files } = writing.files
   const [first] = files
-  // Each file has a window of its own, also when more are dropped while one closes.
+  // This counter is the dialog's key, so that each file gets a new dialog, even if more files are dropped while one
+  // closes.
   const closed = useRef(0)
   return (
     <>
@@ -83,7 +87,10 @@ export function ChatViewer({ open }: { readonly open: OpenChat }) {
   return <PictureViewer picture={viewed} text={message.text} onClose={closeViewer} />
 }
 
-/** @returns whether somebody holds files above the page */
+/**
+ * Queues dropped and pasted files for sending.
+ * @returns Whether the user is dragging files over the page.
+ */
 function useDroppedFiles(writing: Writing, isWritable: boolean): boolean {
   const isAbove = useSignal(false)
   useEffect(() => {
@@ -95,16 +102,16 @@ function useDroppedFiles(writing: Writing, isWritable: boolean): boolean {
     }
     const hold = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return
-      // Otherwise the browser would show the file in the place of the page.
+      // Otherwise the browser would replace the page with the dropped file.
       event.preventDefault()
-      // Others tell of elements within the page.
+      // A `dragleave` with a related target is only a move between elements within the page.
       const hasLeft = event.type === 'dragleave' && event.relatedTarget === null
       isAbove.value = isWritable && !hasLeft && event.type !== 'drop'
       if (event.type === 'drop') take(event.dataTransfer.files)
     }
     const paste = (event: ClipboardEvent) => {
       const { files, types } = event.clipboardData ?? {}
-      // Copied words may have a picture of them beside them.
+      // Copied text may come with a picture of itself. The text is pasted in that case.
       if (!files?.length || types?.includes('text/plain')) return
       event.preventDefault()
       take(files)

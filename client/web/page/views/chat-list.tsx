@@ -1,4 +1,4 @@
-/** All conversations, the search in them, and the way to settings. */
+/** The sidebar: the list of conversations, the search, and the button for the settings. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import { isAllowedTo } from '../../../library/chats/roles.js'
@@ -27,7 +27,7 @@ const BringingBanner = later(async () => (await import('./bring-messages.js')).B
 
 interface ChatListProps {
   readonly session: Session
-  /** The conversation that is open. */
+  /** The key of the open conversation. */
   readonly opened: string | undefined
   readonly onDialog: (dialog: Dialog) => void
   readonly onFound: (place: FoundPlace) => void
@@ -47,12 +47,12 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
   const isInArchive = useSignal(false)
   const isArchiveEmpty = archived.length === 0
   useEffect(() => {
-    // The next one that is archived does not take the reader there.
+    // Leaves the empty archive, so that archiving the next chat does not switch the view back to it.
     if (isArchiveEmpty) isInArchive.value = false
   }, [isArchiveEmpty, isInArchive])
   const list = useRef<HTMLElement>(null)
   const wasInArchive = useRef(false)
-  // The button that was pressed has gone: the keyboard goes on at the one that leads back.
+  // The pressed button has disappeared, so focus moves to the button that switches back.
   useLayoutEffect(() => {
     if (wasInArchive.current === isInArchive.value) return
     wasInArchive.current = isInArchive.value
@@ -154,7 +154,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
   )
 }
 
-/** More than a line has room for. */
+/** The number of draft characters to render, which is more than fits on a line. */
 const lineLength = 200
 
 interface RowsProps extends Pick<ChatListProps, 'session' | 'opened'> {
@@ -191,7 +191,7 @@ function Row({
   const { isMuted, isPinned } = conversation
   const mayApprove = isAllowedTo(conversation, session.account.name.value ?? '', 'invite')
   const knocking = mayApprove ? conversation.knocks?.[0] : undefined
-  // Of the open one it stands in its field.
+  // The open chat's draft is already visible in the composer.
   const draft = isOpen ? '' : drafts.of(key).text.value.trim()
   return (
     <a href={hrefOf(key)} id={`chat-${key}`} class="row" aria-current={isOpen ? 'page' : undefined}>

@@ -1,4 +1,4 @@
-/** What one can do with a whole chat. */
+/** The menu of a chat: pin, mute, archive, disappearing messages and delete. */
 import { useRef } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'
@@ -22,11 +22,12 @@ export function ChatMenu(props: ChatMenuProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const facts = chats.byKey.value.get(conversation)?.conversation
   const { isPinned = false, isMuted = false, isArchived = false } = facts ?? {}
-  // Requests stand above all chats, and send no notifications.
+  // Message requests are listed above all chats and cause no notifications, so they cannot be pinned, muted or
+  // archived.
   const isRequest = facts?.standing === 'request'
   const closeAfter = (change: Promise<void>) => {
     dialog.current?.close()
-    // Where it cannot be saved, the chat stays as it is.
+    // If the change cannot be saved, the chat simply stays as it was.
     change.catch(() => {})
   }
   return (

@@ -1,4 +1,4 @@
-/** The chat: all conversations, the one that is open, and what is looked at beside it. */
+/** The main screen: the chat list, the open conversation, and any dialog. */
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { words } from '../i18n/words.js'
@@ -16,7 +16,7 @@ const ChatDialogs = later(async () => (await import('./chat-dialogs.js')).ChatDi
 
 export function Chat({ page, session }: { readonly page: Page; readonly session: Session }) {
   const dialog = useSignal<Dialog | undefined>(
-    // Whoever has set a passphrase there reads what came of it.
+    // Setting a passphrase reopens the account, so the settings open again to show the result.
     page.lockOutcome.peek() && { kind: 'settings' },
   )
   const found = useSignal<FoundPlace | undefined>(undefined)
@@ -32,7 +32,7 @@ export function Chat({ page, session }: { readonly page: Page; readonly session:
   useVisibleHeight()
   const close = () => {
     dialog.value = undefined
-    // The same link can be opened again.
+    // Removes the group link from the URL, so that the same link can be opened again.
     if (route.peek().groupLink !== undefined) goTo(undefined)
     page.lockOutcome.value = undefined
   }
@@ -63,7 +63,7 @@ export function Chat({ page, session }: { readonly page: Page; readonly session:
         </main>
       ) : (
         <Conversation
-          // A message that was found further up is another view of the conversation.
+          // The key includes the position, so that jumping to a search result creates a new view of the conversation.
           key={`${conversation} ${at ?? ''}`}
           session={session}
           conversation={conversation}

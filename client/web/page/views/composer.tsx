@@ -1,4 +1,4 @@
-/** Where a text is typed. What is typed stays, also through a reload. */
+/** The input area for messages. Its draft survives a reload. */
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { textLengthMax } from '../../../../proto/limits.js'
@@ -19,7 +19,7 @@ interface ComposerProps {
   readonly conversation: string
   readonly writing: Writing
   readonly title: string
-  /** Whether texts that were said here can be edited. */
+  /** Whether the user has accepted this conversation, which is required for editing messages. */
   readonly isAccepted: boolean
 }
 
@@ -34,14 +34,14 @@ export function Composer(props: ComposerProps) {
   const text = typed.value
   const field = useRef<HTMLTextAreaElement>(null)
   const isAsking = useSignal(false)
-  // Before the next key arrives: it is meant for what is written here, also after a window has closed.
+  // A layout effect focuses the field before the next keystroke arrives, also after the poll dialog has closed.
   useLayoutEffect(() => {
     if (matchMedia('(pointer: fine)').matches) field.current?.focus()
   }, [isAsking.value])
   useLayoutEffect(() => {
     if (answered !== undefined || isEditing) field.current?.focus()
   }, [answered, isEditing, edited?.key])
-  // Where style sheets cannot let it grow with its text.
+  // Grows the field with its text, in browsers that do not support `field-sizing`.
   useLayoutEffect(() => {
     const { current: element } = field
     if (element === null || CSS.supports('field-sizing', 'content')) return
@@ -52,7 +52,7 @@ export function Composer(props: ComposerProps) {
     typed.value = changed
   }
   const send = () => {
-    // What is typed now, whatever was drawn last.
+    // Reads the current input, because the last render may be out of date.
     const now = typed.peek()
     if (now.trim() === '' || now.length > textLengthMax) return
     writing.send(now)
@@ -66,7 +66,7 @@ export function Composer(props: ComposerProps) {
     element.focus()
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    // While letters are composed, these keys are about them.
+    // During IME composition, these keys belong to the input method.
     if (event.isComposing) return
     if (event.key === 'Escape' && isEditing) {
       event.preventDefault()
@@ -75,7 +75,7 @@ export function Composer(props: ComposerProps) {
       event.preventDefault()
       writing.editLast()
     } else if (isSendingKey(event) && matchMedia('(pointer: fine)').matches) {
-      // On a phone Enter begins a new line.
+      // Enter sends only on devices with a mouse. On a phone it starts a new line.
       event.preventDefault()
       send()
     }
@@ -108,7 +108,7 @@ export function Composer(props: ComposerProps) {
             aria-label={talk.write(title)}
             aria-describedby="subject"
             dir="auto"
-            // Browsers note what is typed elsewhere, in the open.
+            // With autocomplete, browsers would store the typed text unencrypted.
             autocomplete="off"
             onInput={(event) => change(event.currentTarget.value)}
             onKeyDown={onKeyDown}
@@ -138,7 +138,7 @@ export function Composer(props: ComposerProps) {
 
 const subjectLength = 120
 
-/** What the text is about: one that it answers, or one that gets other words. */
+/** The bar above the input that shows the message being replied to or edited. */
 function Subject({ writing }: { readonly writing: Writing }) {
   const { talk } = words.value
   const { answered, edited } = writing.draft

@@ -3,11 +3,11 @@ import { useState } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 
 interface ConfirmButtonProps {
-  /** What is asked before it is done. */
+  /** The question that is shown before the action runs. */
   readonly question: string
-  /** What it does, in the answer. */
+  /** The text of the button that confirms the action. */
   readonly action: string
-  /** What the button is called where it shows a sign only. */
+  /** The accessible label, for a button that shows only an icon. */
   readonly label?: string
   readonly class?: string
   readonly isDisabled: boolean
@@ -15,7 +15,7 @@ interface ConfirmButtonProps {
   readonly children: ComponentChildren
 }
 
-/** For what cannot be taken back: it asks first. */
+/** A button for an irreversible action, which asks for confirmation first. */
 export function ConfirmButton(props: ConfirmButtonProps) {
   const { question, action, label, isDisabled, onConfirm, children } = props
   const [isAsking, setAsking] = useState(false)

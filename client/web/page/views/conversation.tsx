@@ -1,4 +1,4 @@
-/** The open conversation: who it is with, what was said, and where to write. */
+/** The open conversation: its header, its messages and the composer. */
 import { useEffect, useMemo } from 'preact/hooks'
 import { isAllowedTo } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
@@ -23,7 +23,7 @@ const Knocks = later(async () => (await import('./knocks.js')).Knocks)
 interface ConversationProps {
   readonly session: Session
   readonly conversation: string
-  /** Place of a message that was found, which is shown first. */
+  /** The position of the search result to show first, if any. */
   readonly at: number | undefined
   readonly onDialog: (dialog: Dialog) => void
 }

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 
-/** Copies a text, and says so. */
+/** A button that copies text to the clipboard, and then confirms it in its label. */
 export function CopyButton({ text }: { readonly text: string }) {
   const { start } = words.value
   const [isCopied, setCopied] = useState(false)

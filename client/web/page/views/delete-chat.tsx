@@ -1,4 +1,4 @@
-/** Says what goes with a chat before it is deleted. */
+/** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
 import { needsSuccessor } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
@@ -25,7 +25,7 @@ export function DeleteChat({ session, conversation: key, onClose }: DeleteChatPr
   const title = titleOf(facts)
   const remove = async () => {
     const isDone = await task.run(async () => {
-      // First: one that left later would begin the chat again.
+      // Unsent messages are discarded first, because one that was sent afterwards would recreate the chat.
       session.unsent.discardAll(key)
       await session.unsentFiles.discardAll(key)
       await session.chats.delete(key)

@@ -1,4 +1,4 @@
-/** Which browsers and computers speak for the name; further ones are added by their code. */
+/** Lists the name's devices, and lets the user remove one or add one by its device code. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { parseDeviceCode } from '../../../library/devices/device-code.js'
@@ -21,9 +21,9 @@ export function DeviceList({ session }: { readonly session: Session }) {
   const { account, keeping, oldMessages } = session
   const [devices, setDevices] = useState<readonly Device[] | undefined>(undefined)
   const [isScanning, setScanning] = useState(false)
-  /** Waits until its user has thought of a backup. */
+  /** The code of a device that is waiting to be added until the user has made or declined a backup. */
   const [waiting, setWaiting] = useState<string | undefined>(undefined)
-  /** The device that may get what was said before. */
+  /** The key of the device for which a history transfer is being offered. */
   const [offered, setOffered] = useState<Uint8Array | undefined>(undefined)
   const task = useTask()
   const { run } = task
@@ -48,7 +48,7 @@ export function DeviceList({ session }: { readonly session: Session }) {
   const take = (code: string) => {
     setScanning(false)
     if (keeping.isSafe.value) return add(code)
-    // What is wrong with it is said first.
+    // The code is validated before the user is asked about a backup.
     void run(async () => {
       keyIn(code, session)
       setWaiting(code)
@@ -125,7 +125,10 @@ export function DeviceList({ session }: { readonly session: Session }) {
   )
 }
 
-/** @throws Error when it is no code of a device here, in the user's language */
+/**
+ * Returns the public key in a device code.
+ * @throws Error with a translated message if the code is invalid or for another federation.
+ */
 function keyIn(code: string, { invite }: Session): Uint8Array {
   try {
     return parseDeviceCode(code, invite.federationId).key

@@ -1,4 +1,6 @@
-/** Makes this browser a further device of a name that its user has elsewhere: by a code, which the other device takes. */
+/**
+ * Adds this browser as a further device of a name. It shows a device code, which the user enters on the other device.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import type { DeviceRequest as Request } from '../../../library/rookery.js'
 import { problemText, words } from '../i18n/words.js'
@@ -17,7 +19,7 @@ export function DeviceRequest({ session }: { readonly session: Session }) {
   const [request, setRequest] = useState<Request | undefined>(undefined)
   const task = useTask()
   useEffect(() => {
-    // One that was shown before the page was loaded anew.
+    // Restores a request that was shown before the page was reloaded.
     void account
       .rookery()
       .then((rookery) => rookery.devices.requests())

@@ -1,8 +1,8 @@
-/** What the chat shows besides its conversations. */
+/** Types for the dialogs and search results of the chat screen. */
 
 import type { Spot } from './sheet.js'
 
-/** What stands before everything else. */
+/** Identifies the dialog that is open over the chat screen. `words` and `check-words` are about the recovery phrase. */
 export type Dialog =
   | { readonly kind: 'start' | 'new-group' | 'settings' | 'backup' | 'words' | 'check-words' }
   | { readonly kind: 'person'; readonly name: string }
@@ -10,7 +10,7 @@ export type Dialog =
   | { readonly kind: 'join'; readonly link: string }
   | ChatMenuDialog
 
-/** What one can do with a chat, beside what was pressed. */
+/** The menu of a chat, which opens beside the pressed element. */
 export interface ChatMenuDialog {
   readonly kind: 'chat-menu'
   readonly conversation: string
@@ -18,7 +18,7 @@ export interface ChatMenuDialog {
   readonly spot: Spot
 }
 
-/** A message that was found, to be shown where it stands. */
+/** The conversation and position of a search result to scroll to. */
 export interface FoundPlace {
   readonly conversation: string
   readonly place: number

@@ -6,10 +6,13 @@ import { CopyButton } from './copy-button.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** How a browser comes back: by a code, or by the owner key where that is here. */
+/** The way to add this browser to the name again: by a device code, or directly if it has the owner key. */
 type Way = { readonly code: string } | 'owner-key'
 
-/** To somebody whose name does not list this browser any more: why nothing comes, and how it does again. */
+/**
+ * The banner shown after this browser was removed from its name. It explains why no messages arrive, and how to add the
+ * browser again.
+ */
 export function DroppedBanner({ account }: { readonly account: Account }) {
   const name = account.name.value ?? ''
   const { dropped } = words.value

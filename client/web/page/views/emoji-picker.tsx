@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 
-/** Those that people use most; every other one can be typed. */
+/** The most commonly used emoji. Any other can be typed. */
 const emoji = `
 😀 😂 🤣 😊 😇 🙂 😉 😍 😘 😋 😎 🤩 🥳 🤔 🤨 😐
 🙄 😏 😴 😷 🤒 🥺 😢 😭 😤 😡 🤯 😳 😱 🤗 🫡 🤝

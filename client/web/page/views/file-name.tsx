@@ -2,7 +2,7 @@ import { words } from '../i18n/words.js'
 import { sizeText } from './file-sizes.js'
 import { Icon } from './icon.js'
 
-/** @param name empty: it has none */
+/** Shows a file's icon, name and size. An empty name is replaced with a generic label. */
 export function FileName({ name, size }: { readonly name: string; readonly size: number }) {
   return (
     <>

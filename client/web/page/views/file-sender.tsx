@@ -1,4 +1,7 @@
-/** What is about to be sent, with room for words. The page fetches this when somebody chooses the first file. */
+/**
+ * The dialog that previews a file before it is sent, with a field for a caption. It is loaded when the user first
+ * chooses a file.
+ */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import { fileWordsLengthMax } from '../../../../proto/limits.js'
@@ -17,9 +20,12 @@ import { useObjectUrl } from './use-object-url.js'
 import { useTask } from './use-task.js'
 import type { Writing } from './writing.js'
 
-/** By these the type is known. */
+/** The number of leading bytes from which the file type is detected. */
 const headBytes = 4_096
-/** It is saved by the page, then by the home, and something else may be saved meanwhile. */
+/**
+ * Returns the free space needed to send a file. The page stores it, then the home database does, and other data may be
+ * saved meanwhile.
+ */
 const roomOf = (size: number) => 3 * size + 1_000_000
 
 interface FileSenderProps {
@@ -28,15 +34,15 @@ interface FileSenderProps {
   readonly onClose: () => void
 }
 
-/** What was found out about a file. */
+/** The result of inspecting a chosen file. */
 interface Look {
   readonly isReadable: boolean
-  /** Undefined: it is no picture that the page shows. */
+  /** The scaled-down picture. Undefined if the file is not a picture that the page can show. */
   readonly picture: SmallerPicture | undefined
-  /** Says nothing of place, time and camera. Undefined: that cannot be removed. */
+  /** The file without its location, time and camera metadata. Undefined if the metadata cannot be removed. */
   readonly plain: Blob | undefined
   readonly type: string | undefined
-  /** In bytes: what the browser would still take. */
+  /** The browser's remaining storage quota, in bytes. */
   readonly room: number
 }
 
@@ -49,7 +55,7 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
   const { text } = writing.draft
   useEffect(() => {
     void lookAt(file).then((found) => {
-      // Drawn anew it would stand still.
+      // A GIF is sent as the original by default, because redrawing it would lose its animation.
       isOriginal.value = found.type === 'image/gif' && file.size <= fileSizeMax
       look.value = found
     })
@@ -64,13 +70,13 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
     const content = new Uint8Array(await sent.arrayBuffer())
     const { width, height } = (isOriginal.value ? picture?.original : picture) ?? {}
     await writing.sendFile(content, {
-      // A camera writes the time into the name.
+      // A scaled-down picture is sent without its name, because cameras put the time into file names.
       name: isWhole ? file.name : '',
       ...(picture && { preview: picture.preview }),
       ...(width !== undefined && { width }),
       ...(height !== undefined && { height }),
     })
-    // Closed first: then the keyboard is where it was before.
+    // Closing the dialog element, instead of just unmounting it, returns focus to where it was.
     form.current?.closest('dialog')?.close()
   }
   return (
@@ -135,18 +141,18 @@ async function lookAt(file: File): Promise<Look> {
   const room = await roomLeft()
   try {
     const type = pictureTypeOf(new Uint8Array(await file.slice(0, headBytes).arrayBuffer()))
-    // What only looks like a picture goes as any other file.
+    // A file that looks like a picture but cannot be decoded is sent as an ordinary file.
     const picture = type && (await smallerPicture(file).catch(() => undefined))
     const plain = await plainFile(file)
     return { isReadable: true, picture: picture || undefined, plain, type, room }
   } catch {
-    // As a folder.
+    // Reading fails for a folder, for example.
     return { isReadable: false, picture: undefined, plain: file, type: undefined, room }
   }
 }
 
 async function plainFile(file: File): Promise<Blob | undefined> {
-  // It cannot be sent, and may not fit into memory.
+  // An oversized file is not read: it cannot be sent anyway, and may not fit into memory.
   if (file.size > fileSizeMax) return file
   const content = new Uint8Array(await file.arrayBuffer())
   try {
@@ -164,7 +170,7 @@ async function roomLeft(): Promise<number> {
   return quota - usage
 }
 
-/** Why it cannot be sent. */
+/** Returns the reason why the file cannot be sent, if any. */
 function problemOf(
   { isReadable, room }: Look,
   size: number,

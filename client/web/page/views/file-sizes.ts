@@ -3,7 +3,7 @@ import { locale } from '../i18n/words.js'
 const kilobyte = 1_024
 const megabyte = kilobyte * kilobyte
 
-/** As `2.4 MB`. */
+/** Formats a file size, such as `2.4 MB`. */
 export function sizeText(bytes: number): string {
   const isLarge = bytes >= megabyte
   const size = bytes / (isLarge ? megabyte : kilobyte)
@@ -19,7 +19,7 @@ export function shareText(done: number, all: number): string {
   return new Intl.NumberFormat(locale.value, { style: 'percent' }).format(share)
 }
 
-/** As `1:07`. */
+/** Formats a duration as minutes and seconds, such as `1:07`. */
 export function lengthText(ms: number): string {
   const seconds = Math.floor(ms / 1_000)
   return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`

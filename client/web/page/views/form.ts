@@ -1,7 +1,7 @@
-/** What a form's user typed, as texts by the names of its fields. */
+/** The text values of a form, by field name. */
 type Typed = Readonly<Record<string, string | undefined>>
 
-/** For `onSubmit`. */
+/** Returns an `onSubmit` handler that prevents navigation and passes the form's values to `work`. */
 export function submitted(work: (typed: Typed) => unknown): (event: SubmitEvent) => void {
   return (event) => {
     event.preventDefault()

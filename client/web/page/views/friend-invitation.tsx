@@ -1,4 +1,7 @@
-/** One link that brings a friend in. Where names are by invitation it has a code, of which a name gets a few each month. */
+/**
+ * Offers a link that invites a friend. If registration needs an invitation, the link includes a code, of which each
+ * name gets a few per month.
+ */
 import { useSignal } from '@preact/signals'
 import { useCallback, useEffect } from 'preact/hooks'
 import type { FriendInvites } from '../../../core/names/invite-friends.js'
@@ -10,7 +13,7 @@ import { ShownLink } from './own-link.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** @param count 0 asks how many are left */
+/** Requests `count` invitations. A count of 0 only asks how many are left. */
 async function inviteFriends(account: Account, count: number): Promise<FriendInvites | undefined> {
   const { client, name = '' } = await account.online()
   return client?.inviteFriends(name, { count })

@@ -1,4 +1,4 @@
-/** The details of a group: its members, and everything that the user's role allows her to change. */
+/** The details of a group: its members, and everything that the user's role allows changing. */
 import { ClientError } from '../../../core/errors.js'
 import { isAllowedTo, needsSuccessor } from '../../../library/chats/roles.js'
 import { titleOf } from '../../../library/chats/titles.js'
@@ -132,7 +132,10 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
   )
 }
 
-/** Nodes settle who is in a group. One that takes long is asked again, and the card says that it waits. */
+/**
+ * Ignores a timeout. Nodes order changes of membership, a slow node is asked again, and the dialog shows that the
+ * change is pending.
+ */
 function letGoOn(error: unknown): void {
   if (!(error instanceof ClientError && error.code === 'timeout')) throw error
 }

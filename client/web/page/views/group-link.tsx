@@ -1,4 +1,4 @@
-/** The link of a group, in its card: as text and for cameras, and who comes in with it. */
+/** The section of the group details that shows the join link as text and QR code, and sets who may join with it. */
 import { useEffect, useState } from 'preact/hooks'
 import { isAllowedTo, isInvitingRestricted } from '../../../library/chats/roles.js'
 import { type GroupEntry, groupEntries } from '../../../messaging/content/group-door.js'
@@ -23,7 +23,7 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
   const { key, entry } = facts
   const task = useTask()
   const [link, setLink] = useState<string | undefined>(undefined)
-  /** Until the change is made. */
+  /** The option that the user has selected, shown until the change has been applied. */
   const [chosen, setChosen] = useState<GroupEntry | undefined>(undefined)
   const read = async () => setLink(await (await account.speaking()).groups.link(key))
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Which nodes keep messages for the name, and whether they answer. */
+/** Lists the home nodes, which store the name's messages, shows whether they respond, and lets the user change them. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { homeNodesMax } from '../../../../proto/limits.js'

@@ -1,4 +1,7 @@
-/** Drawn here, since not every system has letters for them. Who reads aloud hears the label of their button. */
+/**
+ * The SVG paths of the icons. They are drawn here because not every system has glyphs for them. Screen readers read the
+ * label of the enclosing button instead.
+ */
 const paths = {
   add: 'M12 5v14M5 12h14',
   archive: 'M4 5h16v4H4zM5.5 9v10h13V9M10 13h4',
@@ -12,7 +15,6 @@ const paths = {
   delete: 'M5 7h14M10 7V4h4v3M7 7l1 13h8l1-13M10.5 11v5M13.5 11v5',
   edit: 'M4 20l1-4L16 5l3 3L8 19zM13.5 7.5l3 3',
   failed: 'M12 4v10M12 18v1.5',
-  // Two bars: it rests there.
   file: 'M6 3h8l4 4v14H6zM14 3v4h4',
   held: 'M12 3a9 9 0 100 18 9 9 0 000-18M10 9v6M14 9v6',
   microphone: 'M12 3a3 3 0 00-3 3v5a3 3 0 006 0V6a3 3 0 00-3-3M5.5 11a6.5 6.5 0 0013 0M12 17.5V21',

@@ -1,4 +1,6 @@
-/** Somebody has opened the link of a group: whom he asks, and what came of it. */
+/**
+ * The dialog for an opened group link: it shows which members receive the join request, and the state of that request.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { type GroupLink, markOf } from '../../../../proto/invites/group-link.js'
@@ -12,7 +14,9 @@ import { Modal } from './modal.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** Whoever was asked may not have looked yet. */
+/**
+ * The time after which the user may repeat a join request. Before that, the members may simply not have seen it yet.
+ */
 const askAgainMs = 86_400_000
 
 interface JoinGroupProps {
@@ -48,7 +52,7 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
   const ask = async () => {
     const { groups } = await account.online()
     const { joining: asked } = await groups.join(link).catch((error: unknown) => {
-      // Nobody whom the link names is registered any more.
+      // None of the members named in the link is registered any more.
       const isOver = error instanceof ClientError && error.code === 'unknown-name'
       throw isOver ? new Error(said.states.withdrawn, { cause: error }) : error
     })
@@ -91,7 +95,7 @@ function readLink(federationId: Uint8Array, link: string): GroupLink | undefined
   }
 }
 
-/** Groups that are to let us in, where one begins new chats. */
+/** Lists the user's pending join requests, in the dialog for a new chat. */
 export function JoiningList({ session }: { readonly session: Session }) {
   const said = groupLinkWords.value
   const { account } = session

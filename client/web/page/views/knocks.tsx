@@ -1,4 +1,4 @@
-/** People who have the link of a group and ask its members to be let in. */
+/** Shows the join requests of people who have the group's link, with buttons to approve or ignore them. */
 import type { Conversation, Knocking } from '../../../messaging/events.js'
 import { groupLinkWords } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'
@@ -7,7 +7,7 @@ import { Problem } from './problem.js'
 import { useLikenesses } from './use-likenesses.js'
 import { useTask } from './use-task.js'
 
-/** The others come up as these are answered: texts need the room. */
+/** The number of requests shown at once, to leave space for messages. Further ones appear as these are answered. */
 const shownMax = 2
 
 interface KnocksProps {

@@ -1,4 +1,4 @@
-/** Parts of the page that are fetched when they are first shown, so that it opens sooner. */
+/** Loads components when they are first shown, so that the page opens sooner. */
 import { signal } from '@preact/signals'
 import type { FunctionComponent } from 'preact'
 import { useEffect } from 'preact/hooks'
@@ -6,8 +6,9 @@ import { problemText } from '../i18n/words.js'
 import { Problem } from './problem.js'
 
 /**
- * @param load imports its file, and gives the component
- * @param Meanwhile is shown until it is there: nothing when absent
+ * Returns a component that loads its implementation on first use.
+ * @param load Imports the module and returns the component.
+ * @param Fallback Is rendered until the component has loaded. Without it, only a load error is shown.
  */
 export function later<Props extends object>(
   load: () => Promise<FunctionComponent<Props>>,

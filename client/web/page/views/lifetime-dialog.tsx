@@ -1,4 +1,7 @@
-/** How long the messages of a chat stay: everybody in it can set that, unless the admins of a group restrict it. */
+/**
+ * The dialog for disappearing messages. Any member of a chat can set their lifetime, unless a group's admins restrict
+ * it.
+ */
 import { isAllowedTo } from '../../../library/chats/roles.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'
@@ -33,7 +36,7 @@ export function LifetimeDialog({ session, conversation: key, onClose }: Lifetime
       </Modal>
     )
   }
-  // Programs can set any other.
+  // The current lifetime is included, because other clients can set values that are not among the choices.
   const all = [...new Set([...choicesMs, facts.lifetimeMs])].sort((a, b) => a - b)
   const save = async (chosen = '0') => {
     const isDone = await task.run(async () => {

@@ -1,7 +1,7 @@
 import { words } from '../i18n/words.js'
 import type { Likenesses } from './use-likenesses.js'
 
-/** Stands above the button that goes on when it is pressed once more. */
+/** Warns about look-alike names. It appears above the button, which proceeds when the user presses it again. */
 export function LikenessWarning({ likenesses: { shown } }: { readonly likenesses: Likenesses }) {
   if (shown.length === 0) return null
   return (

@@ -1,4 +1,4 @@
-/** After a loss or a theft: a new key for the name, and no other device. */
+/** The form for a lost or stolen device: it gives the name a new owner key and removes all other devices. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/rookery.js'
 import { words } from '../i18n/words.js'
@@ -9,7 +9,7 @@ import { WordsOpener } from './words-opener.js'
 
 interface LostDeviceProps {
   readonly session: Session
-  /** Gets those that are left. */
+  /** Called with the remaining devices. */
   readonly onDropped: (devices: readonly Device[]) => void
 }
 

@@ -1,4 +1,7 @@
-/** The place of a file in its message. It has its size at once; what is in it is fetched later, as is the code for it. */
+/**
+ * The frame for a file in a message. It has its final size at once, while the content and the code that shows it load
+ * later.
+ */
 import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { AttachedFile } from '../../../messaging/content/attached-file.js'
@@ -16,7 +19,7 @@ const Voice = later(async () => (await import('./shown-file.js')).Voice)
 interface MessageFileProps {
   readonly message: Message
   readonly file: AttachedFile
-  /** Whether the reader wants to see what others send here. */
+  /** Whether the user has accepted this conversation, so that small pictures may load automatically. */
   readonly isAccepted: boolean
   readonly actions: RefObject<MessageActions>
 }

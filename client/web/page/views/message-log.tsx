@@ -1,4 +1,4 @@
-/** What was said in a conversation, as it scrolls: days, messages, and the way to earlier and to the newest ones. */
+/** The scrolling list of a conversation's messages, with day separators and buttons for earlier and newest messages. */
 import type { Signal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import { isAdminOf } from '../../../library/chats/roles.js'
@@ -22,9 +22,9 @@ import type { Writing } from './writing.js'
 
 const MessageMenu = later(async () => (await import('./message-menu.js')).MessageMenu)
 
-/** Messages of one person within so long stand together. */
+/** Consecutive messages from one sender within this time are grouped. */
 const togetherMs = 300_000
-/** Earlier messages are read when so little is left above what is in view. */
+/** Earlier messages are loaded when fewer than this many screen heights remain above the viewport. */
 const aheadScreens = 2
 
 interface MessageLogProps {
@@ -34,9 +34,9 @@ interface MessageLogProps {
   readonly facts: Facts | undefined
   readonly title: string
   readonly writing: Writing
-  /** Whether the reader can write here. */
+  /** Whether the user can write in this conversation. */
   readonly isWritable: boolean
-  /** Whether he has accepted who else is here, and can react. */
+  /** Whether the user has accepted this conversation, and so can react to messages. */
   readonly isAccepted: boolean
 }
 
@@ -58,7 +58,7 @@ export function MessageLog(props: MessageLogProps) {
     isAtEnd: at === undefined,
     isCut: rows.isCut,
   })
-  // Whoever writes sees what he has written.
+  // After the user sends a message, the newest rows are rendered so that it is visible.
   useLayoutEffect(rows.toEnd, [writing.written.value])
   useEffect(() => {
     if (at === undefined || !open.isRead.value) return
@@ -77,7 +77,7 @@ export function MessageLog(props: MessageLogProps) {
     view.onScroll()
     rows.onScroll()
     const { scrollTop = 0, clientHeight = 0 } = log.current ?? {}
-    // Before somebody gets there, so that nothing keeps him.
+    // Loads earlier messages before the user reaches the top, so that scrolling does not stall.
     if (open.hasOlder.value && scrollTop < aheadScreens * clientHeight) void readOlder()
   }
   const byId = new Map(messages.map((message) => [message.id, message]))
@@ -88,12 +88,12 @@ export function MessageLog(props: MessageLogProps) {
   useLongPress(log, (pressed) => {
     const row = pressed.closest('.message')
     const message = messages.find(({ key }) => row?.id === `message-${key}`)
-    // A link has a menu of the browser.
+    // A long press on a link opens the browser's own menu.
     if (row === null || message === undefined || pressed.closest('.text a')) return undefined
     return () => actions.current.show(message, row, 'all')
   })
   const shown = messages.find(({ key, kind }) => key === menu.value?.key && kind === 'text')
-  // Somebody who only looks further up needs the room.
+  // The jump button has a text label only if newer messages exist. Otherwise it is small, to leave space for reading.
   const isNamed = open.hasNewer.value || view.news > 0
   return (
     <>
@@ -114,7 +114,7 @@ export function MessageLog(props: MessageLogProps) {
           open.isRead.value && <p class="note">{beginning(facts, account.name.value, title)}</p>
         )}
         <ol>
-          {/* Flat: lists within it would go by their place, and all rows be made anew when earlier ones come. */}
+          {/* The list is flat: nested arrays match by index, so loading earlier messages would recreate all rows. */}
           {messages.flatMap((message, i) => {
             const former = messages[i - 1]
             const isNewDay =
@@ -186,7 +186,7 @@ export function MessageLog(props: MessageLogProps) {
   )
 }
 
-/** Why a reaction or a deletion was not taken, until it is read. */
+/** Shows why a reaction or deletion failed, until the user dismisses it. */
 function ActionProblem({ problem }: { readonly problem: Signal<string | undefined> }) {
   if (problem.value === undefined) return null
   return (
@@ -220,7 +220,7 @@ function isTogether(former: Message | undefined, message: Message): boolean {
   )
 }
 
-/** What is on the screen of somebody who looks at it is read. */
+/** Marks the rendered messages as read while the page is visible. */
 function useReading({ chats }: Session, messages: readonly Message[]): void {
   const marked = useRef(new Set<string>())
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Everything that one can do with a message. The page fetches it when somebody asks for the first time. */
+/** The menu with all actions on a message. It is loaded when the user first opens it. */
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
 import { readOpenPoll } from '../../../messaging/conversations/open-poll.js'
@@ -11,21 +11,21 @@ import { saidText } from './said-text.js'
 import { Sheet, type Spot } from './sheet.js'
 import type { MessageActions } from './use-message-actions.js'
 
-/** Those that people use most. */
+/** The most commonly used reactions. */
 const quickEmoji = ['👍', '❤️', '😂', '😮', '😢', '🙏']
 
-/** So much of a text is enough to know it again. */
+/** The number of characters quoted in the delete confirmation: enough to recognise the message. */
 const excerptLength = 80
 
 export interface MessageMenuProps {
   readonly message: Message
   readonly ownName: string
   readonly spot: Spot
-  /** Only reactions, for who wants nothing else. */
+  /** Whether to show only the reactions. */
   readonly isShort: boolean
   readonly isWritable: boolean
   readonly isChangeable: boolean
-  /** An admin of a group can delete the messages of others. */
+  /** Whether the user is an admin of the group, and so can delete the messages of others. */
   readonly isAdmin: boolean
   readonly actions: MessageActions
   readonly onClose: () => void
@@ -37,7 +37,7 @@ export function MessageMenu(props: MessageMenuProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const view = useSignal<'actions' | 'emoji' | 'delete'>('actions')
   const isOwn = message.direction === 'out'
-  /** Closed first: then the keyboard is where it was before. */
+  /** Closes the menu before running the action, so that focus first returns to where it was. */
   const act = (action: () => void) => {
     dialog.current?.close()
     action()
@@ -70,7 +70,7 @@ export function MessageMenu(props: MessageMenuProps) {
           </p>
         </div>
       )}
-      {/* A reaction would take back the vote. */}
+      {/* A poll offers no reactions, because a vote is itself a reaction and another one would replace it. */}
       {view.value === 'actions' && isChangeable && readOpenPoll(message.text) === undefined && (
         <div class="quick-emoji">
           {quickEmoji.map((emoji) => (
@@ -98,7 +98,7 @@ export function MessageMenu(props: MessageMenuProps) {
       {view.value === 'actions' && !isShort && (
         <>
           <Who message={message} ownName={ownName} />
-          {/* On a phone a part of it can be marked here, and nowhere else. */}
+          {/* On a phone, this is the only place where part of the text can be selected. */}
           <p class="whole" dir="auto">
             {message.text}
           </p>
@@ -139,7 +139,7 @@ export function MessageMenu(props: MessageMenuProps) {
   )
 }
 
-/** Who has reacted, for all who cannot rest a mouse on a chip. */
+/** Lists who has reacted, for users who cannot hover over a reaction. */
 function Who({ message, ownName }: Pick<MessageMenuProps, 'message' | 'ownName'>) {
   const { reactions = [] } = message
   if (reactions.length === 0) return null

@@ -1,4 +1,4 @@
-/** One message in its conversation, with what became of it. */
+/** Renders one message, with its delivery state, edits and reactions. */
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { shownAtMs } from '../../../library/chats/titles.js'
@@ -22,24 +22,24 @@ import type { MessageActions } from './use-message-actions.js'
 interface MessageRowProps {
   readonly message: Message
   readonly ownName: string
-  /** What its sender calls himself. */
+  /** The sender's display name. */
   readonly called: string | undefined
-  /** The message that it answers, if it is here. */
+  /** The message that this one replies to, if it is loaded. */
   readonly answered: Message | undefined
-  /** Other words for it that are not saved yet. */
+  /** An edit of this message that has not been saved yet. */
   readonly edit: UnsavedEdit | undefined
-  /** Whether the one before is of the same person, just before. */
+  /** Whether this message closely follows one from the same sender. */
   readonly isNext: boolean
   readonly isLast: boolean
   readonly isGroup: boolean
   readonly isFound: boolean
-  /** False: nobody has it but this page. */
+  /** False if only this page has the message, and the home database has not saved it yet. */
   readonly isSaved: boolean
-  /** Whether the reader can write here. */
+  /** Whether the user can write in this conversation. */
   readonly isWritable: boolean
-  /** Whether it can be reacted to, and be edited and deleted by its writer. */
+  /** Whether the user can react to the message, and its sender can edit and delete it. */
   readonly isChangeable: boolean
-  /** The same while the log is there: a row is drawn again only when something here has changed. */
+  /** A ref that is stable while the log is mounted, so that a row is re-rendered only when its other props change. */
   readonly actions: RefObject<MessageActions>
 }
 
@@ -60,7 +60,7 @@ export function MessageRow(props: MessageRowProps) {
   const progress = progressOf(message, edit)
   const { state } = progress
   const hasFailed = state === 'failed' || state === 'expired'
-  // Whoever waits for an answer wants to know that.
+  // If the last message is withheld, the reason is shown automatically, because the sender is waiting for a reply.
   const isExplained = hasFailed || isDetailed.value || (state === 'held' && isLast)
   const classes = ['message', direction, isNext && 'next', isFound && 'found'].filter(Boolean)
   const atMs = shownAtMs(message)
@@ -159,7 +159,7 @@ export function MessageRow(props: MessageRowProps) {
 
 function Quote({ answered, ownName }: { readonly answered: Message; readonly ownName: string }) {
   const { direction, sender, kind } = answered
-  // Its writer has deleted it.
+  // The quoted message was deleted, and a system message has replaced it.
   if (kind === 'note') return <blockquote>{noteText(answered, ownName)}</blockquote>
   return (
     <blockquote>

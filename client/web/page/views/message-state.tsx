@@ -1,4 +1,4 @@
-/** How far a text of ours has come. */
+/** Derives and shows the delivery state of the user's own messages. */
 
 import type { Message } from '../../../messaging/events.js'
 import { undeliveredReasonOf } from '../../../messaging/mail/undelivered-reasons.js'
@@ -19,12 +19,15 @@ export const stateMarks = {
   failed: 'failed',
 } as const
 
-/** Of the words that are shown: those of before may have arrived long ago. */
+/**
+ * Returns the delivery state of the text that is shown. For an edited message that is the edit's state, since the
+ * original may have arrived long ago.
+ */
 export function progressOf(message: Message, edit: UnsavedEdit | undefined): Progress {
   const { edited, conversation, upload } = message
   if (edit === undefined) {
     const progress = edited?.state === undefined ? message : edited
-    // The words may be there long before the file is.
+    // The message may arrive long before its file, so the upload's state takes precedence.
     const isFileLast = upload !== undefined && !hasFailed(progress)
     return isFileLast ? { state: upload.state, deliveries: { [conversation]: upload } } : progress
   }
@@ -37,12 +40,12 @@ export function hasFailed({ state }: Progress): boolean {
   return state === 'failed' || state === 'expired'
 }
 
-/** Its words have left, and its file was given up. */
+/** Returns whether the message itself was sent but the upload of its file has failed. */
 export function isFileStuck(message: Message): boolean {
   return message.upload?.state === 'failed' && !hasFailed(message)
 }
 
-/** How far it is to each who gets it, and why. */
+/** Lists the delivery state for each recipient, with its reason. */
 export function Deliveries({ progress: { deliveries = {} } }: { readonly progress: Progress }) {
   const all = Object.entries(deliveries)
   return (

@@ -1,4 +1,4 @@
-/** A text as somebody wrote it: links lead on, and one that is long is folded. */
+/** Renders the text of a message: URLs become links, and a long text is collapsed. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { words } from '../i18n/words.js'
@@ -7,8 +7,9 @@ import { linkIn } from '../links.js'
 const foldedLength = 1_200
 const foldedLines = 16
 /**
- * `https://…`, or `www.…` with one more dot, where no word or address goes on. Full-width marks end it, since Chinese and
- * Japanese have no spaces after them; so do emoji, and characters that hide what an address is.
+ * Matches a URL: `https://…`, or `www.…` with one more dot if it does not continue a word or address. Full-width
+ * punctuation ends it, since Chinese and Japanese have no spaces after punctuation. So do emoji, and invisible
+ * characters that could disguise an address.
  */
 const link =
   /(?:https?:\/\/|(?<![\w@/.:-])www\.(?=[^\s.]+\.[^\s.]))[^\s<>"`\p{Emoji_Presentation}\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\u3000-\u3003\u3008-\u301f\uff01\uff08\uff09\uff0c\uff0e\uff1a\uff1b\uff1f\uff5e\uff61-\uff64]+/giu
@@ -36,7 +37,7 @@ function shortened(text: string): string {
   const lines = text.split('\n')
   const few = lines.length > foldedLines ? lines.slice(0, foldedLines).join('\n') : text
   if (few.length <= foldedLength) return few
-  // No half of a letter, and rather no half of a word.
+  // Drops the last character, which may be half of a surrogate pair, and then prefers to cut at a space.
   const cut = [...few.slice(0, foldedLength)].slice(0, -1).join('')
   return cut.slice(0, Math.max(cut.lastIndexOf(' '), foldedLength / 2))
 }
@@ -60,14 +61,20 @@ export function linked(text: string): (string | JSX.Element)[] {
   return parts
 }
 
-/** Whether it leads to a chat of this page, which a second tab could not open as well. */
+/**
+ * Returns whether a URL leads to a chat on this page. Such a link opens in this tab, because a second tab could not
+ * open the home.
+ */
 function isHere(url: string): boolean {
   const { location } = globalThis
   if (location === undefined || linkIn(url)?.invite !== undefined) return false
   return url.startsWith(`${location.origin}${location.pathname}#/`)
 }
 
-/** `(see https://example.org/a_(b)).` leads to `…/a_(b)`. */
+/**
+ * Strips trailing punctuation and unmatched closing brackets from a URL: `(see https://example.org/a_(b)).` links to
+ * `…/a_(b)`.
+ */
 export function withoutSentenceEnd(url: string): string {
   const plain = url.replace(/[.,;:!?'*_»“”‘’…،؛؟۔।]+$/u, '')
   const opening = brackets[plain.at(-1) ?? '']
@@ -76,7 +83,7 @@ export function withoutSentenceEnd(url: string): string {
   return isOpenedBefore ? withoutSentenceEnd(plain.slice(0, -1)) : plain
 }
 
-/** By the closing one. */
+/** Maps each closing bracket to its opening bracket. */
 const brackets: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
 function isOnlyEmoji(text: string): boolean {

@@ -1,4 +1,4 @@
-/** Small buttons beside a message. On a phone there is only the last one, which has everything. */
+/** The toolbar beside a message. A phone shows only the last button, whose menu has all actions. */
 import type { RefObject } from 'preact'
 import { readOpenPoll } from '../../../messaging/conversations/open-poll.js'
 import type { Message } from '../../../messaging/events.js'
@@ -18,9 +18,9 @@ export function MessageTools(props: MessageToolsProps) {
   const { talk } = words.value
   const isPoll = readOpenPoll(message.text) !== undefined
   return (
-    // The keyboard stops once at each message, and goes on in it by the arrows.
+    // Tab stops once at each message's toolbar, and the arrow keys move within it.
     <div class="tools" role="toolbar" aria-label={talk.tools} onKeyDown={goAlong}>
-      {/* Each person has one reaction: another one would take back the vote. */}
+      {/* A poll has no reaction button: each person has one reaction, so another would replace the vote. */}
       {isChangeable && !isPoll && (
         <button
           type="button"

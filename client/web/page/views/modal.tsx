@@ -4,7 +4,7 @@ import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import { useShownDialog } from './use-shown-dialog.js'
 
-/** A window before the page. The browser keeps the keyboard in it, and Escape closes it. */
+/** A modal dialog. The browser keeps the focus inside it, and Escape closes it. */
 export function Modal({
   title,
   onClose,
@@ -21,13 +21,13 @@ export function Modal({
       ref={dialog}
       aria-labelledby="modal-title"
       onClose={closed}
-      // A click beside it closes it, too.
+      // A click outside the dialog closes it too.
       closedby="any"
     >
       <div class="modal">
         <h2 id="modal-title">{title}</h2>
         {children}
-        {/* The last: the keyboard begins with what the window is for. */}
+        {/* The close button comes last, so that the initial focus goes to the dialog's content. */}
         <button
           type="button"
           class="icon close"

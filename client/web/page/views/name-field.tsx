@@ -7,16 +7,16 @@ import { useNameGrammar } from './use-name-grammar.js'
 interface NameFieldProps {
   readonly account: Account
   readonly label: string
-  /** By which its form finds it. */
+  /** The name of the form field. */
   readonly name: string
-  /** What stands there from the start. */
+  /** The initial value. */
   readonly known?: string | undefined
-  /** Whether several can be typed, with spaces between. */
+  /** Whether the field accepts several names, separated by spaces. */
   readonly isList?: boolean
   readonly isRequired?: boolean
 }
 
-/** For a name that is taken. What can be no name is said while it is typed. */
+/** An input for existing names. It reports an invalid name while the user types. */
 export function NameField(props: NameFieldProps) {
   const { account, label, name, known, isList = false, isRequired = true } = props
   const grammar = useNameGrammar(account)

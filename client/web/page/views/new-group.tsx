@@ -16,7 +16,7 @@ interface NewGroupProps {
   readonly onOpen: (conversation: string) => void
 }
 
-/** A title, and who is in it: those whom one knows, and other names. */
+/** The dialog for creating a group, with a title and members chosen from the contacts or typed by name. */
 export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
   const { group } = words.value
   const task = useTask()

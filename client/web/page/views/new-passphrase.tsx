@@ -4,7 +4,7 @@ import { submitted } from './form.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** Asks for a passphrase twice, until it is one that nobody guesses. */
+/** A form that asks for a new passphrase twice, and rejects one that is easy to guess. */
 export function NewPassphrase({
   action,
   isRunning,

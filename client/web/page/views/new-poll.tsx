@@ -1,4 +1,4 @@
-/** Asks others something: an open poll of this chat, or a secret vote of everybody in the community. */
+/** The dialog for creating an open poll in this chat, or a secret vote for the whole community. */
 
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { dayMs } from '../../../../proto/basics/days.js'
@@ -28,12 +28,12 @@ const agesDays: readonly number[] = [0, usualDays, 30, 90]
 interface PollDraft {
   readonly conversation: string
   readonly question: string
-  /** As typed, without the empty field behind them. */
+  /** The choices as typed, without the trailing empty field. */
   readonly choices: readonly string[]
   readonly isSecret: boolean
 }
 
-/** A window closes easily: what was typed in it is there when it opens again. */
+/** The input of the dialog. It is kept outside the component, because the dialog is easily closed by accident. */
 const kept = signal<PollDraft | undefined>(undefined)
 
 export interface NewPollProps {
@@ -123,7 +123,7 @@ interface ChoicesProps {
   readonly onChange: (choices: readonly string[]) => void
 }
 
-/** There is always one more field to fill in, as long as there may be one more choice. */
+/** The inputs for the choices. One empty field is always offered, until the maximum number of choices is reached. */
 function Choices({ choices, onChange }: ChoicesProps) {
   const said = pollWords.value
   const length = Math.min(Math.max(choices.length + 1, choicesMin), choicesMax)
@@ -152,7 +152,7 @@ function Choices({ choices, onChange }: ChoicesProps) {
   )
 }
 
-/** Enter leads from one field to the next, and from an empty one to the end. */
+/** Moves focus to the next field on Enter. In an empty choice field, Enter submits the form. */
 function goOn(event: KeyboardEvent): void {
   const { currentTarget: field } = event
   if (!isSendingKey(event) || !isField(field) || field.value.trim() === '') return
@@ -165,10 +165,10 @@ function goOn(event: KeyboardEvent): void {
 const isField = (one: unknown) =>
   one instanceof HTMLInputElement || one instanceof HTMLTextAreaElement
 
-/** Until when, and who. */
+/** The options of a secret vote: its last day, and the minimum age of names that may vote. */
 function SecretWishes({ warning }: { readonly warning: Signal<AgeWarning | undefined> }) {
   const said = pollWords.value
-  // Days of a vote are those of UTC, everywhere.
+  // The days of a vote are UTC days in every time zone.
   const dayIn = (days: number) => new Date(Date.now() + days * dayMs).toISOString().slice(0, 10)
   return (
     <>

@@ -1,4 +1,7 @@
-/** What somebody should know before he writes: a stranger, a key that has changed, a group that one is not in. */
+/**
+ * The notice above the composer, for things that the user should know before writing: a message request, a changed key,
+ * a blocked contact, or a group that the user is not in.
+ */
 
 import { lookAlikesOf } from '../../../messaging/contacts/look-alikes.js'
 import type { Conversation } from '../../../messaging/events.js'
@@ -24,7 +27,7 @@ export function Notice({ session, conversation, facts, onDialog }: NoticeProps) 
   const task = useTask()
   const isGroup = !conversation.startsWith('@')
   const members = facts?.members ?? [conversation.slice(1)]
-  /** Who began it. */
+  /** The person who started the conversation, or added the user to the group. */
   const stranger = isGroup ? (facts?.inviter ?? facts?.creator ?? '') : conversation.slice(1)
   const suspect = members.find((name) => chats.contacts.value.get(name)?.state === 'changed')
   const afterwards = (work: () => Promise<unknown>) =>

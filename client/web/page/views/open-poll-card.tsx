@@ -1,4 +1,4 @@
-/** An open poll: what people can choose, and who has chosen what. A vote is a reaction to the text. */
+/** Renders an open poll: its choices, and who has voted for each. A vote is a reaction to the poll's message. */
 import { useRef } from 'preact/hooks'
 import { type OpenPoll, openPollVotes } from '../../../messaging/conversations/open-poll.js'
 import { pollWords } from '../i18n/poll-words.js'
@@ -17,7 +17,7 @@ export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll })
   const count = votes.flat().length
   return (
     <div class="poll" ref={card}>
-      {/* As a whole it is written in the direction of its question. */}
+      {/* The whole poll takes the writing direction of its question. */}
       <div dir="auto">
         <p class="asked">{poll.question}</p>
         <ul aria-label={poll.question}>

@@ -1,4 +1,7 @@
-/** For whoever has a name already: with its words, from a backup, or as a further device. */
+/**
+ * The options for a user who already has a name: enter the recovery phrase, restore a backup, or add this browser as a
+ * device.
+ */
 import type { Page, Session } from '../page.js'
 import { BackupOpener } from './backup-opener.js'
 import { DeviceRequest } from './device-request.js'

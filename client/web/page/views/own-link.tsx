@@ -5,7 +5,7 @@ import type { Session } from '../page.js'
 import { CopyButton } from './copy-button.js'
 import { QrImage } from './qr-image.js'
 
-/** The address that opens a chat with us, as text and for cameras. */
+/** Shows the link that opens a chat with the user, as text and as a QR code. */
 export function OwnLink({ session }: { readonly session: Session }) {
   const path = hrefOf(`@${session.account.name.value}`)
   return <ShownLink session={session} title={words.value.start.link} path={path} />
@@ -14,9 +14,9 @@ export function OwnLink({ session }: { readonly session: Session }) {
 interface ShownLinkProps {
   readonly session: Session
   readonly title: string
-  /** What it is good for. */
+  /** An explanation of what the link is for. */
   readonly text?: string
-  /** Behind the address of the page. */
+  /** The URL fragment that is appended to the page's address. */
   readonly path: string
 }
 
@@ -37,7 +37,10 @@ export function ShownLink({ session, title, text, path }: ShownLinkProps) {
   )
 }
 
-/** One node is enough to begin with, and the link stays short. */
+/**
+ * Returns the invite to append to a link, if one is needed. It names only one node, which is enough to connect and
+ * keeps the link short.
+ */
 function inviteIn({ invite, isInviteNeeded }: Session, path: string): string {
   const { federationId, addresses } = invite
   return isInviteNeeded && readRoute(path).invite === undefined

@@ -1,4 +1,4 @@
-/** The user's display name and picture, as contacts see them. */
+/** The form for the user's display name and profile picture, which contacts see. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { displayNameLengthMax } from '../../../../proto/limits.js'
 import { smallPicture } from '../../../library/page/small-picture.js'
@@ -32,12 +32,12 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
   }
   useEffect(() => {
     const read = () => {
-      // A Rookery that ends meanwhile is followed by another one, which is read then.
+      // If the Rookery instance closes during the load, its successor triggers another load.
       const reading = async () => show(await (await account.rookery()).profiles.own())
       void reading().catch(() => {})
     }
     const stopReading = account.turn.subscribe(read)
-    // Another device may have chosen something else.
+    // The user may have changed the profile on another device.
     const stopHearing = account.onEvent((event) => {
       if (event.kind === 'profile-changed' && event.name === name) read()
     })
@@ -117,7 +117,7 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
         onChange={({ currentTarget }) => {
           const [file] = currentTarget.files ?? []
           if (file !== undefined) void change(() => chosenPicture(file))
-          // The same one can be chosen again.
+          // Resets the input, so that the same file can be chosen again.
           currentTarget.value = ''
         }}
       />

@@ -1,4 +1,4 @@
-/** The words that bring the name back, to write down; and some days later three of them, from the paper. */
+/** The dialogs that show the recovery phrase for writing down, and that ask for three of its words some days later. */
 import { useEffect, useState } from 'preact/hooks'
 import { ownerWordsCount, typedWords } from '../../../library/devices/owner-words.js'
 import { words as said } from '../i18n/words.js'
@@ -12,7 +12,10 @@ interface PaperProps {
   readonly onClose: () => void
 }
 
-/** Undefined: they are not known yet. None: the owner key is on another device. */
+/**
+ * Returns the words of the recovery phrase. The result is undefined while they load, and empty if the owner key is on
+ * another device.
+ */
 function useOwnWords({ keeping }: Session): readonly string[] | undefined {
   const [own, setOwn] = useState<readonly string[] | undefined>(undefined)
   useEffect(() => {
@@ -59,7 +62,7 @@ export function PaperWords({ session, onClose }: PaperProps) {
 
 const askedCount = 3
 
-/** Places from 1, rising. */
+/** Picks the positions of the words to ask for at random. They count from 1, in ascending order. */
 function drawPlaces(count: number): readonly number[] {
   const places = new Set<number>()
   while (places.size < askedCount) places.add(1 + Math.floor(Math.random() * count))
@@ -71,7 +74,7 @@ export function WordsCheck({
   onClose,
   onWords,
 }: PaperProps & {
-  /** Shows them again, to somebody who has lost the paper. */
+  /** Shows the recovery phrase again, for a user who has lost the paper. */
   readonly onWords: () => void
 }) {
   const { paper } = said.value

@@ -6,7 +6,7 @@ import { NewPassphrase } from './new-passphrase.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** Whether the page asks for a passphrase when it opens. */
+/** The settings section that sets or removes the passphrase that the page asks for when it opens. */
 export function PassphraseLock({
   page,
   session: { home, secret, isLocked },
@@ -18,7 +18,7 @@ export function PassphraseLock({
   const task = useTask()
   const outcome = page.lockOutcome.value
   const part = useRef<HTMLDetailsElement>(null)
-  // The page was opened anew for it: whoever did that reads what came of it.
+  // Setting a passphrase reopens the account, so this section scrolls into view to show the result.
   useEffect(() => {
     if (page.lockOutcome.peek() !== undefined) part.current?.scrollIntoView({ block: 'center' })
   }, [page])

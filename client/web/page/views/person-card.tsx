@@ -1,4 +1,4 @@
-/** Who somebody is: the number to compare, and who vouches for the key. */
+/** The details of a contact: the profile, the safety number, the name's certificate, and blocking. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 import type { Session } from '../page.js'

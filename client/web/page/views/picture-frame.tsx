@@ -1,4 +1,6 @@
-/** The place of a picture in a chat. It has its size before the picture is there, so that nothing jumps. */
+/**
+ * The frame of a picture in a chat. It has its final size before the picture loads, so that the layout does not shift.
+ */
 import type { ComponentChildren, RefObject } from 'preact'
 import { later } from './later.js'
 
@@ -7,12 +9,12 @@ const PicturePreview = later(async () => (await import('./picture-preview.js')).
 const widthMax = 300
 const heightMax = 360
 const sideMin = 130
-/** Of a picture whose sender has not told its size. */
+/** The aspect ratio for a picture whose sender did not include its dimensions. */
 const unknownSize = { width: 4, height: 3 }
 
 interface PictureFrameProps {
   readonly frame?: RefObject<HTMLDivElement | null>
-  /** By which the preview is known again. */
+  /** Identifies the preview across renders. */
   readonly id: string
   readonly preview: Uint8Array | undefined
   readonly width: number | undefined
@@ -35,7 +37,10 @@ export function PictureFrame(props: PictureFrameProps) {
   )
 }
 
-/** A narrow picture keeps room for what stands on it, and a small one is not blown up further than that. */
+/**
+ * Returns the CSS size of a frame. Each side is at least `sideMin`, to leave space for the controls on it, and a small
+ * picture is not enlarged beyond that.
+ */
 function frameSize({ width, height }: { width: number; height: number }, isKnown: boolean) {
   const scale = Math.min(isKnown ? 1 : widthMax, widthMax / width, heightMax / height)
   const shown = {

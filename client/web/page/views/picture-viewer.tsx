@@ -1,4 +1,4 @@
-/** A picture as large as the screen. */
+/** Shows a picture at full screen size. */
 import { useRef } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 import { saveBlob } from '../save-blob.js'

@@ -1,4 +1,7 @@
-/** A message that asks for votes, as a card. Until the page has fetched how to show it, its text stands there. */
+/**
+ * Renders a message with a poll or a secret vote as a card. The message's text is shown until the card's code has
+ * loaded.
+ */
 import type { RefObject } from 'preact'
 import type { OpenPoll } from '../../../messaging/conversations/open-poll.js'
 import type { Message } from '../../../messaging/events.js'
@@ -20,7 +23,7 @@ export interface PollCardProps {
   readonly message: Message
   readonly text: string
   readonly ownName: string
-  /** Whether the reader has accepted who else is here, and can react. */
+  /** Whether the user has accepted this conversation, and so can react and vote. */
   readonly isChangeable: boolean
   readonly actions: RefObject<MessageActions>
 }

@@ -2,19 +2,19 @@ import { pollWords } from '../i18n/poll-words.js'
 
 interface PollChoiceProps {
   readonly text: string
-  /** Whether the reader has chosen it. */
+  /** Whether the user has picked this choice. */
   readonly isOwn: boolean
   readonly isDisabled: boolean
-  /** Undefined: nobody knows yet. */
+  /** The number of votes, or undefined if they have not been counted yet. */
   readonly votes: number | undefined
-  /** Of all votes: 0 to 1. */
+  /** This choice's share of all votes, from 0 to 1. */
   readonly share: number
-  /** Their names, where everybody sees them. */
+  /** The names of the voters, in an open poll. */
   readonly voters?: string
   readonly onPick: () => void
 }
 
-/** One answer to a question, with what it has got. */
+/** A button for one choice of a poll, with its votes. */
 export function PollChoice(props: PollChoiceProps) {
   const { text, isOwn, isDisabled, votes, share, voters = '', onPick } = props
   return (

@@ -1,4 +1,4 @@
-/** What whoever helps the user needs to know. The user reads all of it, and decides who gets it. */
+/** Creates a diagnostic report for a person who helps the user. The user sees all of it, and decides who gets it. */
 import { useState } from 'preact/hooks'
 import { reportWords } from '../i18n/report-words.js'
 import type { Session } from '../page.js'
@@ -19,7 +19,7 @@ export function ProblemReport({ session }: { readonly session: Session }) {
       {text !== undefined && (
         <>
           <pre class="code report">{text}</pre>
-          {/* Another report has another text to copy. */}
+          {/* The key resets the button's "Copied" state for each new report. */}
           <CopyButton key={text} text={text} />
         </>
       )}

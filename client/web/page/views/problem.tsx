@@ -1,4 +1,4 @@
-/** What went wrong, told at once to who hears the page; nothing as long as nothing did. */
+/** Shows an error message, which screen readers announce at once. It renders nothing if there is no error. */
 export function Problem({ text }: { readonly text: string | undefined }) {
   return text === undefined ? null : <p role="alert">{text}</p>
 }

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 
 type Encode = (text: string) => boolean[][]
-/** Fetched with the first code that is shown. */
+/** The QR encoder, which is loaded when the first code is shown. */
 const encoder = signal<Encode | undefined>(undefined)
 
 async function fetchEncoder(): Promise<void> {
@@ -10,10 +10,10 @@ async function fetchEncoder(): Promise<void> {
   encoder.value = (text) => encodeQR(text, 'raw', { ecc: 'low', border: 2 })
 }
 
-/** Dark on light also where the page is dark: cameras expect it. */
+/** Renders a QR code. It is dark on light even in dark mode, because scanners expect that. */
 export function QrImage({ text, label }: { readonly text: string; readonly label: string }) {
   useEffect(() => {
-    // The same is there as text.
+    // A failure is ignored, because the same content is also shown as text.
     if (encoder.peek() === undefined) fetchEncoder().catch(() => {})
   }, [])
   const squares = encoder.value?.(text) ?? []

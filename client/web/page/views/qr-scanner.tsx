@@ -1,9 +1,9 @@
-/** Reads a QR code with the camera. Pictures stay in the page. */
+/** Reads a QR code with the camera. The camera's frames never leave the page. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 
 const lookEveryMs = 150
-/** Large enough for a code that fills half of the picture. */
+/** The longest side of a scanned frame, in pixels. It is enough for a code that fills half of the frame. */
 const sideMax = 800
 
 export function QrScanner({ onRead }: { readonly onRead: (text: string) => void }) {
@@ -27,7 +27,11 @@ export function QrScanner({ onRead }: { readonly onRead: (text: string) => void 
   )
 }
 
-/** @returns undefined when it was ended before a code came @throws when there is no camera, or it may not be used */
+/**
+ * Scans camera frames until one contains a QR code.
+ * @returns The code's text, or undefined if the scan was aborted first.
+ * @throws If there is no camera, or access to it is denied.
+ */
 async function read(
   video: HTMLVideoElement | null,
   signal: AbortSignal,
@@ -50,7 +54,7 @@ async function read(
       try {
         return decodeQR(context.getImageData(0, 0, canvas.width, canvas.height))
       } catch {
-        // No code in this picture.
+        // This frame contains no code.
       }
       await new Promise((resolve) => setTimeout(resolve, lookEveryMs))
     }

@@ -1,7 +1,7 @@
 import type { Account } from '../account/account.js'
 import { reasonText, words } from '../i18n/words.js'
 
-/** Whether nodes can be reached; if not, why, and a way to try now. */
+/** Shows the connection status. While offline, it offers the reason and a button to retry at once. */
 export function ReachLine({ account }: { readonly account: Account }) {
   const { reach } = words.value
   const { state, reason, isPausing } = account.reach.value

@@ -1,4 +1,4 @@
-/** What people think of a message: one chip for each emoji. */
+/** Renders the reactions to a message, with one chip for each emoji. */
 import type { RefObject } from 'preact'
 import type { Message, Reaction } from '../../../messaging/events.js'
 import { words } from '../i18n/words.js'
@@ -7,12 +7,12 @@ import type { MessageActions } from './use-message-actions.js'
 
 export interface ReactionGroup {
   readonly emoji: string
-  /** The reader first. */
+  /** The names of those who reacted, with the user first. */
   readonly names: readonly string[]
   readonly isOurs: boolean
 }
 
-/** In an order that stays, so that no chip moves away below a finger. */
+/** Groups reactions by emoji. The order is stable, so that no chip moves away under the user's finger. */
 export function reactionGroups(
   reactions: readonly Reaction[],
   ownName: string,
@@ -26,17 +26,17 @@ export function reactionGroups(
   })
 }
 
-/** Who they are, as a sentence lists them. */
+/** Formats the names of those who reacted as a list in the active language. */
 export function namesText({ names, isOurs }: ReactionGroup): string {
   return listText(isOurs ? [words.value.chats.you, ...names.slice(1)] : names)
 }
 
 interface ReactionsProps {
   readonly message: Message
-  /** Those to show: not all, where some have another meaning. */
+  /** The reactions to show. The caller leaves out those that are votes in a poll. */
   readonly reactions: readonly Reaction[]
   readonly ownName: string
-  /** Whether the reader can react, too. */
+  /** Whether the user can react too. */
   readonly isChangeable: boolean
   readonly actions: RefObject<MessageActions>
 }

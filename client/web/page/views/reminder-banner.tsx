@@ -1,4 +1,7 @@
-/** Reminds of what brings a name back: words on paper, or a backup. Before it matters, and never before the first chat. */
+/**
+ * Reminds the user to write down the recovery phrase or save a backup, before either is needed but not before the first
+ * chat.
+ */
 import { isDiskFull } from '../account/disk.js'
 import type { Reminder } from '../account/safe-keeping.js'
 import { words } from '../i18n/words.js'
@@ -10,7 +13,7 @@ interface BannerProps {
   readonly onDialog: (dialog: Dialog) => void
 }
 
-/** What a button of each reminder opens, the first one first. */
+/** The dialogs that each reminder's buttons open, in the order of the buttons. */
 const ways: Readonly<Record<Reminder, readonly ('words' | 'check-words' | 'backup')[]>> = {
   words: ['words', 'backup'],
   'new-words': ['words', 'backup'],
@@ -18,7 +21,10 @@ const ways: Readonly<Record<Reminder, readonly ('words' | 'check-words' | 'backu
   check: ['check-words'],
 }
 
-/** @param isInChat it stands in the open chat, where a narrow screen hides the list of chats */
+/**
+ * Warns that the disk is full. With `isInChat`, it is the copy in the open chat, for narrow screens that hide the chat
+ * list.
+ */
 export function DiskFullBanner({
   onDialog,
   isInChat = false,
@@ -39,11 +45,11 @@ export function DiskFullBanner({
 
 export function ReminderBanner({ session: { chats, keeping }, onDialog }: BannerProps) {
   const { reminders } = words.value
-  // With a button of its own: a click that begins on a reminder does not end there.
+  // A separate component has its own button, so a click that began on a reminder cannot end on this banner's button.
   if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />
   const reminder = keeping.reminder.value
   if (reminder === undefined) return null
-  // Nobody misses what he does not have yet.
+  // A user who has not chatted yet has nothing to lose, and needs no reminder.
   const hasTalked = chats.ordered.value.some(({ conversation, last }) => {
     return conversation.standing !== 'request' && last !== undefined
   })

@@ -1,10 +1,12 @@
-/** A message in one line, where its file is not shown. */
+/** Summarises a message in one line, for places that do not show its file. */
 import type { AttachedFile } from '../../../messaging/content/attached-file.js'
 import type { Message } from '../../../messaging/events.js'
 import { words } from '../i18n/words.js'
 import { pollLinkIn } from '../links.js'
 
-/** What was spoken has no name; a song has one. */
+/**
+ * Returns whether a file is a voice message: audio without a file name. Other audio files, such as songs, have a name.
+ */
 export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): boolean {
   return type.startsWith('audio/') && name === ''
 }

@@ -1,4 +1,4 @@
-/** A secret vote whose link somebody has sent: what is asked, our ballot, and at last what came out. */
+/** Renders a secret vote whose link is in a message: the question, the user's ballot, and finally the result. */
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/polls/polls.js'
@@ -18,7 +18,7 @@ export function SecretPollCard(props: PollCardProps & { readonly link: string })
   const said = pollWords.value
   const card = useRef<HTMLDivElement>(null)
   const isWanted = useSignal(false)
-  // To ask for a ballot tells nodes that somebody is here: no stranger can make us do that.
+  // Requesting a ballot tells nodes that the user is online, so a link from a stranger loads only after a click.
   const isShown = isChangeable || message.direction === 'out' || isWanted.value
   const secret = useSecretPoll(actions.current?.account, link, isShown)
   const { poll, counted, task } = secret
@@ -56,7 +56,7 @@ export function SecretPollCard(props: PollCardProps & { readonly link: string })
 function Asked({ poll, secret }: { readonly poll: Poll; readonly secret: SecretPoll }) {
   const said = pollWords.value
   const { counted, task } = secret
-  /** Until it is confirmed. */
+  /** The index of the choice that the user has picked but not confirmed yet. */
   const picked = useSignal<number | undefined>(undefined)
   const { question, choices, organiser, endsAtMs, isOver, own } = poll
   const canVote = own.state === 'drawn' && !isOver && !task.isRunning
@@ -119,7 +119,7 @@ function Asked({ poll, secret }: { readonly poll: Poll; readonly secret: SecretP
   )
 }
 
-/** Asks once more: nobody can take a ballot back. */
+/** Asks the user to confirm a vote, because a cast ballot cannot be withdrawn. */
 function Confirmation({
   choice,
   onAnswer,
@@ -131,7 +131,7 @@ function Confirmation({
   const question = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => question.current?.scrollIntoView({ block: 'nearest' }), [choice])
   const answer = ({ isSure }: { readonly isSure: boolean }) => {
-    // These buttons go, and the keyboard was there.
+    // The focused button is about to disappear, so focus moves to the picked choice.
     const card = question.current?.closest('.poll')
     card?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus({ preventScroll: true })
     onAnswer(isSure)
@@ -151,7 +151,7 @@ function Confirmation({
   )
 }
 
-/** What has come of our own ballot, and of the vote. */
+/** Returns the status text for the user's ballot and for the vote. */
 function stateOf({ own, isOver }: Poll): string {
   const said = pollWords.value
   if (own.state === 'refused' && (!isOver || own.code === 'too-late')) return said.refused[own.code]
@@ -161,7 +161,10 @@ function stateOf({ own, isOver }: Poll): string {
   return { none: said.ballotComes, drawn: said.canVote, ...said.states }[own.state]
 }
 
-/** Whether there may be a ballot for us another time: devices change. */
+/**
+ * Returns whether a refused ballot might be granted on another attempt, for example after the name's devices have
+ * changed.
+ */
 function canChange(own: OwnBallot): boolean {
   return own.state === 'refused' && (own.code === 'other-device' || own.code === 'refused')
 }
@@ -170,7 +173,7 @@ function warningText({ code, members }: BallotWarning): string {
   return pollWords.value.warnings[code](listText(members.map(String)))
 }
 
-/** Further lists can only add votes. */
+/** Returns whether the count includes the ballot lists of all members. A missing list can only add votes. */
 function isComplete(count: PollCount | undefined): boolean {
   return count !== undefined && count.members.counted === count.members.all
 }
@@ -197,7 +200,7 @@ function Result({ count, file }: { readonly count: PollCount; readonly file: str
   )
 }
 
-/** `where-shall-we-walk.json`, in any script. */
+/** Derives a file name from the question, in any script, such as `where-shall-we-walk.json`. */
 function nameOf(question: string): string {
   const letters = question.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['poll']
   return `${letters.join('-').slice(0, 60)}.json`

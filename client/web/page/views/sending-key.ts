@@ -1,7 +1,10 @@
-/** What browsers call a key that belongs to the composing of letters. */
+/** The `keyCode` that browsers report for a key press during IME composition. */
 const composingKeyCode = 229
 
-/** While Japanese or Chinese is composed, Enter ends that. Safari tells so by `keyCode` alone. */
+/**
+ * Returns whether a key press should send the message. While Japanese or Chinese is being composed, Enter only ends the
+ * composition. Safari indicates that by `keyCode` alone.
+ */
 export function isSendingKey(
   event: Pick<KeyboardEvent, 'key' | 'keyCode' | 'isComposing' | 'shiftKey'>,
 ): boolean {

@@ -1,4 +1,4 @@
-/** What the user chooses, and how the account stands: each part is a file of its own. */
+/** The settings dialog, with the user's preferences and the state of the account. Most sections have their own file. */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../../proto/invites/invite.js'
 import { changeSettings, settings } from '../account/settings.js'

@@ -2,7 +2,7 @@ import type { ComponentChildren, RefObject } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { useShownDialog } from './use-shown-dialog.js'
 
-/** Where something stands on the screen. */
+/** The rectangle on the screen beside which a menu opens. */
 export type Spot = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>
 
 const gapPixels = 6
@@ -10,15 +10,15 @@ const gapPixels = 6
 interface SheetProps {
   readonly dialog: RefObject<HTMLDialogElement | null>
   readonly label: string
-  /** What was pressed. */
+  /** The bounds of the element that was pressed. */
   readonly spot: Spot
-  /** Another one takes the place of the first: the keyboard begins anew. */
+  /** Identifies the current content. When it changes, focus moves to the first button. */
   readonly view?: string
   readonly onClose: () => void
   readonly children: ComponentChildren
 }
 
-/** A small menu: beside what was pressed, or on a phone at the lower edge, where the thumb is. */
+/** A small menu. It opens beside the pressed element, or on a phone at the bottom edge, within reach of the thumb. */
 export function Sheet({ dialog, label, spot, view, onClose, children }: SheetProps) {
   const closed = useShownDialog(dialog, onClose)
   const shownView = useRef(view)
@@ -26,13 +26,13 @@ export function Sheet({ dialog, label, spot, view, onClose, children }: SheetPro
     if (shownView.current !== view) dialog.current?.querySelector('button')?.focus()
     shownView.current = view
   }, [dialog, view])
-  // Each time: what it shows may be larger now.
+  // Repositions after every render, because the content may have grown.
   useLayoutEffect(() => {
     if (dialog.current !== null) putBeside(dialog.current, spot)
   })
   useLayoutEffect(() => {
     const { current: element } = dialog
-    // Safari does not know `closedby`.
+    // Closes on a click on the backdrop, because Safari does not support `closedby`.
     const close = ({ target }: Event) => {
       if (target === element) element?.close()
     }

@@ -1,4 +1,4 @@
-/** What people do with the file of a message: they look at it, save it, or stop it. */
+/** The controls for a file in a message: viewing, playing and saving it, and stopping its transfer. */
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useMemo } from 'preact/hooks'
@@ -17,7 +17,7 @@ import { SoundPlayer } from './sound-player.js'
 import { useFileLoading, useShownContent } from './use-file-content.js'
 import { useObjectUrl } from './use-object-url.js'
 
-/** Pictures of up to so much come by themselves. */
+/** Pictures up to this size are downloaded automatically. */
 const smallBytes = 300_000
 
 interface FileButtonProps {
@@ -27,7 +27,7 @@ interface FileButtonProps {
 }
 
 interface ShownPictureProps extends FileButtonProps {
-  /** Whether the reader wants to see what others send here. */
+  /** Whether the user has accepted this conversation, so that small pictures may load automatically. */
   readonly isAccepted: boolean
   readonly frame: RefObject<Element | null>
 }
@@ -65,7 +65,7 @@ export function ShownPicture({ message, file, isAccepted, files, frame }: ShownP
           </span>
         </button>
       )}
-      {/* The file is no picture, or the page may not decode it. */}
+      {/* The file is not a picture, or the page may not decode it. */}
       {content !== undefined && picture === undefined && (
         <button type="button" class="open" onClick={() => saveFile(content, name)}>
           <span class="chip">
@@ -79,7 +79,7 @@ export function ShownPicture({ message, file, isAccepted, files, frame }: ShownP
   )
 }
 
-/** Saves it, or says how far it is. */
+/** A button that saves the file. During a transfer, it shows the progress instead. */
 export function FileButton({ message, file, files }: FileButtonProps) {
   const { save } = words.value.files
   const { isComing, problem, load } = useFileLoading(message, files)
@@ -111,7 +111,7 @@ export function Voice({ message, file, files }: FileButtonProps) {
   const parts = useSignal<FileParts | undefined>(undefined)
   const { value: content } = parts
   const sound = useMemo(() => content && soundOf(content), [content])
-  // Its sender has called something else a recording.
+  // The sender has labelled the file as audio, but it is not a playable type.
   if (content !== undefined && sound === undefined) {
     return <FileButton message={message} file={file} files={files} />
   }
@@ -127,19 +127,19 @@ export function Voice({ message, file, files }: FileButtonProps) {
   )
 }
 
-/** Of no type that a browser would open by itself. */
+/** Saves the file without a media type, so that the browser does not open it automatically. */
 function saveFile(parts: FileParts, name: string): void {
   saveBlob(new Blob(parts), name || words.peek().files.other)
 }
 
 interface ProgressProps {
   readonly message: Message
-  /** Somebody here waits for it. */
+  /** Whether the page is waiting for the file to download. */
   readonly isComing: boolean
   readonly files: MessageFiles
 }
 
-/** How far it is, and a way to stop it. */
+/** Shows the progress of a transfer, as a button that stops it. */
 function Progress({ message: { key, upload }, isComing, files }: ProgressProps) {
   const said = words.value.files
   const progress = files.progressOf(key).value
@@ -147,7 +147,7 @@ function Progress({ message: { key, upload }, isComing, files }: ProgressProps) 
   if (progress === undefined && !isComing && !isLeaving) return null
   const share =
     progress?.state === 'going' ? shareText(progress.doneBytes, progress.bytes) : said.waiting
-  // It leaves as soon as somebody can be reached.
+  // The upload has not started yet. It starts as soon as a node is reachable.
   if (progress === undefined && !isComing) return <span class="chip">{share}</span>
   const stop = isLeaving ? said.stopSending : said.stopLoading
   return (

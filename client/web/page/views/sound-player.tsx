@@ -1,4 +1,4 @@
-/** Plays a recording. */
+/** The player for voice messages. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import { words } from '../i18n/words.js'
@@ -7,10 +7,10 @@ import { Icon } from './icon.js'
 import { useObjectUrl } from './use-object-url.js'
 
 interface SoundPlayerProps {
-  /** Undefined: it has to be fetched. */
+  /** The audio, or undefined if it has not been downloaded yet. */
   readonly content: Blob | undefined
   readonly durationMs: number
-  /** Gets the content. */
+  /** Called to download the audio when the user presses play. */
   readonly onWanted?: () => Promise<unknown>
 }
 
@@ -23,7 +23,7 @@ export function SoundPlayer({ content, durationMs, onWanted }: SoundPlayerProps)
   const url = useObjectUrl(content)
   const play = () => {
     isWanted.value = false
-    // A browser that cannot play it leaves the button as it is.
+    // If the browser cannot play the audio, the button simply stays as it is.
     void sound.current?.play().catch(() => {})
   }
   useEffect(() => {

@@ -1,4 +1,6 @@
-/** A chat with somebody by name, a new group, and the link by which others begin one with us. */
+/**
+ * The dialog for a new chat. It opens a chat by name or link, leads to creating a group, and shows the user's own link.
+ */
 
 import { words } from '../i18n/words.js'
 import { linkIn, readRoute } from '../links.js'
@@ -22,7 +24,7 @@ interface StartChatProps {
   readonly onClose: () => void
   readonly onOpen: (conversation: string) => void
   readonly onGroup: () => void
-  /** With the link of a group. */
+  /** Called if the input is a group's join link. */
   readonly onJoin: (link: string) => void
 }
 
@@ -41,7 +43,8 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
     }
     const name = expectPerson(nameIn(typed))
     const key = `@${name}`
-    // Offline nobody can say whether there is such a name: the text waits, and tells it.
+    // The name cannot be looked up while offline. A message to it then waits, and its state later shows whether the
+    // name exists.
     if (!chats.byKey.value.has(key) && account.reach.value.state === 'online') {
       const { status } = await (await account.online()).lookup(name)
       if (status === 'absent' || status === 'retired') throw new Error(start.nobody(name))

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { words } from '../i18n/words.js'
 
-/** Whether the browser promises to keep what the page saves, and a way to ask for that. */
+/** Shows whether the browser has granted persistent storage, and offers a button to request it. */
 export function StorageState() {
   const said = words.value.settings
   const [isKept, setKept] = useState<boolean | undefined>(undefined)

@@ -1,4 +1,4 @@
-/** Moments and notes in words. */
+/** Formats times, durations and system messages in the active language. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { durationOf } from '../../../library/chats/titles.js'
 import type { Message } from '../../../messaging/events.js'
@@ -6,7 +6,7 @@ import type { KeyChange } from '../../../messaging/store/message-store.js'
 import { locale, words } from '../i18n/words.js'
 import { isSameDay, today } from '../today.js'
 
-/** To make one takes longer than to draw a message. */
+/** Returns a cached formatter for the active locale. Creating one takes longer than rendering a message. */
 const formatOf = (options: Intl.DateTimeFormatOptions): ReadonlySignal<Intl.DateTimeFormat> =>
   computed(() => new Intl.DateTimeFormat(locale.value, options))
 const times = formatOf({ timeStyle: 'short' })
@@ -26,26 +26,26 @@ export function dateText(ms: number): string {
   return dates.value.format(ms)
 }
 
-/** `4 weeks` */
+/** Formats a duration, such as `4 weeks`. */
 export function durationText(ms: number): string {
   const { count, unit } = durationOf(ms)
   const options = { style: 'unit', unit, unitDisplay: 'long' } as const
   return new Intl.NumberFormat(locale.value, options).format(count)
 }
 
-/** For a list: the time of today, the date of other days. */
+/** Formats a timestamp for a list: the time if it is today, otherwise the date. */
 export function shortTimeText(ms: number): string {
   return isSameDay(ms, today.value) ? timeText(ms) : shortDates.value.format(ms)
 }
 
-/** When something was, for who looks back at it. */
+/** Formats a timestamp as a time, preceded by the date unless it is today. */
 export function momentText(ms: number): string {
   return isSameDay(ms, today.value)
     ? timeText(ms)
     : `${shortDates.value.format(ms)}, ${timeText(ms)}`
 }
 
-/** What a note tells, as a sentence. */
+/** Returns the translated text of a system message (kind `note`). */
 export function noteText({ note, sender, names = [], text }: Message, ownName: string): string {
   const { notes } = words.value
   const whoIs = (name: string) => (name === ownName ? undefined : name)
@@ -119,7 +119,10 @@ export function restrictedActions(rights: readonly string[]): string[] {
     .map(([, action]) => action)
 }
 
-/** @param reason undefined or empty: nobody knows */
+/**
+ * Appends the explanation of a key change to `announcement`.
+ * @param reason Undefined or empty if the reason is unknown.
+ */
 export function keyChangeText(sentence: string, reason: string | undefined): string {
   const { keyChanges } = words.value
   const isKnown = reason !== undefined && Object.hasOwn(keyChanges, reason)

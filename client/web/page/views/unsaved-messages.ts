@@ -1,4 +1,4 @@
-/** Texts that were sent and are not saved yet, as the messages that they become. */
+/** Presents messages that were sent but not yet saved as `Message` objects, so that the log can render them. */
 import type { Message } from '../../../messaging/events.js'
 import type { UnsentText } from '../account/unsent-texts.js'
 import { ownReason } from '../i18n/words.js'
@@ -9,7 +9,11 @@ export interface UnsavedMessage {
   readonly message: Message
 }
 
-/** @param saved is left out: the home may have it a moment before that is noted */
+/**
+ * Returns the unsaved messages of a conversation.
+ * @param saved The saved messages, which are left out. The home database may have a message a moment before it leaves
+ *   the queue.
+ */
 export function unsavedIn(
   { unsent, account }: Session,
   conversation: string,
@@ -33,7 +37,7 @@ function messageOf(
 ): Message {
   const state = reason === undefined ? 'waiting' : 'failed'
   return {
-    // As the home makes it, so that its row stays the same.
+    // This is the key that the library will assign, so the row is kept when the message is saved.
     key: `${conversation}/${sender}/${id}`,
     id,
     conversation,

@@ -1,4 +1,4 @@
-/** Files that were sent and are not saved in the home yet, below the messages. */
+/** The rows below the messages for files that were sent but are not yet saved in the home database. */
 import { useEffect, useRef } from 'preact/hooks'
 import type { Message } from '../../../messaging/events.js'
 import { isSentAs, type UnsentFile } from '../account/unsent-files.js'
@@ -19,7 +19,7 @@ interface UnsentFileRowsProps {
 export function UnsentFileRows({ session, conversation, saved }: UnsentFileRowsProps) {
   const all = session.unsentFiles.all.value
     .filter((file) => file.conversation === conversation && !file.isHeld)
-    // The home may have it a moment before that is noted.
+    // The home database may have the file a moment before it leaves the queue.
     .filter((file) => !saved.some((message) => isSentAs(file, message)))
   if (all.length === 0) return null
   return (

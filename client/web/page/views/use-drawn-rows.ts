@@ -1,6 +1,6 @@
 /**
- * Which messages of a long log have rows. All rows cost time whenever the log changes: those far below what somebody looks
- * at go, and come back before he gets there.
+ * Limits which messages of a long log are rendered. Every row costs time whenever the log changes, so rows far below
+ * the viewport are removed, and restored before the user scrolls back to them.
  */
 import { batch, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
@@ -8,25 +8,25 @@ import { useMemo } from 'preact/hooks'
 import type { Message } from '../../../messaging/events.js'
 import type { OpenChat } from '../account/open-chat.js'
 
-/** With fewer it is not worth it. */
+/** Rows are removed only if there are more than this. With fewer, it is not worth it. */
 const rowsMax = 160
 const rowsAtOnce = 40
-/** Rows that are nearer below what is in view stay. */
+/** Rows within this many screen heights below the viewport are kept. */
 const keptScreens = 4
-/** They come back when so little is left below it. */
+/** Removed rows are restored when fewer than this many screen heights remain below the viewport. */
 const aheadScreens = 2
 
 interface DrawnRows {
-  /** Without those whose rows have gone. */
+  /** The messages to render, without those whose rows were removed. */
   readonly drawn: readonly Message[]
   readonly isCut: boolean
   readonly onScroll: () => void
-  /** Draws the newest ones instead. */
+  /** Switches to rendering the newest messages. */
   readonly toEnd: () => void
 }
 
 export function useDrawnRows(log: RefObject<HTMLElement | null>, open: OpenChat): DrawnRows {
-  /** Key of the last one that is drawn; undefined: of all. */
+  /** The key of the last rendered message, or undefined if all are rendered. */
   const last = useSignal<string | undefined>(undefined)
   const all = open.messages.value
   const at = last.value === undefined ? -1 : all.findLastIndex(({ key }) => key === last.value)
@@ -54,16 +54,16 @@ export function useDrawnRows(log: RefObject<HTMLElement | null>, open: OpenChat)
   return { drawn, isCut, onScroll, toEnd }
 }
 
-/** @returns the key of the last message to draw; undefined: too few could go */
+/** Returns the key of the last message to render, or undefined if too few rows could be removed. */
 function lastKept(log: HTMLElement, bottom: number): string | undefined {
-  // What is selected may go on below.
+  // A text selection may extend into the rows below, so nothing is removed while there is one.
   if (getSelection()?.isCollapsed === false) return undefined
   const rows = [...log.querySelectorAll<HTMLElement>('li.message')]
   const at = rows.findLastIndex((row) => row.offsetTop < bottom || isInUse(row))
   return rows.length - at > rowsAtOnce ? rows[at]?.id.replace(/^message-/, '') : undefined
 }
 
-/** Somebody is there with the keyboard, or listens to it. */
+/** Returns whether a row has the focus or is playing audio. */
 function isInUse(row: HTMLElement): boolean {
   const sounds = [...row.getElementsByTagName('audio')]
   return row.contains(document.activeElement) || sounds.some(({ paused }) => !paused)

@@ -1,4 +1,4 @@
-/** What the file of a message holds, for who looks at it or saves it. */
+/** Hooks that load the content of a message's file, for viewing or saving. */
 import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useEffect } from 'preact/hooks'
@@ -6,16 +6,19 @@ import type { Message } from '../../../messaging/events.js'
 import type { FileParts, MessageFiles } from '../account/message-files.js'
 import { problemText } from '../i18n/words.js'
 
-/** By then the Rookery has fetched it: a node must not see who takes a file just when a letter has come to him. */
+/**
+ * The time after a message's arrival before the page fetches its file automatically. By then the library has fetched it
+ * after its own delay. A node must not see a user fetch a file just after receiving an envelope.
+ */
 const byItselfMs = 65_000
-/** What will soon be in view is got ready. */
+/** Files within this distance of the viewport are loaded in advance. */
 const nearView = '600px'
 
 export interface FileLoading {
-  /** Somebody here waits for it. */
+  /** Whether the page is waiting for the file to download. */
   readonly isComing: ReadonlySignal<boolean>
   readonly problem: ReadonlySignal<string | undefined>
-  /** @returns undefined: it does not come, and `problem` says why unless it was stopped */
+  /** Loads the file. Returns undefined on failure, and sets `problem` unless the download was stopped. */
   load(): Promise<FileParts | undefined>
 }
 
@@ -43,8 +46,8 @@ function isStopped(error: unknown): boolean {
 }
 
 /**
- * Takes what is here as soon as it is nearly in view.
- * @param comesByItself whether it is also fetched then
+ * Loads a file from local storage as soon as its frame is near the viewport.
+ * @param autoDownload Whether to download the file if it is not stored locally.
  */
 export function useShownContent(
   { key, arrivedAtMs }: Message,

@@ -1,4 +1,4 @@
-/** Names that somebody invites, and could take for those of contacts. */
+/** Detects names that the user is about to invite and could mistake for the names of contacts. */
 import { useState } from 'preact/hooks'
 import { type Acquaintances, lookAlikesOf } from '../../../messaging/contacts/look-alikes.js'
 import type { Chats } from '../account/chats.js'
@@ -12,9 +12,12 @@ export function acquaintancesIn(chats: Chats): Acquaintances {
 }
 
 export interface Likenesses {
-  /** One sentence for each name. */
+  /** One warning for each look-alike name. */
   readonly shown: readonly string[]
-  /** @returns false, and shows them, unless they were shown when the button was pressed */
+  /**
+   * Shows the warnings for these names. Returns true if there are none, or if all were already shown when the user
+   * pressed the button.
+   */
   areHeeded(names: readonly string[]): boolean
 }
 

@@ -1,4 +1,7 @@
-/** Which part of a log is in view: its end as long as somebody reads there, or else what was scrolled to. */
+/**
+ * Manages the scroll position of the message log. It follows the end while the user is there, and otherwise holds the
+ * position that the user has scrolled to.
+ */
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
@@ -6,38 +9,44 @@ import type { Message } from '../../../messaging/events.js'
 
 interface LogContent {
   readonly newest: Message | undefined
-  /** Another one whenever a message has changed, and may be higher than before, or rows have come or gone. */
+  /**
+   * The rendered messages. The array is replaced whenever a message changes, and may change its height, or rows are
+   * added or removed.
+   */
   readonly saved: readonly Message[]
-  /** How many texts were written here: whoever writes sees what he has written. */
+  /** The number of messages that the user has sent here. When it changes, the log scrolls to the end. */
   readonly written: number
-  /** Whether it begins with its end. */
+  /** Whether the log is initially scrolled to its end. */
   readonly isAtEnd: boolean
-  /** Whether there are more below, which have no rows now. */
+  /** Whether there are further messages below that are not rendered. */
   readonly isCut: boolean
 }
 
-/** The first row, and how far below the beginning of the log it stood. */
+/** The first row and its offset from the top of the log, which serve as the scroll anchor. */
 interface FirstRow {
   readonly row: Element | null
   readonly top: number
 }
 
 interface LogView {
-  /** Whether the newest is so far below that a way back helps. */
+  /** Whether the newest message is far enough below to offer a button that jumps to it. */
   readonly isAway: boolean
-  /** How many came below what is in view. */
+  /** The number of messages that have arrived below the viewport. */
   readonly news: number
   readonly toEnd: () => void
   readonly onScroll: () => void
 }
 
-/** So near to its end somebody reads what is newest. */
+/** Within this distance of the bottom, the log counts as scrolled to its end. */
 const endPixels = 80
 
-/** Something in the log is higher now, and nobody has unfolded it. */
+/** The event for content in the log that has grown without the user expanding it. */
 const grown = 'grown'
 
-/** For a part of a message that comes late: the end of the log stays in view. @param content changes whenever its height may */
+/**
+ * Keeps the end of the log in view when part of a message loads late.
+ * @param content Values that change whenever the part's height may change.
+ */
 export function useSteadyEnd(part: RefObject<Element | null>, content: readonly unknown[]): void {
   useLayoutEffect(() => {
     part.current?.dispatchEvent(new Event(grown, { bubbles: true }))
@@ -61,14 +70,15 @@ export function useLogView(log: RefObject<HTMLElement | null>, content: LogConte
   }
   const onScroll = () => {
     const { current: element } = log
-    // A keyboard opens in steps, and this tells of the one before: nobody has scrolled away from the end.
+    // An on-screen keyboard opens in steps, and this event belongs to the previous height. The user has not scrolled
+    // away from the end.
     if (element === null || element.clientHeight !== seenHeight.current) return
     const below = element.scrollHeight - element.scrollTop - element.clientHeight
     isAtEnd.current = below < endPixels && !isCut.current
     isFar.value = below > element.clientHeight
     if (isAtEnd.current) news.value = 0
   }
-  // Before it is painted: nothing jumps.
+  // A layout effect adjusts the scroll position before painting, so that nothing jumps.
   useLayoutEffect(() => {
     const { current: element } = log
     if (element === null) return
@@ -76,11 +86,11 @@ export function useLogView(log: RefObject<HTMLElement | null>, content: LogConte
     if (written !== last.written || isAtEnd.current) toEnd()
     else {
       const { row, top } = first.current
-      // Earlier messages have come above it, or a row there is higher.
+      // The anchor row moves if earlier messages were inserted above it, or a row above it has grown.
       const movedBy = row?.isConnected ? topIn(element, row) - top : 0
       if (Math.abs(movedBy) >= 1) element.scrollTop += movedBy
       const isNew = last.newest !== undefined && newest?.key !== last.newest.key
-      // Notes tell of devices and names: they are no messages.
+      // System messages about devices and names do not count as new messages.
       if (isNew && newest?.kind === 'text' && newest.direction === 'in') news.value += 1
     }
     before.current = { newest, written }
@@ -92,10 +102,10 @@ export function useLogView(log: RefObject<HTMLElement | null>, content: LogConte
     const observer = new ResizeObserver((changes) => {
       seenHeight.current = element.clientHeight
       first.current = firstRow(element)
-      // The field below grows, a keyboard opens, or the window shrinks.
+      // The log itself is resized when the composer grows, a keyboard opens, or the window shrinks.
       const isResized = changes.some(({ target }) => target === element)
       if (isResized && isAtEnd.current) toEnd()
-      // Or somebody unfolds a text: then he reads there, and not at the end any more.
+      // Otherwise the user may have expanded a message, and is then reading there instead of at the end.
       else onScroll()
     })
     element.addEventListener(grown, () => {

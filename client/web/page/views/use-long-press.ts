@@ -1,14 +1,14 @@
 import type { RefObject } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 
-/** A little sooner than the menu of the browser. */
+/** The duration of a long press. It is slightly shorter than the delay of the browser's own context menu. */
 const pressMs = 450
-/** A finger that moves further scrolls. */
+/** A finger that moves further than this is scrolling, not pressing. */
 const slipPixels = 10
 
 /**
- * What a finger does that stays where it is.
- * @param actionAt what a long press on an element does; undefined: what the browser does
+ * Handles long presses within `area`.
+ * @param actionAt Returns the action for a pressed element, or undefined to leave the press to the browser.
  */
 export function useLongPress(
   area: RefObject<HTMLElement | null>,
@@ -42,7 +42,7 @@ export function useLongPress(
       const way = Math.hypot(finger.clientX - from.x, finger.clientY - from.y)
       if (way > slipPixels) stop()
     }
-    // Neither a tap on what is below, nor a second menu.
+    // After a long press, neither a tap on the element below nor the browser's context menu may follow.
     const prevent = (event: Event) => {
       if (hasActed) event.preventDefault()
     }

@@ -1,4 +1,4 @@
-/** What people do with messages of the open conversation, and what comes of it. */
+/** Provides the actions on messages of the open conversation, with the state of their menu and their last error. */
 import { type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
@@ -17,31 +17,31 @@ import type { Writing } from './writing.js'
 export interface MessageActions {
   readonly account: Account
   readonly files: MessageFiles
-  /** Opens the menu of a message beside what was pressed. */
+  /** Opens the menu of a message beside the pressed element. */
   readonly show: (message: Message, pressed: Element, what: 'all' | 'reactions') => void
   readonly reply: (message: Message) => void
-  /** @param emoji empty: takes back the one that was there */
+  /** Sets the user's reaction. An empty `emoji` removes it. */
   readonly react: (message: Message, emoji: string) => void
   readonly edit: (message: Message) => void
   readonly deleteForAll: (message: Message) => void
-  /** Sends again what could not be sent. */
+  /** Retries a message, edit or upload that has failed. */
   readonly retry: (message: Message) => void
-  /** Puts a text that could not be sent back where it was written. */
+  /** Moves the text of a failed message back into the composer. */
   readonly takeBack: (message: Message) => void
 }
 
 export interface ShownMenu {
-  /** Of the message. */
+  /** The key of the message. */
   readonly key: string
   readonly spot: Spot
   readonly isShort: boolean
 }
 
 interface ActionState {
-  /** The same while the log is there: a row is drawn again only when its own message has changed. */
+  /** A ref that is stable while the log is mounted, so that a row is re-rendered only when its own message changes. */
   readonly actions: RefObject<MessageActions>
   readonly menu: Signal<ShownMenu | undefined>
-  /** What went wrong the last time. */
+  /** The error text of the last action, if it failed. */
   readonly problem: Signal<string | undefined>
 }
 
@@ -76,7 +76,7 @@ export function useMessageActions(
     react: ({ key }, emoji) => void attempt((messenger) => messenger.react(key, emoji)),
     edit: (message) => writing.edit(message),
     deleteForAll: ({ key }) => {
-      // The buttons of the message go with it, and the keyboard was there.
+      // The message's buttons had the focus and are about to disappear, so focus moves to the log.
       log.current?.focus({ preventScroll: true })
       void attempt((messenger) => messenger.deleteForAll(key))
     },

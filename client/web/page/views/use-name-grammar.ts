@@ -4,7 +4,7 @@ import { newestOf } from '../../../../proto/members/manifest.js'
 import { defaultNameGrammar, type NameGrammar } from '../../../../proto/names/names.js'
 import type { Account } from '../account/account.js'
 
-/** Which names the federation allows: until it can be asked, those that most do. */
+/** Returns the federation's rules for names. Until the account is online, it returns the default rules. */
 export function useNameGrammar(account: Account): NameGrammar {
   const grammar = useSignal(defaultNameGrammar)
   useEffect(() => {

@@ -7,15 +7,18 @@ import type { Session } from '../page.js'
 import { goTo } from '../route.js'
 import type { NotificationClick } from '../service-worker.js'
 
-/** Tells of texts that come while nobody looks at the page: with names only if the user wants that. */
+/**
+ * Shows notifications for messages that arrive while the page is hidden. They include names only if the user has chosen
+ * that.
+ */
 export function useNotifications({ account, chats, isLocked }: Session): void {
   useEffect(() => {
     const tell = async (message: Message) => {
-      // Strangers could fill the screen.
+      // Message requests cause no notifications, because strangers could flood the screen.
       if ((await chats.standingOf(message.conversation)) !== 'open') return
       await notify(message, chats, isLocked.peek())
     }
-    // In order, so that a deletion cannot overtake the notification of its message.
+    // The work runs in order, so that a deletion cannot overtake the notification of its message.
     let previous = Promise.resolve()
     const enqueue = (work: () => Promise<void>) => {
       previous = previous.then(work).catch(() => {})

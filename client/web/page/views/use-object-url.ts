@@ -1,9 +1,12 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 
-/** A sound that was playing just now may still be read. */
+/** The delay before a URL is revoked, because audio that was just playing may still be reading from it. */
 const keptMs = 10_000
 
-/** An address for a picture or a sound, for as long as it is shown: the browser keeps the content until it is given back. */
+/**
+ * Returns an object URL for a picture or audio while it is shown. The URL is revoked afterwards, because the browser
+ * holds the content in memory until then.
+ */
 export function useObjectUrl(content: Blob | undefined): string | undefined {
   const [url, setUrl] = useState<string | undefined>(undefined)
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-/** A secret vote as the home knows it, and what one does with it. */
+/** The state of a secret vote as the home database knows it, and the actions on it. */
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { CountedPoll, Poll } from '../../../library/polls/polls.js'
@@ -7,7 +7,7 @@ import { explained, pollWords } from '../i18n/poll-words.js'
 import { type Task, useTask } from './use-task.js'
 
 export interface SecretPoll {
-  /** Undefined: nobody here has read it yet. */
+  /** The vote, or undefined if this browser has not loaded it yet. */
   readonly poll: Poll | undefined
   readonly counted: CountedPoll | undefined
   readonly task: Task
@@ -16,12 +16,15 @@ export interface SecretPoll {
   readonly count: () => Promise<unknown>
 }
 
-/** By link. To count again takes a while. */
+/** The results of counted votes, by link. They are cached because counting takes a while. */
 const results: Signal<ReadonlyMap<string, CountedPoll>> = signal(new Map())
-/** The longest time of a timer in browsers. */
+/** The longest delay that `setTimeout` accepts in browsers. */
 const timerMsMax = 2 ** 31 - 1
 
-/** @param isShown false: nobody is asked for it yet */
+/**
+ * Loads a secret vote and follows its changes.
+ * @param isShown While this is false, nothing is requested from nodes.
+ */
 export function useSecretPoll(
   account: Account | undefined,
   link: string,
@@ -31,7 +34,7 @@ export function useSecretPoll(
   const poll = useSignal<Poll | undefined>(undefined)
   const run = (work: (account: Account) => Promise<unknown>, refused?: string) =>
     task.run(() => explained(async () => account && work(account), refused ? { refused } : {}))
-  /** Asks nobody. What cannot be read now is told by the next event. */
+  /** Reads the vote from the home database without contacting a node. If that fails, the next event delivers it. */
   const look = async () => {
     const known = await account
       ?.rookery()

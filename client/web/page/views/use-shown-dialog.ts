@@ -2,15 +2,15 @@ import type { RefObject } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 
 /**
- * Shows a window for as long as its component is there. However it goes, the keyboard is then where it was before.
- * @returns for `onClose` of the dialog
+ * Shows a modal dialog while its component is mounted. However the dialog closes, focus returns to where it was.
+ * @returns The handler for the dialog's `onClose`.
  */
 export function useShownDialog(
   dialog: RefObject<HTMLDialogElement | null>,
   onClose: () => void,
 ): () => void {
   const isGone = useRef(false)
-  // Before the next key arrives: it is meant for what is in here.
+  // A layout effect opens the dialog before the next keystroke, which is meant for the dialog.
   useLayoutEffect(() => {
     const { current: element } = dialog
     element?.showModal()
@@ -19,7 +19,7 @@ export function useShownDialog(
       element?.close()
     }
   }, [dialog])
-  // The browser tells it later, when another window may be open.
+  // The browser fires `close` asynchronously, so after unmounting it could close another dialog that has opened since.
   return () => {
     if (!isGone.current) onClose()
   }

@@ -1,12 +1,12 @@
-/** Something that a button starts, and that may fail. */
+/** The state of an asynchronous action that a button starts and that may fail. */
 import { useCallback, useState } from 'preact/hooks'
 import { problemText } from '../i18n/words.js'
 
 export interface Task {
   readonly isRunning: boolean
-  /** What went wrong the last time. */
+  /** The error text of the last run, if it failed. */
   readonly problem: string | undefined
-  /** @returns whether it worked */
+  /** Runs `work`, and returns whether it succeeded. */
   run(work: () => Promise<unknown>): Promise<boolean>
 }
 

@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks'
 
 /**
- * On an iPhone the keyboard lies over the page, which does not shrink: `--visible-height` says how much of it is left, and is
- * absent elsewhere.
+ * Sets `--visible-height` to the height that the on-screen keyboard leaves visible. On an iPhone the keyboard covers
+ * the page instead of shrinking it. The property is unset while nothing covers the page.
  */
 export function useVisibleHeight(): void {
   useEffect(() => {
@@ -10,11 +10,11 @@ export function useVisibleHeight(): void {
     const { style } = document.documentElement
     if (seen === null) return
     const follow = () => {
-      // Whoever enlarges the page looks at a part of it.
+      // Zooming also shrinks the visual viewport, and is ignored.
       const isCovered = seen.scale === 1 && seen.height < innerHeight - 1
       if (isCovered) style.setProperty('--visible-height', `${seen.height}px`)
       else style.removeProperty('--visible-height')
-      // The browser had moved the page up, to show the field.
+      // Undoes the scrolling by which the browser brought the focused field into view.
       if (isCovered) scrollTo(0, 0)
     }
     seen.addEventListener('resize', follow)

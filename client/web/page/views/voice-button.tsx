@@ -2,13 +2,13 @@ import { words } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import type { Writing } from './writing.js'
 
-/** Whoever presses it for longer records for as long as that. */
+/** If the button is held at least this long, releasing it ends the recording. */
 const holdMs = 600
 
 export const canRecord =
   typeof MediaRecorder !== 'undefined' && globalThis.navigator?.mediaDevices !== undefined
 
-/** In the place of "Send", while there is nothing to send. */
+/** The button that records a voice message. It replaces "Send" while the composer is empty. */
 export function VoiceButton({ writing }: { readonly writing: Writing }) {
   const { record } = words.value.files
   const { recording } = writing
@@ -30,7 +30,7 @@ export function VoiceButton({ writing }: { readonly writing: Writing }) {
       disabled={recording.value !== 'off'}
       onPointerDown={press}
       onContextMenu={(event) => event.preventDefault()}
-      // By the keyboard.
+      // Handles activation by the keyboard.
       onClick={() => {
         if (recording.peek() === 'off') recording.value = 'on'
       }}

@@ -1,4 +1,4 @@
-/** A voice message before it leaves: while it is spoken, and while its speaker listens to it. */
+/** The controls for a voice message before it is sent: first while it is recorded, then while the user reviews it. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { UnsentFile, UnsentFiles } from '../account/unsent-files.js'
@@ -15,7 +15,7 @@ interface VoiceRecorderProps {
   readonly writing: Writing
   readonly unsentFiles: UnsentFiles
   readonly conversation: string
-  /** What was recorded before, and is not sent. */
+  /** A finished recording that has not been sent yet. */
   readonly held: UnsentFile | undefined
 }
 
@@ -53,10 +53,10 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
       try {
         const begun = await recordVoice(save)
         running.current = begun
-        // Whoever had to allow it first has let the button go for that.
+        // The user may have released the button only to grant microphone access, so the recording continues.
         if (recording.peek() === 'ending') recording.value = 'on'
         if (!isOver) return
-        // He has turned to something else before anything could be said.
+        // The user left before the recording could start, so it is discarded.
         await begun.stop()
         if (number.current !== undefined) await unsentFiles.discard({ number: number.current })
       } catch {
@@ -70,7 +70,7 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
     return () => {
       isOver = true
       clearInterval(timer)
-      // What was said stays, and can be heard when somebody comes back.
+      // The recording is kept, so that the user can review it after returning.
       void running.current?.stop().catch(() => {})
     }
   }, [conversation, unsentFiles])

@@ -6,16 +6,19 @@ import type { Session } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-/** Whether a closed page is woken when something comes. */
+/** The switch for push notifications, which arrive while the page is closed. */
 export function WakeSwitch({
   session,
   isAllowed,
   allow,
 }: {
   readonly session: Session
-  /** Notifications are on. */
+  /** Whether notifications are turned on. */
   readonly isAllowed: boolean
-  /** Asks for them. @returns whether they are on now */
+  /**
+   * Asks the user to permit notifications.
+   * @returns Whether they are on afterwards.
+   */
   readonly allow: () => Promise<boolean>
 }) {
   const said = wakingWords[language.value] ?? wakingWords.en
@@ -48,7 +51,7 @@ export function WakeSwitch({
           aria-describedby="waking"
           onChange={({ currentTarget }) => {
             const isWanted = currentTarget.checked
-            // It is on when it works.
+            // The checkbox is reset, and changes only once the operation has succeeded.
             currentTarget.checked = isOn === true
             void change(isWanted)
           }}
@@ -64,5 +67,5 @@ export function WakeSwitch({
   )
 }
 
-/** Its browsers know push only on the home screen. */
+/** Whether this is an iPhone or iPad, where push works only for pages installed on the home screen. */
 const isApple = /iPhone|iPad|Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1

@@ -3,7 +3,9 @@ import type { Session } from '../page.js'
 import { Certificate } from './certificate.js'
 import { OwnLink } from './own-link.js'
 
-/** What somebody sees whose name is new: who vouches for it, and how others find him. */
+/**
+ * The welcome panel for a new name. It shows the link by which others can reach the user, and the name's certificate.
+ */
 export function Welcome({ session }: { readonly session: Session }) {
   const { welcome } = words.value
   const name = session.account.name.value ?? ''

@@ -1,4 +1,4 @@
-/** Brings a name back from the words on a paper, and makes this browser its only device. */
+/** The form that recovers a name from its recovery phrase, and makes this browser its only device. */
 import { useSignal } from '@preact/signals'
 import { ClientError } from '../../../core/errors.js'
 import { words } from '../i18n/words.js'
@@ -11,7 +11,7 @@ import { useTask } from './use-task.js'
 
 interface WordsOpenerProps {
   readonly session: Session
-  /** Whom the words are of, as far as that is known. */
+  /** The name to recover, if it is already known. */
   readonly name: string | undefined
 }
 

@@ -1,4 +1,7 @@
-/** What somebody writes in the open conversation: a new text, or other words for one of his own. */
+/**
+ * The state and actions of the composer in the open conversation: a new message, or an edit of one of the user's
+ * messages.
+ */
 import { type Signal, signal } from '@preact/signals'
 import type { Message } from '../../../messaging/events.js'
 import type { Answered, Draft } from '../account/drafts.js'
@@ -8,11 +11,11 @@ import type { Session } from '../page.js'
 
 export class Writing {
   readonly draft: Draft
-  /** How many texts were written since it was opened. */
+  /** The number of messages sent since the conversation was opened. */
   readonly written: Signal<number> = signal(0)
-  /** That were chosen, and are shown before they leave, one after the other. */
+  /** The files that the user has chosen. They are previewed one at a time before being sent. */
   readonly files: Signal<readonly File[]> = signal([])
-  /** Whether a voice message is being spoken; ending: its speaker has let the button go. */
+  /** The state of voice recording. `ending` means that the user has released the button. */
   readonly recording: Signal<'off' | 'on' | 'ending'> = signal('off')
   readonly #session: Session
   readonly #open: OpenChat
@@ -39,15 +42,15 @@ export class Writing {
     this.#wrote()
   }
 
-  /** A text that was made elsewhere. What is typed stays. */
+  /** Sends a message that was composed elsewhere, such as a poll, and leaves the draft unchanged. */
   sendBeside(text: string): void {
     this.#session.unsent.add(this.#open.key, text, undefined)
     this.#wrote()
   }
 
   /**
-   * With what is typed beside it. Resolves when it would outlive the page.
-   * @throws DOMException `QuotaExceededError`: there is no room for it, and everything is as it was
+   * Sends a file with the draft as its caption. Resolves once the file is stored durably.
+   * @throws DOMException `QuotaExceededError` if storage is full. Nothing has changed in that case.
    */
   async sendFile(content: Uint8Array, facts: Omit<FileFacts, 'text' | 'replyTo'>): Promise<void> {
     const { unsentFiles } = this.#session
@@ -64,7 +67,7 @@ export class Writing {
     this.#wroteFile()
   }
 
-  /** A recording that its speaker has heard. */
+  /** Sends a voice recording that the user has confirmed. */
   sendHeld(file: UnsentFile): void {
     const replyTo = this.draft.answered.peek()?.id
     this.#session.unsentFiles.release({ ...file, ...(replyTo !== undefined && { replyTo }) })
@@ -77,13 +80,16 @@ export class Writing {
   }
 
   #wrote(): void {
-    // At once: it is saved a moment later.
+    // The chat is shown as accepted at once, although the message is saved only a moment later.
     this.#session.chats.answered(this.#open.key)
     this.written.value += 1
     if (this.#open.hasNewer.value) void this.#open.newest()
   }
 
-  /** A text that could not be sent. @param answered what it answers */
+  /**
+   * Puts the text of a failed message back into the draft.
+   * @param answered The message that it replied to, if any.
+   */
   takeUp(text: string, answered: Answered | undefined): void {
     this.draft.takeUp(text)
     if (answered !== undefined) this.draft.answered.value = answered
@@ -92,7 +98,7 @@ export class Writing {
   edit({ key, text }: Message): void {
     const { edited, words } = this.draft
     const former = edited.peek()
-    // Changes of another text are not lost for a click: they come back first.
+    // An unsaved edit is resumed instead, even that of another message, so that one click cannot discard it.
     if (former !== undefined && (former.key === key || words.peek() !== former.text)) {
       edited.value = { ...former, isLeft: false }
       return
@@ -104,14 +110,14 @@ export class Writing {
 
   editLast(): void {
     const { key, messages } = this.#open
-    // The last one may be on its way into the home.
+    // The user's last message may still be unsaved, and then the wrong message would be edited.
     if (this.#session.unsent.all.peek().some(({ conversation }) => conversation === key)) return
     const isOwnText = ({ kind, direction }: Message) => kind === 'text' && direction === 'out'
     const last = messages.peek().findLast(isOwnText)
     if (last !== undefined) this.edit(last)
   }
 
-  /** Changes stay, and can be taken up again. */
+  /** Leaves edit mode. Any changes are kept, so that the user can resume them. */
   leaveEdit(): void {
     const { edited, words } = this.draft
     const former = edited.peek()
